@@ -29,6 +29,42 @@ function fileWith(text: string, ending = 'txt'): string {
 
 describe('what operators bring', () => {
   test.each([
+    ['misleading/try-again-after-publish-timeout', 2, /was committed.*Do not send it again.*looked up its label/s],
+    ['misleading/truncate-behind-escaped-line-end', 1, /quoted +".*Tablet lost replicas.*\[left out/s],
+    ['misleading/cause-cut-from-message', 1, /quoted +"upload image failed.*temporary file: Access Denied/s],
+    ['misleading/empty-tablet-setting-unmentioned', 1, /recover_with_empty_tablet is on.*replaced by empty ones/s],
+    ['misleading/healthy-beside-endless-moves', 1, /moved tablet 30000 12 times/],
+    ['misleading/healthy-frontends-ahead-of-backends', 0, /Not checked:.*fitting releases/s],
+    ['misleading/healthy-with-data-but-no-tablets', 2, /data without tablets/],
+    ['misleading/healthy-with-old-heartbeats', 2, /age of the heartbeats/],
+    ['misleading/healthy-beside-remark-of-known-words', 2, /did not judge the text at line 9/],
+    ['misleading/queue-limit-zero-after-upgrade', 1, /scheduling_tablets is 0.*No time can be told.*" = "10000"/s],
+    ['misleading/moves-between-disks-fail', 1, /5 moves of tablet 30000 have failed, between the disks.*be.WARNING/s],
+    [
+      'misleading/limit-of-running-transactions',
+      1,
+      /higher limit does not help.*wait for it, and backend 10003 is dead/s,
+    ],
+    ['misleading/error-in-json-log-with-sql', 1, /missed its write quorum, in tablet 30000/],
+    ['misleading/unknown-for-kubectl-namespace-first', 0, /found no problem/],
+    ['misleading/unknown-for-balanced-balance-stat', 0, /found no problem/],
+    ['cluster/healthy', 0, /Checked:.*no unhealthy tablet.*Not checked:.*committed loads/s],
+    ['cluster/just-started', 0, /All backends have just started/],
+    ['cluster/dead-with-errors', 1, /13543 cannot be read or repaired: backend 10002 is dead/],
+  ])('%s ends with %i, and claims no more than was checked', async (name, expected, said) => {
+    const { code, out } = unwrapped(await tabletproof(['explain', brought(`${name}.txt`)]));
+    expect(out).toMatch(said);
+    expect(out).not.toMatch(/nothing is wrong|try again|TRUNCATE|no rule for the error|in about 40 s/);
+    expect(code).toBe(expected);
+  });
+
+  test('a truth value in capitals is valid YAML', async () => {
+    expect(await tabletproof(['validate', brought('files/deviations-boolean-in-capitals.yaml')])).toMatchObject({
+      code: 0,
+    });
+  });
+
+  test.each([
     [
       'decommission-never-ends',
       /10013 cannot leave: 2 backends stay for 3 replicas, so the tasks find no destination.*CANCEL DECOMMISSION BACKEND "be13.example.com:9050"/s,

@@ -27,7 +27,8 @@ export async function readTold(path: string): Promise<Told> {
 }
 
 /** A session in JSON Lines, or a run of the kit. Other JSON may be an export, the answer to a stream load, or a line of a log. */
-const isRecorded = /^\s*(?:$|\{.*"(?:kind|sql|ctl)" *:)/;
+const isRecorded =
+  /^\s*(?:$|\{(?:.*"(?:kind" *: *"tabletproof|ctl" *:)|(?=.*"sql" *:).*"(?:columns" *:|rows" *: *\[|ok" *: *[t{]|errno" *:)))/;
 
 async function sessionIn(path: string, bytes: Buffer): Promise<Session> {
   const start = textLinesOf(bytes.subarray(0, 4_096)).join('\n');

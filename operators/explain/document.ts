@@ -37,7 +37,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
 }
 
 /** What `explain --format json` prints (docs/reference/explain.md). */
-export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
+export interface ExplanationDocument extends Omit<Explanation, 'problems' | 'doubts'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];
   readonly doubts: readonly ShownDoubt[];
@@ -56,7 +56,7 @@ const credentials =
 
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
-  const { verdict, profile, problems, doubts, seen, notes } = explanation;
+  const { verdict, profile, problems, doubts, seen, notes, passed, unchecked = [] } = explanation;
   const masked = (text: string) => plain(redact(text).replace(credentials, '$1$2***'));
   const shown: Shown = {
     text: (text) => withoutChanges(masked(text)),
@@ -79,6 +79,7 @@ export function documentOf(explanation: Explanation, { redact, hasLines }: Showi
     })),
     seen,
     notes: notes.map(shown.text),
+    ...(passed && { passed, unchecked: unchecked.map(shown.text) }),
   };
 }
 

@@ -18,6 +18,7 @@ const samples: Readonly<Record<Complaint, readonly [error: string, answer: strin
   'no space': ['Cluster has no available capacity', BACKENDS],
   unreadable: ['no queryable replica found in tablet: 50', BACKENDS],
   invisible: ['publish on tablet 50 failed. succeed replica num 1 less than quorum 2', TABLET],
+  'running loads': ['current running txns on db 7 is 100, larger than limit 100', BACKENDS],
   unwritable: ['Tablet lost replicas. Check if any backend is down or not. tablet_id: 50', BACKENDS],
   'missed versions': ['version is invalid. tablet:50 < partitionVisible:60', TABLET],
   medium: [

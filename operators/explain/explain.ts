@@ -8,7 +8,6 @@ import {
   says,
   snapshotsIn,
   type Told,
-  tooOld,
 } from './evidence/index.ts';
 import { type Examination, type Examined, examine } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
@@ -27,7 +26,8 @@ import {
 } from './problem.ts';
 import { backendProblems } from './problems/backends.ts';
 import { balanceProblems } from './problems/balance.ts';
-import { colocatedIn, hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
+import { colocatedIn, hasColocation } from './problems/beyond.ts';
+import { withRepeats, withThrottles } from './problems/delays.ts';
 import { diskProblems } from './problems/disks.ts';
 import {
   compactedProblems,
@@ -43,16 +43,21 @@ import { snapshotProblems } from './problems/snapshots.ts';
 import { sortedOut, tabletProblems } from './problems/tablets.ts';
 import { taskProblems } from './problems/tasks.ts';
 import * as ask from './questions.ts';
+import { checksOf, notesOn, seenIn } from './scope.ts';
 import { distinct } from './words.ts';
 
 /** What the answers of a cluster tell about it. */
 export interface Explanation {
+  /** `healthy` means only that the checks have found nothing. */
   readonly verdict: 'healthy' | 'problem' | 'unknown';
   readonly profile: string;
   readonly problems: readonly Problem[];
   readonly doubts: readonly Doubt[];
   readonly seen: readonly string[];
   readonly notes: readonly string[];
+  /** With the verdict `healthy`: the checks that have passed, and what was not looked at. */
+  readonly passed?: readonly string[];
+  readonly unchecked?: readonly string[];
 }
 
 /** Says what is wrong with a cluster, why, and what would end it. Questions that the answers hold already are left out. */
@@ -64,12 +69,13 @@ export function explain(told: Told): Explanation {
   const found = findingsIn(evidence, examination, snapshots, tabletId);
   const open = openIn(told, evidence);
   const ofViews = withMessages(evidence, found.filter(isProblem));
-  const ofErrors = errorFindings(evidence, examination.well, ofViews);
+  const sound = new Set([...examination.well].filter((id) => !examination.uncounted.has(id)));
+  const ofErrors = errorFindings(evidence, sound, ofViews);
   const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
-  const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, problem, open));
-  const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, well: examination.well }];
+  const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, withThrottles(evidence, problem), open));
+  const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, ...examination }];
   const doubts = [
-    ...(problems.length + own.length === 0 ? unseenIn(evidence, snapshots, told) : own),
+    ...(problems.length + own.length === 0 ? unseenIn(known, snapshots, told) : own),
     ...(problems.length === 0 ? unjudgedIn(known, told) : tabletId === undefined ? unjudgedBeside(known) : []),
   ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
   const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
@@ -79,7 +85,8 @@ export function explain(told: Told): Explanation {
     problems,
     doubts,
     seen: seenIn(evidence, snapshots),
-    notes: notesOn(evidence, told, verdict === 'healthy'),
+    notes: notesOn(evidence, told, problems, verdict === 'healthy'),
+    ...(verdict === 'healthy' && checksOf(evidence, snapshots, told)),
   };
 }
 
@@ -148,7 +155,7 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
   const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle) =>
     kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));
   const ofTasks = taskProblems(evidence, repairs.filter(isOpen));
-  return merged([...ofReplicas, ...ofTasks]);
+  return withRepeats(evidence, merged([...ofReplicas, ...ofTasks]));
 }
 
 /** Whether the model's task would say what the cluster's does, or has to wait for a load anyway. */
@@ -202,42 +209,4 @@ function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
       if (!(question.isRepeated === true ? refused : asked).has(plain(question.statement))) return [question];
       return question === ask.backends && mayBeCut ? [ask.inFull(question)] : [];
     });
-}
-
-function seenIn(
-  { backends, disks, tablets, tasks, statistic }: Evidence,
-  snapshots: Snapshots | undefined,
-): readonly string[] {
-  const some = (count: number, noun: string, before = ''): readonly string[] =>
-    count === 0 ? [] : [`${before}${counted(count, noun)}`];
-  return [
-    ...some(backends.length, 'backend'),
-    ...some(disks.length, 'disk'),
-    ...(statistic.tablets === undefined ? [] : [`the statistic of ${counted(statistic.tablets, 'tablet')}`]),
-    ...some(tablets.size, 'tablet', 'the replicas of '),
-    ...some(tasks.size, 'tablet', 'the tasks of '),
-    ...some(snapshots?.jobs?.length ?? 0, 'snapshot job'),
-    ...some(snapshots?.listed?.length ?? 0, 'snapshot'),
-  ];
-}
-
-function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): readonly string[] {
-  const { statistic, backends, catalog, version } = evidence;
-  const notes = [
-    hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
-    told.profile === undefined &&
-      tooOld.test(version) &&
-      `The kit does not know release ${version}, and has used the rules of 3.4.`,
-    !isHealthy &&
-      hasLabels(evidence) &&
-      'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
-    isHealthy &&
-      statistic.tablets !== undefined &&
-      catalog.unpublished === undefined &&
-      'Nothing was shown about loads.',
-    isHealthy &&
-      backends[0]?.row.sheet.isComplete === false &&
-      'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
-  ];
-  return notes.filter((note) => note !== false);
 }

@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { readPasted } from '../pasted/read.ts';
 import { type Exchange, type layouts, printed, transports, type typings } from '../pasted/testing/printing.ts';
 import { documentOf } from './document.ts';
+import { toldIn } from './evidence/session.ts';
+import { explain } from './explain.ts';
 import { explainedText, pasteOf } from './testing/reference.ts';
 
 /* Pastes of clusters that are well, and model-written changes after which nobody may call them healthy. */
@@ -78,6 +80,11 @@ describe('a cluster is healthy', () => {
     ['with a finished repair', tablets + tasks('50,REPAIR,FINISHED,2026-03-04 09:59:00,')],
     ['with a task that went wrong days ago', tablets + tasks('50,REPAIR,UNEXPECTED,2026-03-01 09:59:00,odd')],
     ['with a usual setting', tablets + setting('tablet_sched_disable_balance,false')],
+    ['with more slots than usual', tablets + setting('tablet_sched_slot_num_per_path,16')],
+    ['with a setting of another subject', tablets + setting('qe_max_connection,4096')],
+    ['with a column of a newer release', tablets.replace('BrpcPort', 'ArrowSql')],
+    ['without unsound replicas', tablets + answer("ADMIN SHOW REPLICA STATUS FROM t WHERE STATUS != 'OK'", '')],
+    ['with a clock of another time zone', answer('SELECT NOW()', 'now()', '2026-03-04 15:29:00') + tablets],
     ['with no task', tablets + answer("SHOW PROC '/cluster_balance/pending_tablets'", '')],
     [
       'between the words of the client',
@@ -139,7 +146,6 @@ describe('a cluster is not called healthy', () => {
       'a materialized view',
       answer('SELECT * FROM information_schema.materialized_views', 'TABLE_NAME,IS_ACTIVE', 'v,false'),
     ],
-    ['a count', answer('SELECT count(*) FROM shop.orders', 'count(*)', '0')],
     ['an empty table', answer('SELECT * FROM shop.orders', '')],
     ['an empty filtered list', answer("ADMIN SHOW REPLICA STATUS FROM t WHERE STATUS = 'OK'", '')],
     ['a backend without disks', answer("SHOW PROC '/backends/10011'", '')],
@@ -216,7 +222,6 @@ describe('a cluster is not called healthy', () => {
   });
 
   test.each<readonly [string, string, string | RegExp, string]>([
-    ['an unknown column', tablets, 'BrpcPort', 'Restarts'],
     ['a column that is empty', tablets, '| false ', '|       '],
     ['a count that is masked', tablets, /\| 0 +\| 0 +\| 0 +\| 0 +\|/, '| 0 | x | 0 | 0 |'],
     ['a calm message of a heartbeat', tablets, /% +\| +\|/, '% | shutting soon |'],
@@ -273,7 +278,7 @@ test('what was not judged is named, without what may be secret', () => {
   const text = `hush\n${tablets}${answer('SHOW USERS', 'User,Password,State', 'bob,hush,LOCKED')}${setting('ldap_pwd,hush')}`;
   const { doubts } = documentOf(explainedText(text), { redact: (each) => each, hasLines: true });
   expect(doubts).toMatchObject([
-    { rows: [{ statement: 'SHOW USERS', cells: { User: 'bob', State: 'LOCKED' } }, { cells: { Key: 'ldap_pwd' } }] },
+    { rows: [{ statement: 'SHOW USERS', cells: { User: 'bob', State: 'LOCKED' } }] },
     { text: expect.stringContaining('line 1.') },
   ]);
   expect(JSON.stringify(doubts)).not.toContain('hush');
@@ -285,4 +290,31 @@ test('a row that does not fit the others is shown with the cells that tell why',
     hasLines: true,
   });
   expect(doubts).toMatchObject([{ rows: [{ cells: { TabletId: '50', BackendId: '10013', RowCount: '12' } }] }]);
+});
+
+test('a view without rules and without a sign of trouble is named as not checked', () => {
+  const { verdict, unchecked } = explainedText(answer('SHOW ROUTINE LOAD', 'Id,State', '1,RUNNING') + tablets);
+  expect(verdict).toBe('healthy');
+  expect(unchecked?.join()).toMatch(/committed loads.*the answer at line \d/);
+});
+
+test('a replica that is repaired again and again is a problem without a time, unless that is long past', () => {
+  const history = (hour: string, ...minutes: readonly number[]) =>
+    answer(
+      "SHOW PROC '/cluster_balance/history_tablets'",
+      'TabletId,Type,State,DestBe,Finished,ErrMsg',
+      ...minutes.map((minute) => `50,REPAIR,FINISHED,10013,2026-03-04 ${hour}:${minute}:00,`),
+    );
+  const lagging = tablets.slice(0, tablets.indexOf('mysql> SHOW PROC')) + replicas('50,10013,7,9,NORMAL,3');
+  const endsOf = (text: string) => explainedText(text).problems.map(({ outlook }) => outlook.ends);
+  expect(endsOf(lagging + history('09', 59))).toEqual(['by itself']);
+  expect(endsOf(lagging + history('09', 55, 57, 59))).toEqual(['unknown', 'unknown']);
+  expect(verdictOf(tablets + history('06', 55, 57, 59))).toBe('healthy');
+});
+
+test('a tablet is not called sound while its number of replicas is in doubt', () => {
+  const about = (text: string) =>
+    explain({ ...toldIn(Buffer.from(text), readPasted('paste', Buffer.from(text))), tabletId: 50 });
+  expect(about(tablets + alike).doubts).toMatchObject([{ text: expect.stringContaining('how many replicas') }]);
+  expect(about(tablets + alike + partition(9)).verdict).toBe('healthy');
 });

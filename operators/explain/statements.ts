@@ -6,6 +6,7 @@ export type Reading = `${'SHOW' | 'ADMIN SHOW' | 'SELECT'} ${string}`;
 /** The settings that a remedy may change. */
 export type Setting =
   | `tablet_sched_${'disable_balance' | 'max_balancing_tablets' | 'slot_num_per_path'}`
+  | `tablet_sched_${'max_scheduling_tablets' | 'checker_interval_seconds' | 'repair_delay_factor_second'}`
   | `tablet_sched_balance_load_${'disk_safe' | 'score'}_threshold`
   | `tablet_sched_${'min' | 'max'}_clone_task_timeout_sec`
   // The frontend itself then checks that the backend has nothing that is needed.
@@ -22,16 +23,19 @@ export type Statement =
   | `ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON STORAGE VOLUME ${string}`;
 
 const changes = [
-  /(?<!unable to )\b(?:(?:truncat|delet|overwrit|purg|wip|eras)(?:e|ing)|drop(?:ping)?|force)\b(?!-|`\W|`$)/,
-  /\b(?:rm|rmdir|unlink|shred|mkfs|meta_tool|re-?(?:create|format|install)|SWAP WITH)\b|删除|清空/,
-  /\b(?:remove|clear|clean|format) (?:\S+ ){0,3}?(?:\/|director|folder|file|meta|storage|data|disk|table\b|partition)/,
-  /(?<!SHOW )\b(?:ALTER (?:SYSTEM|TABLE|DATABASE)|ADMIN (?:SET|REPAIR|EXECUTE)|SET (?:REPLICA|PARTITION|GLOBAL))\b/,
-  /\b(?:RESTORE (?:SNAPSHOT|TABLE|DATABASE)|REPLACE PARTITION|UPDATE \S+ SET|CLEAN TRASH|SNAPSHOT OFF)\b/,
-  /\w*(?:empty_tablet|failure_recovery|reset_election|ignore_load_tablet)|\bstatus\W{1,6}bad\b|\b(?:set|mark)\w* (?:\S+ ){0,4}bad\b/,
+  /(?:TRUNCATE|DROP)(?:`\w| \/\*| \S+\.\w| (?:TABLE|DATABASE|PARTITION|BACKEND|COLUMN|TEMPORARY|MATERIALIZED|STORAGE)\b)/,
+  /(?:DELETE FROM|INSERT OVERWRITE|UPDATE \S+ SET|REPLACE PARTITION|RESTORE (?:SNAPSHOT|TABLE|DATABASE))\b/,
+  /(?<!SHOW )(?:ALTER (?:SYSTEM|TABLE|DATABASE)|ADMIN (?:SET|REPAIR|EXECUTE|CLEAN)|SET (?:REPLICA|GLOBAL))\b/,
+  /(?:rm|rmdir|shred|mkfs|meta_tool)\b(?!-)|\w*(?:empty_tablet|failure_recovery|reset_election|ignore_load_tablet)\w*\W*(?:=|to\b)/,
 ];
-const changing = new RegExp(`(?:${changes.map(({ source }) => source).join('|')}).*?(?=[.;] |[.;]?$)`, 'gi');
 
-/** Messages of StarRocks and notes in a paste give such advice too. It is cut from its first word to the end of its sentence. */
+/** A statement may follow an escaped line end. It ends with its sentence, or where the cause of its failure begins. */
+const changing = new RegExp(
+  String.raw`(?:\b|(?<=\\[nrt]))(?:${changes.map(({ source }) => source.replaceAll(' ', String.raw`(?:\s|\\+[nrt])+`)).join('|')}).*?(?=[.;:] |,? (?:failed|because|due to|err\w*|reason)\b|[.;]?$)`,
+  'gi',
+);
+
+/** A quotation without the statements and commands in it that destroy data if somebody copies them. Its other words stay. */
 export function withoutChanges(line: string): string {
   return line.replace(changing, '[left out: it may destroy data]');
 }

@@ -7,7 +7,7 @@ const INDENT = 12;
 
 /** An explanation for a terminal. Statements and links stay whole, so that they can be copied. */
 export function explanationText(document: ExplanationDocument): string {
-  const { problems, doubts, notes } = document;
+  const { problems, doubts, notes, passed = [], unchecked = [] } = document;
   const asked = [...problems, ...doubts].map(({ question }) => question?.statement);
   const next = (question: ShownQuestion | undefined, nth: number) =>
     question === undefined || asked.indexOf(question.statement) < nth ? [] : questionLines(question);
@@ -22,6 +22,7 @@ export function explanationText(document: ExplanationDocument): string {
       ...labelled('rows', rows.flatMap(rowLines)),
       ...next(question, problems.length + nth),
     ]),
+    ...(passed.length === 0 ? [] : [bulleted('Checked:', passed), bulleted('Not checked:', unchecked)]),
     ...notes.map((note) => [wrapped(`note: ${note}`)]),
     [wrapped(verdictText(document))],
   ];
@@ -30,10 +31,14 @@ export function explanationText(document: ExplanationDocument): string {
 
 function verdictText({ verdict, problems, seen, profile }: ExplanationDocument): string {
   const looked = seen.length === 0 ? '' : ` Looked at ${listed(seen)}, by the rules of ${profile}.`;
-  if (verdict === 'healthy') return `healthy: nothing is wrong.${looked}`;
+  if (verdict === 'healthy') return `These checks found no problem.${looked}`;
   if (verdict === 'unknown') return `unknown: this does not tell whether anything is wrong.${looked}`;
   const passing = problems.filter(({ ends }) => ends === 'by itself').length;
   return `${counted(problems.length, 'problem')}${passing === 0 ? '' : `, ${passing} of which will pass`}.${looked}`;
+}
+
+function bulleted(heading: string, items: readonly string[]): readonly string[] {
+  return [heading, ...items.map((item) => wrapped(`- ${item}`))];
 }
 
 /** Lines under one label. */
@@ -51,7 +56,10 @@ function problemLines(problem: ShownProblem): readonly string[] {
   const first = ends === 'by itself' ? 'sooner' : 'remedy';
   return [
     ...labelled('rows', rows.flatMap(rowLines)),
-    ...labelled('message', messages.map(flowing)),
+    ...labelled(
+      'quoted',
+      messages.map((text) => flowing(`"${text}"`)),
+    ),
     ...labelled('why', [flowing(why), ...links]),
     ...labelled('outlook', [flowing(outlook), ...holds]),
     ...remedies.flatMap((steps, nth) => labelled(nth === 0 ? first : 'or', steps.flatMap(stepLines))),

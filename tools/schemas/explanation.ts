@@ -85,6 +85,8 @@ const explanation = closed<ExplanationDocument>({
     ),
   ),
   seen: described('What was looked at.', listOf(words)),
+  passed: optional('With the verdict `healthy`: the checks that have passed.', listOf(words)),
+  unchecked: optional('With the verdict `healthy`: what was not looked at.', listOf(words)),
   notes: described("Where the kit's knowledge ends.", listOf(words)),
 });
 

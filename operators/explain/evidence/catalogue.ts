@@ -14,6 +14,7 @@ const catalogue = [
   ['no space', /no space left on device|no available capacity|does not fit tablet with size|disk used exceed limit/],
   ['unreadable', /no queryable replica|have no alive replicas|OlapScanNode fail, scan info is invalid(?!,)/],
   ['invisible', /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed/],
+  ['running loads', /running txns on db \d+ is/],
   ['unwritable', /lost replicas|Commit failed\. txn|(?:less th[ae]n|<) quorum|write failed on backend/],
   [
     'missed versions',
@@ -61,7 +62,7 @@ const catalogue = [
   ['no source', /unable to find source replica/],
   [
     'task',
-    /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|clone fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone/,
+    /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|(?:clone|storage migrate) fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone/,
   ],
   ['leaving', /lefts \d+ replicas to decommission/],
   [

@@ -46,8 +46,9 @@ export function schedulerIn(sheets: readonly Sheet[], backends: Sheet | undefine
     const shownMs = Math.max(ownMs[nth] ?? 0, isLater ? heartbeatMs : -Infinity);
     return sheet.rows.flatMap((row) => taskIn(row, shownMs, latestMs, profile) ?? []);
   });
-  // One answer may have all three lists.
-  const endedFirst = [...tasks.filter((task) => !isOpen(task)), ...tasks.filter(isOpen)];
+  // One answer may have all three lists, and a history may begin with its newest task.
+  const ended = tasks.filter((task) => !isOpen(task)).sort((one, other) => other.agoMs - one.agoMs);
+  const endedFirst = [...ended, ...tasks.filter(isOpen)];
   const byTablet = [...grouped(endedFirst, ({ tabletId }) => tabletId)];
   return { tasks: new Map(byTablet.map(([id, own]) => [id, withoutUntried(own)])), lists };
 }

@@ -4,6 +4,7 @@ import { memoized } from '../../../model/util/memo.ts';
 import {
   type Evidence,
   type Home,
+  has,
   type Liveness,
   MOST_REPLICAS,
   mayBeSame,
@@ -34,6 +35,8 @@ export interface Examined extends Readings {
 export interface Examination {
   readonly unwell: readonly Examined[];
   readonly well: ReadonlySet<number>;
+  /** Those of `well` that may lack a replica: neither their partition, their status nor the statistic tells. */
+  readonly uncounted: ReadonlySet<number>;
 }
 
 /** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
@@ -41,15 +44,18 @@ export function examine(evidence: Evidence): Examination {
   const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
   const outcomeOf = memoized((readings: Readings) => outcomeIn(readings.cases.map(forecast)));
   const unwell: Examined[] = [];
-  const well = new Set<number>();
+  const [well, uncounted] = [new Set<number>(), new Set<number>()];
+  const areAllHealthy = evidence.statistic.tablets !== undefined && evidence.statistic.unhealthy === 0;
   for (const tablet of evidence.tablets.values()) {
     if (!tablet.isWhole) continue;
     const readings = readingsOf(tablet);
     const { forecasts, cause, harm } = outcomeOf(readings);
     if (forecasts.length === 0) well.add(tablet.id);
     else unwell.push({ cases: readings.cases, gaps: readings.gaps, tablet, forecasts, cause, harm });
+    const isCounted = areAllHealthy || !readings.gaps.includes('replicationNum') || has(tablet.sheet, 'Status');
+    if (well.has(tablet.id) && !isCounted) uncounted.add(tablet.id);
   }
-  return { unwell, well };
+  return { unwell, well, uncounted };
 }
 
 /** It has no forecast if the first reading, which is the likeliest, is well. */

@@ -1,5 +1,5 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
-import { counted } from '../../../reports/text.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import { linesIn } from '../../pasted/lines.ts';
 import {
   chatter,
@@ -15,19 +15,19 @@ import {
 } from '../evidence/index.ts';
 import { type Doubt, doubt, type Quote } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { distinct, durationText, listed, plural } from '../words.ts';
-import { isPlainStatement, type Known, unvouchedIn } from './normalRows.ts';
+import { distinct, durationText, listed, plural, sentence } from '../words.ts';
+import { type Known, type Sign, signsIn } from './normalRows.ts';
 
-/* The one place that decides on "healthy". That nothing wrong was found is not enough. */
+/* What makes the verdict unknown although no problem was found: a missing answer, or a sign of trouble. */
 
 /** What the text would have to show too: the nodes and all tablets or the snapshots, as they are now. */
-export function unseenIn(evidence: Evidence, snapshots: Snapshots | undefined, told: Told): readonly Doubt[] {
+export function unseenIn(evidence: Known, snapshots: Snapshots | undefined, told: Told): readonly Doubt[] {
   const unseen =
     told.tabletId === undefined ? unseenCluster(evidence, snapshots, told) : unseenTablet(evidence, told.tabletId);
   return [unseen ?? unseenNodes(evidence, snapshots) ?? outdatedAnswer(evidence, told) ?? []].flat();
 }
 
-/** Every row and line that was not both understood and found normal. Lines are not repeated, because they may hold a password. */
+/** The rows with a sign of trouble, and the lines in which a person may tell of it. Lines are not repeated, because they may hold a password. */
 export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
   const { tabletId } = told;
   const isOfOthers = ({ row }: Quote) =>
@@ -36,7 +36,7 @@ export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
   // Errors are told elsewhere, with the replicas that they list.
   const errors = new Set(known.messages.map(({ line }) => line));
   const sheets = known.sheets.filter((sheet) => !has(sheet, 'MinReadableVersion') || !errors.has(sheet.line));
-  const quotes = sheets.flatMap((sheet) => unvouchedIn(sheet, known)).filter((quote) => !isOfOthers(quote));
+  const quotes = sheets.flatMap((sheet) => signsIn(sheet, known)).filter((quote) => !isOfOthers(quote));
   const lines = unvouchedLines(told).filter((line) => !errors.has(line));
   const text = `The kit did not judge the text at ${plural(lines.length, 'line')} ${listed(lines)}. If it does not matter, take it out.`;
   return [...aboutRows(known, quotes), ...(lines.length === 0 ? [] : [doubt(text)])];
@@ -49,17 +49,19 @@ export function unjudgedBeside(known: Known): readonly Doubt[] {
   );
   const isOwn = ({ row, columns }: Quote) =>
     !has(row.sheet, 'DbId') || columns.some((name) => /^(?:Inconsistent|ErrorState)/i.test(name));
-  return aboutRows(known, latest.flatMap((sheet) => unvouchedIn(sheet, known)).filter(isOwn));
+  return aboutRows(known, latest.flatMap((sheet) => signsIn(sheet, known)).filter(isOwn));
 }
 
-function aboutRows(known: Known, quotes: readonly Quote[]): readonly Doubt[] {
-  const sheets = distinct(quotes.map(({ row }) => row.sheet));
-  const text = `The kit cannot call ${counted(quotes.length, 'row')} normal: a value is unusual or does not fit the other rows, or the view is unknown or filtered.`;
-  const questions = sheets.slice(0, 20).flatMap((sheet) => ask.behind(known, sheet));
-  return quotes.length === 0 ? [] : [{ text, quotes, questions }];
+function aboutRows(known: Known, signs: readonly Sign[]): readonly Doubt[] {
+  return [...grouped(signs, ({ sign }) => sign)].slice(0, 10).map(([sign, quotes]) => {
+    const sheets = distinct(quotes.map(({ row }) => row.sheet)).slice(0, 20);
+    return { text: sentence(sign), quotes, questions: sheets.flatMap((sheet) => ask.behind(known, sheet)) };
+  });
 }
 
-function unseenTablet(evidence: Evidence, id: number): Doubt | undefined {
+function unseenTablet(evidence: Known, id: number): Doubt | undefined {
+  if (evidence.uncounted.has(id))
+    return doubt(`The text does not show how many replicas tablet ${id} should have.`, ...ask.partition(evidence, id));
   if (evidence.tablets.get(id)?.isWhole === true) return undefined;
   if (evidence.catalog.gone.has(id)) return doubt(`The cluster has no tablet ${id}.`);
   return doubt(`The replicas of tablet ${id} were not shown.`, ...ask.replicas(evidence, [id]));
@@ -110,7 +112,7 @@ function outdatedAnswer(evidence: Evidence, { tabletId = -1 }: Told): Doubt | un
 
 /** The prompt of a shell with the call of a client, or the prompt of a client. */
 const prompt =
-  /^(?:(?:\S+(?: \S+\])? ?)?[$#%] *)?(?:\w+ exec (?:\S+ ){1,8})?(?:mysql|mariadb)(?: +-\S+(?: +[^-\s"']\S*)?)+|^\S+@\S+(?: \S+\])? ?[$#%] *$|^[\w()@:.-]+(?: ?\[[\w()]*\])?(?: [\d:]+)? ?>/;
+  /^(?:(?:\S+(?: \S+\])? ?)?[$#%] *)?(?:(?:kubectl|oc|docker|podman|ssh|sudo) (?:\S+ ){0,12})?(?:mysql|mariadb)(?: +-\S+(?: +[^-\s"']\S*)?)+|^\S+@\S+(?: \S+\])? ?[$#%] *$|^[\w()@:.-]+(?: ?\[[\w()]*\])?(?: [\d:]+)? ?>/;
 
 /** Lines that say nothing of a cluster: those of a client about itself, and courtesies. */
 const idle = [
@@ -122,6 +124,9 @@ const idle = [
 
 /** What clients print around the cells of an answer, in text and in JSON. */
 const framing = 'g row rows in set sec empty null n query ok affected database changed meta data name type columns';
+
+/** Anything behind the count of rows, and a comment behind a row or a statement. */
+const remark = /(?:rows? in|Empty) set \([^()]*\) *[^\s`]|[|;] *(?:--|#|\/\/) +[^\s|][^|]*$/;
 
 /** Words, and the arrows with which people point at a cell. */
 function wordsIn(text: string): readonly string[] {
@@ -144,7 +149,7 @@ function unvouchedLines({ answers, loose = [], texts = [], isCopied = false }: T
   const ofText = linesIn(texts).flatMap(({ number, text: whole }) => {
     const text = whole.replace(prompt, '').trim();
     return idle.some((each) => each.test(text)) ||
-      (!unread.has(number) && wordsIn(text).every((word) => read.has(word)))
+      (!unread.has(number) && !remark.test(text) && wordsIn(text).every((word) => read.has(word)))
       ? []
       : number;
   });
@@ -152,12 +157,13 @@ function unvouchedLines({ answers, loose = [], texts = [], isCopied = false }: T
   return [...new Set([...ofText, ...ofAnswers])].sort((one, other) => one - other);
 }
 
-const mayBeEmpty =
-  /(?:BACKENDS|NODES|BLACKLIST|partitions_meta|(?:_tablets|_group|\/running|\/[HS][DS]D|\/dbs\/\w+)['"])$/i;
+/** An empty answer to these is a sign of trouble: a table without rows or sound replicas, a backend without disks, no snapshot. */
+const needsRows =
+  /^$|^SELECT\b(?!.*information_schema)|snapshots\W*$|FROM [\w.`]+(?<!_meta|loads)$|[\w ]= ?['"]OK|backends\/\d|FRONTENDS|VOLUMES|statistic/i;
 
 function isHarmless(answer: SessionAnswer, isCopied: boolean): boolean {
   const { sql = '', ok, error, gap } = answer;
   if (error !== undefined) return isIdleError(answer, isCopied);
   if (ok === true) return /^(?:USE \S+$|ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON\b)/i.test(sql);
-  return gap === undefined && isPlainStatement(sql) && mayBeEmpty.test(sql);
+  return gap === undefined && !needsRows.test(sql);
 }

@@ -1,55 +1,27 @@
-/* What each column shows while all is well. A column that is not here has no normal value. */
+/* The columns that can show trouble, each with what it shows while all is well. Other columns are not checked. */
 
-const shares = 'UsedPct MaxDiskUsedPct TotalUsedPct DataUsedPct MemUsedPct CpuUsedPct UsedPercent';
-const times = `LastStartTime StartTime CREATED_TIME FINISHED_TIME LastSnapshotTime NextSnapshotTime now()
-  LstFailedTime LstConsistencyCheckTime LastConsistencyCheckTime VisibleVersionTime CooldownTime Create LstSched
-  LstVisit Finished LstAdjPrio current_timestamp()`;
-const amounts = `BackendId ComputeNodeId Id EditLogPort QueryPort RpcPort Score
-  StarletPort WorkerId ClusterId ReplayedJournalId CpuCores MemLimit NumRunningQueries DbId TableNum PartitionNum
-  IndexNum TabletNum ReplicaNum CloningTabletNum DataUsedCapacity OtherUsedCapacity
-  DataTotalCapacity PathHash TabletId ReplicaId VersionHash LastSuccessVersion LstSuccessVersion LstSuccessVersionHash
-  LstFailedVersionHash CommittedVersion SchemaHash DataSize StorageSize RowCount CheckVersion CheckVersionHash Checksum
-  TableId PartitionId IndexId ReplicaCount VisibleVersion VisibleVersionHash Buckets BucketsNum ReplicationNum Percent
-  DataVersion VersionEpoch PARTITION_ID VISIBLE_VERSION NEXT_VERSION SrcBe SrcPath DestBe DestPath Timeout Rate Number
-  FailedSched FailedRunning VisibleVer VisibleVerHash CmtVer CmtVerHash BeId UsedCapacity Capacity CapCoeff ReplCoeff
-  AvailSlots TotalSlots AvgRate GroupId JOB_ID FE_JOURNAL_ID STARMGR_JOURNAL_ID Interval`;
-const names = `IP Host HostName Name Version Location WarehouseName HasStoragePath IsHelper DbName TableName Type Graph
-  PartitionName IndexName DB_NAME TABLE_NAME PARTITION_NAME Table RootPath DiskRootPath StoragePath StorageMedium Key
-  Medium MetaUrl CompactionStatus PartitionType IsInMemory VersionTxnType OrigPrio DynmPrio Cluster Class Item IsMutable
-  GroupName SNAPSHOT_NAME SNAPSHOT_TYPE PROPERTIES STORAGE_VOLUME STORAGE_PATH StorageVolume current_version()`;
-/** These say nothing of how the cluster is. */
-const definitions = `DetailCmd CreateTable PartitionColumnName PartitionKey Range List DistributionKey DistCols TableIds
-  TableNames CloningTablets AliasNames Comment`;
-
-const cells: readonly (readonly [RegExp, string])[] = [
-  [/^true$/i, 'Alive Join IsStable IsSync Enabled Available'],
-  [/^false$/i, 'SystemDecommissioned ClusterDecommissioned IsBad IsSetBadForce IsErrorState'],
-  [/^(?:true|N\/A|\{"balanced": ?true\}|)$/i, 'IsConsistent TabletBalanced BackendDiskBalanceStat'],
-  [/^0$/, 'UnhealthyTabletNum InconsistentTabletNum ErrorStateTabletNum'],
-  [/^-1$/, 'LastFailedVersion LstFailedVersion'],
-  [/^(?:\[ ?\]|)$/, 'UnhealthyTablets InconsistentTablets ErrorStateTablets ErrMsg'],
-  [/^(?:NORMAL|ONLINE)$/, 'State'],
-  [/^(?:OK|\{(?:"lastSuccessReportTabletsTime": ?"(?:[\d :-]{19}|N\/A)")?\})$/, 'Status StatusCode'],
-  [/^(?:LEADER|MASTER|FOLLOWER|OBSERVER)$/, 'Role'],
-  [/^(?:N\/A|Status: (?:Normal|Disabled)(?:, \w+Usage: [\w./ ]+)*)$/i, 'DataCacheMetrics'],
-  // Below 90 %, and fewer than half of the versions at which a tablet refuses loads.
-  [/^(?:-?[1-8]?\d(?:\.\d+)? ?%?|N\/A)$/, shares],
-  [/^(?:-1|[1-4]?\d?\d)$/, 'VersionCount VersionNum'],
+const cells: readonly (readonly [columns: RegExp, normal: RegExp])[] = [
+  [/^(?:Alive|Join|IsStable|IsSync|Enabled|Available|Balanced|Is_?Active)$/i, /^true$/i],
+  [/^(?:\w*Decommissioned|IsBad|IsSetBadForce|IsErrorState)$/i, /^false$/i],
+  [/^(?:IsConsistent|TabletBalanced|BackendDiskBalanceStat)$/i, /^(?:true|N\/A|\{"balanced": ?true\}|)$/i],
+  [/^(?:Unhealthy|Inconsistent|ErrorState)TabletNum$/i, /^0$/],
+  [/^La?stFailedVersion$/i, /^-1$/],
+  [/^(?:(?:Unhealthy|Inconsistent|ErrorState)Tablets|Err(?:or)?_?(?:Msg|Message))$/i, /^(?:\[ ?\]|N\/A|)$/],
   [
-    /^[\d.][\d :.T-]*(?:[KMGTP]?B)?$/,
-    'LastHeartbeat AvailCapacity TotalCapacity HeartbeatPort BePort HttpPort BrpcPort',
+    /^(?:(?:\w+_|Job|Txn|Transaction)?Stat(?:e|us)|StatusCode)$/i,
+    /^(?:\[?OK\]?|NORMAL|ONLINE|RUNNING|FINISHED|SUCCESS|VISIBLE|\{(?:"lastSuccessReportTabletsTime": ?"(?:[\d :-]{19}|N\/A)")?\})$/,
   ],
-  [/^(?:\d{4}-[\d :.T-]{14,}|N\/A|-1|)$/, times],
-  [/^(?:-?[\d.]+(?:E-?\d+)? ?(?:[KMGTP]?B|%|(?:SECOND|MINUTE|HOUR|DAY)S?)?|Total|N\/A|)$/, amounts],
-  [/^\S*$/, names],
-  [/^/, definitions],
+  [/^Role$/i, /^(?:LEADER|MASTER|FOLLOWER|OBSERVER)$/],
+  [/^DataCacheMetrics$/i, /^(?:N\/A$|Status: (?:Normal|Disabled))/i],
+  // Below 90 %, and fewer than half of the versions at which a tablet refuses loads.
+  [/Used(?:Pct|Percent)$/i, /^(?:-?[1-8]?\d(?:\.\d+)? ?%?|N\/A)$/],
+  [/^(?:VersionCount|VersionNum|NUM_VERSION|MaxCS)$/i, /^(?:-1|[1-4]?\d?\d(?:\.\d+)?)$/],
+  [/^(?:LastHeartbeat|(?:Avail|Total)Capacity|(?:Heartbeat|Be|Http|Brpc)Port)$/i, /^[\d.][\d :.T-]*(?:[KMGTP]?B)?$/],
+  // People write their remarks next to the name of a node.
+  [/^(?:IP|Host|HostName|BackendId)$/i, /^\S*$/],
 ];
 
-const byColumn = new Map(
-  cells.flatMap(([normal, all]) => all.split(/\s+/).map((name) => [name.toLowerCase(), normal])),
-);
-
-/** Whether this is what the column shows in a cluster that is well. */
-export function isNormal(column: string, cell = ''): boolean {
-  return byColumn.get(column.replace(' ', '').toLowerCase())?.test(cell) ?? false;
+/** What this column shows in a cluster that is well; undefined if it is not checked. */
+export function normalIn(column: string): RegExp | undefined {
+  return cells.find(([columns]) => columns.test(column))?.[1];
 }

@@ -1,5 +1,3 @@
-import { profiles } from '../../../model/profile.ts';
-import { configOf } from '../../../model/replication/config.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { memoized } from '../../../model/util/memo.ts';
 import {
@@ -7,7 +5,6 @@ import {
   type Evidence,
   type Home,
   has,
-  intervalName,
   isOpen,
   lastWith,
   latestIn,
@@ -16,107 +13,134 @@ import {
   type Row,
   rowsWith,
   type Sheet,
-  settingOf,
   sharesData,
   tabletOfPath,
   UNNAMED,
   versionOf,
   ZONES_MS,
 } from '../evidence/index.ts';
+import type { Examination } from '../forecast/examine.ts';
 import type { Quote } from '../problem.ts';
+import { throttlesIn } from '../problems/delays.ts';
 import { reasonOf } from '../problems/obstacles.ts';
 import { REPORTED_MS, silentMsOf, zoneMsOf } from '../problems/reachability.ts';
 import { isUnfinished } from '../problems/snapshots.ts';
 import { hostsLeft } from '../problems/tabletWords.ts';
-import { isNormal } from './normalCells.ts';
+import { normalIn } from './normalCells.ts';
 
-/** What rows are judged by. `well` are the tablets in which the model has found nothing wrong. */
-export type Known = Evidence & { readonly well: ReadonlySet<number> };
+/** What rows are judged by. */
+export type Known = Evidence & Pick<Examination, 'well' | 'uncounted'>;
 
-/** What a row must be beyond normal cells. Each test is named by the columns that show why it has failed. */
-type Tests = Readonly<Record<string, (row: Row, known: Known) => boolean>>;
+/** A test of a row, what it means if the row fails it, and the columns that show why. */
+type Test = readonly [passes: Passes, sign: string, shown: string];
+type Passes = (row: Row, known: Known) => boolean;
 
 /** The columns that tell a view, its tests, and the columns that only these judge. */
-type View = readonly [columns: readonly string[], tests?: Tests, judged?: RegExp];
+type View = readonly [columns: readonly string[], tests: readonly Test[], judged?: RegExp];
 
-const ofNodes: Tests = {
-  'AvailCapacity|TotalCapacity': hasRoom,
-  'Role|ClusterId|ReplayedJournalId|LastHeartbeat|Version': keepsUp,
-  'LastStartTime|StartTime|LastHeartbeat|TotalCapacity': ifCopied(isSteady),
-  'LastHeartbeat|Status': hasReported,
-  'TabletNum|DataUsedCapacity': ifCopied(holdsData),
-};
+const room: Test = [hasRoom, 'less than a tenth of the space is free', 'AvailCapacity|TotalCapacity'];
+const hosts: Test = [hasHosts, 'more replicas are wanted than there are hosts', 'ReplicationNum|Table'];
 
-const ofReplicas: Tests = {
-  'BackendId|Version|LstSuccessVersion|CommittedVersion': isWellReplica,
-  'BackendId|Version|RowCount': ifCopied(fitsPartitions),
-  'BackendId|DataSize|RowCount|Checksum': isLikeTwins,
-};
-
-/** The first that fits counts. No row of any other view is normal. */
-const views: readonly View[] = [
-  [['Alive', 'BackendId|ComputeNodeId|Role'], ofNodes],
-  [['RootPath', 'State', 'AvailCapacity', 'TotalCapacity'], { 'AvailCapacity|TotalCapacity': hasRoom }],
-  [['UnhealthyTabletNum'], { 'TabletNum|ReplicaNum|CloningTabletNum': ifCopied(addsUp) }],
-  [['UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|current_version()']],
-  [['Graph|CapCoeff'], { ReplicaNum: ifCopied(isOfListedBackend) }],
-  [['TabletId', 'State', 'Type|ErrMsg|DestBe|OrigPrio'], { Finished: isHarmlessTask }, /^(?:State|Status|ErrMsg)$/i],
-  [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], ofReplicas],
-  [['TableName|PartitionName', 'State'], { ReplicationNum: hasHosts }],
-  [['Create Table'], { Table: hasHosts }],
-  [['VISIBLE_VERSION', 'NEXT_VERSION'], { 'VISIBLE_VERSION|NEXT_VERSION': ifCopied(isPublished) }],
-  [['Key', 'Value'], { Key: ifCopied(isUsualSetting) }, /^Value$/i],
-  [['AvailSlots', 'TotalSlots'], { AvailSlots: ifCopied((row) => row.id('AvailSlots') === row.id('TotalSlots')) }],
-  [
-    ['Item', 'Number'],
-    { Number: (row) => row.id('Number') === 0 || !/pending|running|repair/.test(`${row.text('Item')}`) },
-  ],
-  [['SNAPSHOT_NAME|JOB_ID', 'STATE'], { CREATED_TIME: isHarmlessJob }, /^(?:STATE|ERROR_MESSAGE|DETAIL_INFO)$/i],
-  [
-    ['SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME'],
-    { SNAPSHOT_NAME: ifCopied(isOfNewestJob), STORAGE_VOLUME: isOnListedVolume },
-  ],
-  [['now()|current_timestamp()'], { 'now()': fitsHeartbeats }],
+const ofNodes: readonly Test[] = [
+  room,
+  [keepsUp, 'a node lags or differs from the others', 'Role|ClusterId|ReplayedJournalId|LastHeartbeat|Version'],
+  [ifCopied(isSteady), 'a node has just started, or its disks have changed', 'LastStartTime|StartTime|TotalCapacity'],
+  [hasReported, 'a tablet report is late, or is shown in another time zone', 'LastHeartbeat|Status'],
+  [ifCopied(holdsData), 'a backend has no data, or data without tablets', 'TabletNum|DataUsedCapacity'],
 ];
 
+const ofReplicas: readonly Test[] = [
+  [isWellReplica, 'a tablet may lack a replica or a version', 'BackendId|Version|LstSuccessVersion|CommittedVersion'],
+  [ifCopied(fitsPartitions), 'a replica does not fit its partition', 'BackendId|Version|RowCount'],
+  [isLikeTwins, 'replicas of one version differ', 'BackendId|DataSize|RowCount|Checksum'],
+];
+
+const ofSnapshots: readonly Test[] = [
+  [ifCopied(isOfNewestJob), 'a snapshot is not that of the newest job', 'SNAPSHOT_NAME'],
+  [isOnListedVolume, 'the volume of a snapshot is not listed', 'STORAGE_VOLUME'],
+];
+
+/** The first that fits counts. Of any other view only single cells are checked. */
+const views: readonly View[] = [
+  [['Alive', 'BackendId|ComputeNodeId|Role'], ofNodes],
+  [['RootPath', 'State', 'AvailCapacity', 'TotalCapacity'], [room]],
+  [['UnhealthyTabletNum'], [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum']]],
+  [['UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|Balanced|current_version()'], []],
+  [['Graph|CapCoeff'], [[ifCopied(isOfListedBackend), 'a backend is not in the list of backends', 'ReplicaNum']]],
+  [
+    ['TabletId', 'State', 'Type|ErrMsg|DestBe|OrigPrio'],
+    [[isHarmlessTask, 'a task has not succeeded', 'Finished']],
+    /^(?:State|Status|ErrMsg)$/i,
+  ],
+  [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], ofReplicas],
+  [['ReplicationNum|Create Table|PartitionType'], [hosts]],
+  [
+    ['VISIBLE_VERSION', 'NEXT_VERSION'],
+    [[ifCopied(isPublished), 'a version is not visible yet', 'VISIBLE_VERSION|NEXT_VERSION']],
+  ],
+  [['Key', 'Value'], [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']]],
+  [['AvailSlots', 'TotalSlots'], [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']]],
+  [['Item', 'Number'], [[countsNoWork, 'the scheduler has tasks or hints', 'Number']]],
+  [
+    ['SNAPSHOT_NAME|JOB_ID', 'STATE'],
+    [[isHarmlessJob, 'a job has not succeeded', 'CREATED_TIME']],
+    /^(?:STATE|ERROR_MESSAGE|DETAIL_INFO)$/i,
+  ],
+  [['SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME'], ofSnapshots],
+  [['now()|current_timestamp()'], [[fitsHeartbeats, 'no time zone explains the age of the heartbeats', 'now()']]],
+];
+
+function viewOf(sheet: Sheet): View | undefined {
+  return views.find(([columns]) => has(sheet, ...columns));
+}
+
+/** Whether it has rows of a view for which there are no rules. */
+export function isUnknown(sheet: Sheet): boolean {
+  return sheet.rows.length > 0 && viewOf(sheet) === undefined;
+}
+
 /** A cluster moves on between the kit's questions, and can be asked again. Whoever pastes a row means something by it. */
-function ifCopied(test: Tests[string]): Tests[string] {
+function ifCopied(test: Passes): Passes {
   return (row, known) => !known.isCopied || test(row, known);
 }
 
-const plainStatements = [
-  /^SHOW (?:BACKENDS|FRONTENDS|COMPUTE NODES|STORAGE VOLUMES|[A-Z ]+ BLACKLIST|PROC ?\S+|TABLET \d+|CREATE TABLE \S+)$/i,
-  /^(?:ADMIN )?SHOW (?:TABLETS?|PARTITIONS|REPLICA \w+) FROM \S+(?: PARTITION ?\([^()]*\))?$/i,
-  /^ADMIN SHOW (?:FRONTEND CONFIG(?: LIKE \S+)?|AUTOMATED CLUSTER SNAPSHOT)$|^SELECT (?:NOW|CURRENT_\w+)\(\)$/i,
-  /^SELECT (?:\*|[\w`]+(?: ?, ?[\w`]+)*) FROM \S*(?:cluster_snapshot\w+|partitions_meta)`?(?: ORDER BY \w+(?: \w+SC)?)?$/i,
-];
-
-/** Whether it shows a view as it is: without a filter, a limit or an expression. */
-export function isPlainStatement(sql: string): boolean {
-  return plainStatements.some((plain) => plain.test(sql.replace(/\s+/g, ' ')));
+/** The lists on which the verdict rests must be shown as they are: without a filter, a limit or an expression. */
+function mayHideRows(sheet: Sheet): boolean {
+  const plain = /^(?:SHOW (?:\w+|COMPUTE NODES|PROC ?\S+)|SELECT [\w`*, ]+ FROM \S+(?: ORDER BY \w+(?: \w+SC)?)?)$/i;
+  const { names, places, isWhole, sql } = sheet;
+  const isPlain = isWhole && names.length === places.size && (!sql || plain.test(sql.replace(/\s+/g, ' ')));
+  return !isPlain && has(sheet, 'Alive|UnhealthyTabletNum|SNAPSHOT_NAME|JOB_ID');
 }
 
 const secret = /^value$|secret|passw|pwd|token|credential|.key$|params|properties/i;
 
-/** The rows of an answer that nothing vouches for. Each has its first cell and those that are not normal, or else its first few. */
-export function unvouchedIn(sheet: Sheet, known: Known): readonly Quote[] {
-  const [columns, tests = {}, judged] = views.find(([each]) => has(sheet, ...each)) ?? [];
-  const { names, isWhole, sql } = sheet;
-  const isPlain =
-    columns !== undefined &&
-    isWhole &&
-    names.length === sheet.places.size &&
-    (sql === undefined || isPlainStatement(sql));
-  const checked = columns === undefined ? [] : names.filter((name) => !judged?.test(name));
-  return sheet.rows.flatMap((row) => {
-    const failed = Object.entries(tests).flatMap(([shown, test]) => (test(row, known) ? [] : shown.split('|')));
-    const odd = [...checked.filter((name) => !isNormal(name, row.text(name))), ...failed];
-    if (isPlain && odd.length === 0) return [];
-    const shown = names.filter(
-      (name, nth) => nth < (odd.length > 0 ? 1 : 5) || odd.includes(name) || judged?.test(name),
-    );
-    return { row, columns: shown.filter((name) => !secret.test(name)) };
+/** A row that may show trouble, and what about it does. */
+export type Sign = Quote & { readonly sign: string };
+
+/** The signs of trouble in an answer. Each row has its first cell and those that show the sign. */
+export function signsIn(sheet: Sheet, known: Known): readonly Sign[] {
+  const [, ofRows = [], judged] = viewOf(sheet) ?? [];
+  const ofCells = sheet.names.flatMap((name): Test[] => {
+    const normal = judged?.test(name) ? undefined : normalIn(name);
+    return normal ? [[(row) => normal.test(row.text(name) ?? ''), `${name} has an unusual value`, name]] : [];
   });
+  const isWhole = !mayHideRows(sheet);
+  const tests: readonly Test[] = [...ofCells, ...ofRows, [() => isWhole, 'the list is filtered or cut', '']];
+  return sheet.rows.flatMap((row) => {
+    const failed = tests.filter(([passes]) => !passes(row, known));
+    if (failed[0] === undefined) return [];
+    const odd = failed.flatMap(([, , shown]) => shown.split('|'));
+    const shown = sheet.names.filter((name, nth) => nth === 0 || odd.includes(name) || judged?.test(name));
+    return { row, sign: failed[0][1], columns: shown.filter((name) => !secret.test(name)) };
+  });
+}
+
+function hasAllSlots(row: Row): boolean {
+  return row.id('AvailSlots') === row.id('TotalSlots');
+}
+
+function countsNoWork(row: Row): boolean {
+  return row.id('Number') === 0 || !/pending|running|repair/.test(`${row.text('Item')}`);
 }
 
 /** Releases show one byte for no disk. */
@@ -139,11 +163,16 @@ function keepsUp(row: Row): boolean {
   return isLed === true && isAlike && behind < 1_000 && heardMs - (row.moment('LastHeartbeat') ?? 0) < 60_000;
 }
 
-/** A paste cannot show whether a node stays up that has only just started, or that has started or changed its disks between two lists. */
+/** Whether a node has started within the last five minutes. */
+export function isNew(row: Row): boolean {
+  return Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime')) < REPORTED_MS;
+}
+
+/** A node that has just started beside older ones may have crashed. So may one that differs between two lists. */
 function isSteady(row: Row, { backends }: Known): boolean {
   const latest = backends.find(({ id }) => id === row.id('BackendId'))?.row ?? row;
-  const isNew = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime')) < REPORTED_MS;
-  return !isNew && areAlike([row, latest], 'LastStartTime', 'TotalCapacity');
+  const isAlone = isNew(row) && !(backends.length > 0 && backends.every((each) => isNew(each.row)));
+  return !isAlone && areAlike([row, latest], 'LastStartTime', 'TotalCapacity');
 }
 
 /** In a paste, another time zone looks the same as reports that have stopped. */
@@ -155,9 +184,11 @@ const showsData = memoized(({ sheets }: Known) =>
   rowsWith(sheets, 'RowCount|DataUsedCapacity').some((row) => row.bytes('RowCount', 'DataUsedCapacity')),
 );
 
-/** Replicas without any data look the same as a disk that is not mounted. */
+/** Replicas without any data look the same as a disk that is not mounted, and data without replicas as lost metadata. */
 function holdsData(row: Row, known: Known): boolean {
-  return row.bytes('DataUsedCapacity') !== 0 || sharesData(known.backends) || !showsData(known);
+  const bytes = row.bytes('DataUsedCapacity');
+  if (bytes === undefined || sharesData(known.backends)) return true;
+  return bytes === 0 ? !showsData(known) : row.id('TabletNum') !== 0;
 }
 
 /** Each tablet has a replica, each replica a host of its own, and each clone a task. */
@@ -176,9 +207,13 @@ function addsUp(row: Row, known: Known): boolean {
   );
 }
 
-function fitsHeartbeats(row: Row, { sheets }: Known): boolean {
+/** Time zones differ by half hours, and a few minutes pass between two statements. */
+function fitsHeartbeats(row: Row, { sheets, isCopied }: Known): boolean {
   const nowMs = row.moment('now()', 'current_timestamp()') ?? 0;
-  return Math.abs(nowMs - (latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat') ?? nowMs)) <= ZONES_MS;
+  const nodes = rowsWith(sheets, 'LastHeartbeat');
+  const ageMs = nowMs - (latestIn(nodes, 'LastHeartbeat') ?? nowMs);
+  const areLater = isCopied && nodes.some(({ sheet }) => sheet.line > row.sheet.line);
+  return Math.abs(ageMs) <= ZONES_MS && !(areLater && (ageMs + REPORTED_MS) % (HOUR_MS / 2) > 2 * REPORTED_MS);
 }
 
 function isOfListedBackend(row: Row, { backends }: Known): boolean {
@@ -256,9 +291,12 @@ function isHarmlessTask(row: Row, { tasks, isCopied }: Known): boolean {
   return !isCopied || isMadeGood || task.message === 'tablet is healthy' || task.agoMs > HOUR_MS;
 }
 
-function isUsualSetting(row: Row, { config }: Known): boolean {
-  const usual = settingOf(configOf(profiles[config.name]), row.text('Key') ?? '');
-  return row.text('Key') === intervalName || row.text('Value') === usual;
+function isHarmlessSetting(row: Row, known: Known): boolean {
+  const harmful =
+    /(?:disable_(?:balance|colocate_balance|tablet\w+|load_job)|empty_tablet|always_force\w+)=true$|balancing_tablets=0$/i;
+  return (
+    !harmful.test(`${row.text('Key')}=${row.text('Value')}`) && !throttlesIn(known).some((each) => each.row === row)
+  );
 }
 
 const newestFinishedIn = memoized(({ rows }: Sheet) =>

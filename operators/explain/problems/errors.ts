@@ -31,7 +31,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
       clauses: ['R02', 'R03'],
       outlook: {
         ends: 'unknown',
-        text: 'The load has changed nothing. Try it again: that shows whether the fault lasts.',
+        text: 'The next load shows whether the fault lasts.',
       },
       remedies: [[mending(backends)]],
       backends,
@@ -96,7 +96,9 @@ export function errorFindings(
   // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
     past &&
-      `The other answers do not show what the error in line ${past.line} complains of. It may have passed, so try again: ${past.text}`,
+      (past.complaint === 'invisible'
+        ? `The load in line ${past.line} was committed, and no version that is shown waits any more. Do not send it again.`
+        : `The other answers do not show what the error in line ${past.line} complains of. It may have passed. Quoted: "${past.text}"`),
     unknown &&
       `The kit has no rule for the error in line ${unknown.line}. It can only tell whether backends and replicas are well.`,
   ];

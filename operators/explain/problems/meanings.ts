@@ -75,6 +75,13 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     why: tabletRules['load-not-published'].why,
     asks: [ask.backends, ask.versions],
   },
+  'running loads': {
+    harm: 'unwritable',
+    what: 'a load was refused, because its database has reached the limit of running transactions',
+    why: 'Committed loads count until they are visible. If they fill the limit, a higher limit does not help.',
+    asks: [ask.backends, ask.versions],
+    followsFrom: ['load-not-published'],
+  },
   unwritable: {
     harm: 'unwritable',
     what: 'a load has missed its write quorum',

@@ -42,7 +42,8 @@ function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readon
   const { backends, sheets } = evidence;
   const living = idsOf(backends.filter(({ alive }) => alive));
   return asks.flatMap((each) => {
-    if (each === 'replicas') return ask.replicas(evidence, tablets.slice(0, 1));
+    if (each === 'replicas')
+      return tablets.slice(0, 1).flatMap((id) => [...ask.replicas(evidence, [id]), ...ask.partition(evidence, id)]);
     if (each === 'disks') return living.slice(0, 3).map(ask.disks);
     if (each === ask.backends) return ask.unseenBackends(evidence);
     return each === ask.computeNodes && computeNodesIn(sheets).length > 0 ? [] : [each];
@@ -54,6 +55,11 @@ type Detail = (evidence: Evidence, message: Message, problem: Problem) => Partia
 const details: Partial<Record<Complaint, Detail>> = {
   placement: placementDetail,
   'node not found': nodeDetail,
+  'running loads': (evidence, _message, { why }) => {
+    const dead = idsOf(evidence.backends.filter(({ alive }) => !alive));
+    const waiting = `${why} Those that need a dead backend for their quorum wait for it, and ${backendsThat(dead, 'is')} dead.`;
+    return dead.length === 0 ? {} : { why: waiting, remedies: [[revival(evidence, dead)]] };
+  },
   'no backend': withoutBackends,
   'no space': withoutBackends,
   'too few stay': (_evidence, { text }) => {

@@ -174,7 +174,7 @@ export const tabletRules = {
     clauses: ['R09'],
   },
   'load-not-published': {
-    why: 'A committed load becomes visible when as many replicas of each tablet have published it as the write quorum asks for. Later loads of the partition wait behind it. It is never given up, and its data is not lost.',
+    why: 'A committed load becomes visible when as many replicas of each tablet have published it as the write quorum asks for. Later loads of the partition wait behind it, and fill the limit of running transactions, so that a higher limit does not help. It is never given up.',
     clauses: ['R02', 'R03'],
   },
   'backend-dead': {

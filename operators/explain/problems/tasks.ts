@@ -248,9 +248,11 @@ function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: O
   const ends = failed.map(({ row, destination }) => (timesOut ? [destination] : [row.id('SrcBe'), destination]));
   const [backends, others] = suspectsOf(ends);
   const verb = `${agreeing(failed.length, 'has')} ${timesOut ? 'timed out' : 'failed'}`;
-  const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : 'from or to'} ${backendsText(backends)}`;
+  const isLocal = failed.every(({ row, destination }) => row.id('SrcBe') === destination);
+  const relation = isLocal ? 'between the disks of' : 'from or to';
+  const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : relation} ${backendsText(backends)}`;
   const lead = areMoves(obstacles) ? 'balancing gets nowhere: ' : '';
-  const what = `${lead}${counted(failed.length, 'clone')} of ${tabletsText(ids)} ${verb}${where}`;
+  const what = `${lead}${counted(failed.length, areMoves(obstacles) ? 'move' : 'clone')} of ${tabletsText(ids)} ${verb}${where}`;
   const why = `A backend copies the replica, and reports when it is done. If it ${timesOut ? 'has not reported within the timeout' : 'reports an error'}, the task is given up, and the checker makes a new one. Only the backend knows more.`;
   const base = { quotes, what, why, clauses: ['R10', 'R28'], backends } as const;
   const hasSuccess = allTasks(evidence).some(({ state, ranMs }) => state === 'FINISHED' && ranMs !== undefined);

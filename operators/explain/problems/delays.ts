@@ -1,0 +1,85 @@
+import { profiles } from '../../../model/profile.ts';
+import { configOf } from '../../../model/replication/config.ts';
+import { grouped } from '../../../model/util/lists.ts';
+import { allTasks, type Evidence, settingOf } from '../evidence/index.ts';
+import { advised, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
+import { settingStep } from '../remedies.ts';
+import { backendsText, distinct, listed, tabletsText } from '../words.ts';
+
+/* What keeps repairs and moves from ending, although each of their tasks succeeds. */
+
+/** Copies of one tablet to one disk are no accident if there are so many within an hour, and the last is recent. */
+const REPEATED = { times: 3, withinMs: 3_600_000, lastMs: 600_000 };
+
+/** Adds the tablets that are copied to the same disk again and again. No problem with those is said to end by itself. */
+export function withRepeats(evidence: Evidence, problems: readonly Problem[]): readonly Problem[] {
+  const explained = tabletsTold(problems.filter(({ outlook }) => outlook.ends === 'not by itself'));
+  const copies = grouped(allTasks(evidence), ({ state, agoMs, tabletId, isMove, destination, row }) =>
+    state === 'FINISHED' && agoMs < REPEATED.withinMs && destination !== undefined && !explained.has(tabletId)
+      ? [tabletId, isMove, destination, row.text('DestPath')].join()
+      : undefined,
+  );
+  const series = [...copies.values()].filter(
+    (same) => same.length >= REPEATED.times && same.some(({ agoMs }) => agoMs < REPEATED.lastMs),
+  );
+  const repeats = [...grouped(series.flat(), ({ isMove }) => (isMove ? 'moved' : 'repaired'))].map(
+    ([verb, tasks]): Problem => {
+      const tablets = distinct(tasks.map(({ tabletId }) => tabletId));
+      const backends = distinct(tasks.flatMap(({ destination }) => destination ?? []));
+      const { harm, why, advice } = repeating[verb];
+      const what = `within an hour the scheduler has ${verb} ${tabletsText(tablets)} ${tasks.length} times, on ${backendsText(backends)}`;
+      const quotes = quotesOf(tasks.slice(-3), 'TabletId|Type|SrcBe|DestBe|Finished|VisibleVer');
+      return { ...asking(), harm, what, why, quotes, remedies: advised(advice), tablets, backends };
+    },
+  );
+  const repeated = tabletsTold(repeats);
+  const isHit = ({ tablets = [], outlook }: Problem) =>
+    outlook.ends === 'by itself' && tablets.some((id) => repeated.has(id));
+  return [...repeats, ...problems.map((each) => (isHit(each) ? { ...each, outlook: untold } : each))];
+}
+
+const repeating = {
+  moved: {
+    harm: 'uneven',
+    why: 'Each move succeeds, and a later one takes it back.',
+    advice: 'look for the reason of each move in fe.log of the leader; a higher threshold of the balancer may end them',
+  },
+  repaired: {
+    harm: 'weakened',
+    why: 'Each clone succeeds, but the replica never catches up: loads outrun it, or its backend fails to store them.',
+    advice: 'look for the tablet in be.WARNING of that backend, and pause its loads for the time of a clone',
+  },
+} as const;
+
+/** Each with the direction in which it slows repairs down. */
+const throttles = [
+  ['tablet_sched_max_scheduling_tablets', -1],
+  ['tablet_sched_slot_num_per_path', -1],
+  ['tablet_sched_checker_interval_seconds', 1],
+  ['tablet_sched_repair_delay_factor_second', 1],
+] as const;
+
+/** The settings that were shown, and make repairs slower than their defaults do. */
+export function throttlesIn({ settings, config }: Evidence) {
+  return throttles.flatMap(([name, direction]) => {
+    const [row, usual] = [settings.get(name), Number(settingOf(configOf(profiles[config.name]), name))];
+    const value = row?.whole('Value') ?? usual;
+    return row !== undefined && Math.sign(value - usual) === direction ? { name, row, value, usual } : [];
+  });
+}
+
+const ofRepairs: readonly Cause[] = ['repair-under-way', 'slots-busy', 'decommission-under-way', 'undecided'];
+
+/** A problem that waits for repairs names the settings that throttle them, and promises no time. */
+export function withThrottles(evidence: Evidence, problem: Problem): Problem {
+  const found = throttlesIn(evidence);
+  const { cause, harm, outlook, why, quotes = [], remedies = [] } = problem;
+  if (found.length === 0 || !ofRepairs.includes(cause) || harm === 'uneven' || quotes.length === 0) return problem;
+  const ends = outlook.ends === 'by itself' && found.some(({ value }) => value <= 0) ? 'unknown' : outlook.ends;
+  return {
+    ...problem,
+    why: `${why} Repairs are throttled: ${listed(found.map(({ name, value }) => `${name} is ${value}`))}.`,
+    outlook: ends === 'not by itself' ? outlook : { ends, text: 'No time can be told while repairs are throttled.' },
+    remedies: [...remedies, found.map(({ name, usual }) => settingStep('restore the default', name, usual))],
+  };
+}

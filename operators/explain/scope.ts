@@ -1,0 +1,85 @@
+import { counted } from '../../reports/text.ts';
+import { type Evidence, lastWith, rowsWith, type Snapshots, type Told, tooOld } from './evidence/index.ts';
+import { isNew, isUnknown } from './guards/normalRows.ts';
+import type { Problem } from './problem.ts';
+import { hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
+
+/* How far an explanation goes: what it has seen and checked, and what it warns of. */
+
+/** What the answers have shown. */
+export function seenIn(
+  { backends, disks, tablets, tasks, statistic }: Evidence,
+  snapshots: Snapshots | undefined,
+): readonly string[] {
+  const some = (count: number, noun: string, before = ''): readonly string[] =>
+    count === 0 ? [] : [`${before}${counted(count, noun)}`];
+  return [
+    ...some(backends.length, 'backend'),
+    ...some(disks.length, 'disk'),
+    ...(statistic.tablets === undefined ? [] : [`the statistic of ${counted(statistic.tablets, 'tablet')}`]),
+    ...some(tablets.size, 'tablet', 'the replicas of '),
+    ...some(tasks.size, 'tablet', 'the tasks of '),
+    ...some(snapshots?.jobs?.length ?? 0, 'snapshot job'),
+    ...some(snapshots?.listed?.length ?? 0, 'snapshot'),
+  ];
+}
+
+/** For an explanation that has found nothing: the checks that have passed, and what was not looked at. */
+export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, { tabletId }: Told) {
+  const { sheets, statistic, tablets, lists, catalog, disks } = evidence;
+  const isAll = tabletId === undefined;
+  const checks: readonly (readonly [isMade: boolean, passed: string, subject: string])[] = [
+    [true, 'the listed nodes are alive', 'nodes'],
+    [lastWith(sheets, 'Alive', 'Role') !== undefined, 'the frontends keep up with one leader', 'frontends'],
+    [disks.length > 0, 'the listed disks are online and have room', 'single disks'],
+    [statistic.tablets !== undefined, 'the statistic counts no unhealthy tablet', 'the statistic of all tablets'],
+    [tablets.size > 0, 'no listed replica is bad or lags', 'single replicas'],
+    [lists.has('history'), 'no listed repair or move keeps failing or repeating', 'the history of repairs and moves'],
+    [isAll && catalog.unpublished !== undefined, 'no listed partition has a load waiting', 'committed loads'],
+    [snapshots !== undefined, 'a recent snapshot job has finished', 'snapshots'],
+  ];
+  const unknown = sheets.filter(isUnknown).slice(0, 5);
+  return {
+    passed: checks.flatMap(([isMade, passed]) => (isMade ? passed : [])),
+    unchecked: [
+      ...checks.flatMap(([isMade, , subject]) => (isMade ? [] : subject)),
+      ...unknown.map(({ line, sql }) => `most of the answer ${evidence.isCopied ? `at line ${line}` : `to ${sql}`}`),
+      'the rows in tables, queries, compaction, most settings, and whether frontends and backends are of fitting releases',
+    ],
+  };
+}
+
+/** Errors after which a client may not know whether its load was committed. */
+const ofOpenLoads = [undefined, 'invisible', 'unwritable', 'publication', 'node lost', 'connection', 'no tablet'];
+
+/** Warnings, and where the kit's knowledge ends. */
+export function notesOn(
+  evidence: Evidence,
+  told: Told,
+  problems: readonly Problem[],
+  isHealthy: boolean,
+): readonly string[] {
+  const { backends, version, messages, sheets } = evidence;
+  const settings = rowsWith(sheets, 'Key', 'Value');
+  const notes = [
+    (problems.some(({ harm }) => harm === 'invisible') ||
+      messages.some(({ complaint }) => ofOpenLoads.includes(complaint))) &&
+      'Never send a load again before you have looked up its label, with SHOW LOAD or /api/DATABASE/get_load_state?label=LABEL. It may be committed, and under a new label its rows would be stored twice.',
+    settings.findLast((row) => row.text('Key') === 'recover_with_empty_tablet')?.flag('Value') === true &&
+      'recover_with_empty_tablet is on. If a backend returns without its disk, lost tablets are replaced by empty ones. Switch it off before you start a backend.',
+    backends.length > 0 &&
+      backends.every(({ row }) => isNew(row)) &&
+      'All backends have just started. If nobody has started them, be.out says why. Look again in five minutes.',
+    hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
+    told.profile === undefined &&
+      tooOld.test(version) &&
+      `The kit does not know release ${version}, and has used the rules of 3.4.`,
+    !isHealthy &&
+      hasLabels(evidence) &&
+      'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
+    isHealthy &&
+      backends[0]?.row.sheet.isComplete === false &&
+      'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
+  ];
+  return notes.filter((note) => note !== false);
+}
