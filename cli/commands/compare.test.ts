@@ -1,10 +1,13 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeComparison } from '../../reports/comparison/folder.ts';
-import { type Said, tabletproof } from '../testing/judging.ts';
+import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
+import { type Said, tabletproof, unwrapped } from '../testing/judging.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'tabletproof-compare-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -66,6 +69,59 @@ describe('a change', () => {
   });
 });
 
+test.each(['SIGINT', 'SIGTERM'] as const)(
+  'after %s the report has what was found',
+  { tags: 'long' },
+  async (signal) => {
+    const builds = ['--base', 'memory', '--target', 'memory:majority-of-even-is-half', '--suite', 'replication'];
+    const program = join(import.meta.dirname, '../../dist/cli/main.js');
+    const kit = spawn(process.execPath, [
+      program,
+      'compare',
+      ...builds,
+      '--length',
+      '20',
+      '--time',
+      '9m',
+      '--out',
+      at(signal),
+    ]);
+    kit.stderr.on('data', (text) => String(text).includes('Violation') && !kit.killed && kit.kill(signal));
+    kit.stdout.resume();
+    expect(await once(kit, 'exit')).toEqual([130, null]);
+    expect(JSON.parse(read(signal, 'comparison.json'))).toMatchObject({
+      verdict: 'violates',
+      reason: 'the comparison was interrupted',
+    });
+  },
+);
+
+describe.each(['f24a6a0', 'b0e3f2d'])('a base that the kit of %s has recorded', { tags: 'long' }, (commit) => {
+  const file = join(import.meta.dirname, `../../fixtures/comparison/bases/${commit}.json.gz`);
+
+  test('is compared', async () => {
+    expect(unwrapped(await compare(file, 'memory'))).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('record the base again'),
+    });
+    expect((await compare(file, 'memory:clones-take-1-second')).code).toBe(3);
+  });
+
+  test.each([
+    [1, 'unchanged'],
+    [5, 'unknown'],
+  ])('with %i of 5 scenarios that it has judged otherwise is %s', async (incomparable, verdict) => {
+    const base = readRecordedBase(file);
+    const broken = [{ property: 'WQ-3', kind: 'a former kind', message: '', index: 0 }];
+    writeRecordedBase(at('judged.json.gz'), {
+      ...base,
+      runs: base.runs.map((run, nth) => (nth < incomparable ? { ...run, broken } : run)),
+    });
+    const { out } = await compare(at('judged.json.gz'), 'memory', '--format', 'json');
+    expect(JSON.parse(out)).toMatchObject({ verdict, incomparable, runs: 5 - incomparable, changes: [] });
+  });
+});
+
 describe('a recorded base', { tags: 'long' }, () => {
   const file = at('base.json.gz');
   const edited = (from: string, to: string) => () => String(gunzipSync(readFileSync(file))).replace(from, to);
@@ -83,7 +139,7 @@ describe('a recorded base', { tags: 'long' }, () => {
   test.each([
     ['it is damaged', () => readFileSync(file).subarray(0, 500)],
     ['its checksum is wrong', edited('alive', 'dead')],
-    ['of tabletproof has recorded it, and this is', edited('"kit":"', '"kit":"9')],
+    ['has recorded it, in format 2', edited('"version":1', '"version":2')],
     ['it is no recorded base', () => 'null'],
   ])('is refused with: %s', async (message, content) => {
     writeFileSync(at('bad.json'), content());

@@ -126,19 +126,31 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   const chosen =
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
   const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
+  let isInterrupted = false;
+  const onInterrupt = (soFar: ComparisonResult, logs: readonly string[]): void => {
+    isInterrupted = true;
+    publish(soFar, logs, options, context);
+  };
   const session = new Session(
-    { ...request, fixedBugs: options.fixedBugs ? fixedBugs() : [], env: context.env },
+    { ...request, fixedBugs: options.fixedBugs ? fixedBugs() : [], env: context.env, onInterrupt },
     progress,
   );
   const found = await progress.during(() => session.run());
-  const result = {
-    ...found,
-    remarks: [...found.remarks, ...(session.logs.length > 0 ? [`logs: ${join(out, 'logs')}`] : [])],
-  };
-  writeComparison(out, result, session.logs);
-  print(context, options.format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
+  // An interrupt ends the builds, which the search takes for their failure.
+  if (!isInterrupted) publish(found, session.logs, options, context);
+  context.exitWith(isInterrupted ? exits.interrupted : exitCodes[found.verdict]);
+}
+
+function publish(
+  found: ComparisonResult,
+  logs: readonly string[],
+  { out, format }: CompareOptions,
+  context: Context,
+): void {
+  const result = { ...found, remarks: [...found.remarks, ...(logs.length > 0 ? [`logs: ${join(out, 'logs')}`] : [])] };
+  writeComparison(out, result, logs);
+  print(context, format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
   if (isOnGitHub(context)) tellGitHub(comparisonJobReport(result, out), context);
-  context.exitWith(exitCodes[result.verdict]);
 }
 
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Adapter, TargetError } from '../../adapters/adapter.ts';
 import { usableCores } from '../../adapters/cores.ts';
 import { logsOf } from '../../adapters/frontend/logs.ts';
@@ -92,18 +93,31 @@ export class Builds {
     );
   }
 
-  /** Does the work, and ends all builds. Its result, which is plain JSON, loses their secrets. */
-  async during<T>(work: () => Promise<T>): Promise<T> {
+  /** A result, which is plain JSON, without the secrets of the builds. */
+  async redacted<T>(result: T): Promise<T> {
+    return withoutSecrets(result, await this.#opened());
+  }
+
+  /**
+   * Does the work, and ends all builds. Its result loses their secrets.
+   * @param save called at an interrupt before the builds end, since a CI runner soon kills the process
+   */
+  async during<T>(work: () => Promise<T>, save = async (): Promise<void> => {}): Promise<T> {
     const close = async (): Promise<void> =>
       void (await Promise.all((await this.#opened()).map((each) => each.close())));
-    const release = onInterrupt(close);
+    const release = onInterrupt(() => save().finally(close));
+    const interrupt = (): boolean => process.emit('SIGINT');
+    process.once('SIGTERM', interrupt);
     try {
-      return withoutSecrets(await work(), await this.#opened());
+      // The handler begins to listen in the next turn, and builds in memory can show a finding before that.
+      await nextTurn();
+      return await this.redacted(await work());
     } catch (error) {
       if (error instanceof TargetError) error.message = withoutRealTime(error.message);
       throw error;
     } finally {
       await close().finally(release);
+      process.off('SIGTERM', interrupt);
       pinTo(this.#cores);
     }
   }

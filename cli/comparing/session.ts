@@ -40,6 +40,8 @@ export interface Request
   readonly timeMs: number | undefined;
   readonly out: string;
   readonly env: Io['env'];
+  /** Gets what has been found when the command is interrupted, and the logs so far. */
+  readonly onInterrupt: (result: ComparisonResult, logs: readonly string[]) => void;
 }
 
 type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
@@ -56,6 +58,9 @@ export class Session {
   readonly #request: Request;
   readonly #progress: Progress;
   readonly #remarks: string[] = [];
+  /** The result with replicas, once snapshots are compared. */
+  #earlier: ComparisonResult | undefined;
+  #soFar: ((reason: string) => ComparisonResult) | undefined;
 
   constructor(request: Request, progress: Progress) {
     this.#request = request;
@@ -77,6 +82,7 @@ export class Session {
       const share = kinds.length > 1 ? shares.replicas : 1;
       return { kinds, first: kinds.includes('replicas') ? await this.#compare(opened, 'replicas', share) : undefined };
     });
+    [this.#earlier, this.#soFar] = [first, undefined];
     const snapshots = () => this.#with(true, (opened) => this.#compare(opened, 'snapshots'));
     if (first === undefined) return snapshots();
     if (!kinds.includes('snapshots')) return first;
@@ -111,15 +117,32 @@ export class Session {
       `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,
     );
     try {
-      return await builds.during(async () => {
-        const [base, target] =
-          'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
-        return work({ base, target });
-      });
+      return await builds.during(
+        async () => {
+          const [base, target] =
+            'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
+          return work({ base, target });
+        },
+        () => this.#save(builds),
+      );
     } finally {
       this.logs.push(...builds.logs);
       this.#remarks.push(...(await builds.remarks()));
     }
+  }
+
+  async #save(builds: Builds): Promise<void> {
+    const reason = 'the comparison was interrupted';
+    const current = this.#soFar && (await builds.redacted(this.#soFar(reason)));
+    const found = this.#earlier && current ? mergedResults(this.#earlier, current) : (current ?? this.#earlier);
+    if (found === undefined) return;
+    const result = {
+      ...found,
+      reason,
+      verdict: verdictOf(found.changes, reason),
+      remarks: [...found.remarks, ...this.#remarks],
+    };
+    this.#request.onInterrupt(result, [...this.logs, ...builds.logs]);
   }
 
   /** @param kind keeps to its suites and accepted changes */
@@ -137,6 +160,9 @@ export class Session {
       suites: suites.filter((suite) => fits(isSharedDataSuite(suite))),
       accepted: accepted.filter(({ example }) => fits(example?.scenario.topology.sharedData !== undefined)),
       timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
+      onStart: (soFar) => {
+        this.#soFar = soFar;
+      },
       onFinding: (finding) => progress.found(finding),
       onActivity: (activity) =>
         progress.show(

@@ -16,6 +16,7 @@ import { type BrokenLaw, brokenLaws } from './laws.ts';
 import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
 import { Pauses } from './scenarios/pauses.ts';
 import { Build } from './traces/build.ts';
+import { OtherKit } from './traces/otherKit.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
 import { recordedTrace, type Trace, timelineOf } from './traces/trace.ts';
 import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
@@ -41,8 +42,10 @@ export interface Sides {
   readonly examiner: Examiner;
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
+  /** Present if another version of the kit has recorded the base. */
+  readonly otherKit?: OtherKit | undefined;
   /** Undefined when there are no more. */
-  run(number: number, coverage?: ChangeCoverage): Promise<Run | undefined>;
+  run(number: number, coverage?: ChangeCoverage): Promise<Run | 'incomparable' | undefined>;
 }
 
 /** @param endMs when shrinking must end */
@@ -96,13 +99,17 @@ function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pause
   };
 }
 
-function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBase, adapter: Adapter): Sides {
+function recorded(recording: RecordedBase, adapter: Adapter): Sides {
+  const { profile, suites, seed, runs, brokenLaws: laws, recordedBy } = recording;
+  const otherKit = recordedBy === undefined ? undefined : new OtherKit(recordedBy, recording);
+  // The reference and its mutants are part of the kit.
+  const isSameModel = recording.target === adapter.target && /^memory(?::|$)/.test(adapter.target);
   const target = buildOf(adapter, { profile: profileNamed(profile), suites });
   const remarks = [
     'the base is a recording: steps are not shrunk, deleted code is not measured, and a free choice can pass for a change',
   ];
   return {
-    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target), remarks },
+    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target), remarks, otherKit },
     lawsOfBase: async () => laws,
     run: async (number, coverage) => {
       const run = runs[number - 1];
@@ -111,7 +118,10 @@ function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBas
         coverage?.add('target', run, hits),
       );
       remarks.push(...untriedIn(`run ${number}`, trace));
-      return { number, scenario: run.scenario, base: recordedTrace(run), target: trace };
+      const [base, isSameBuild] = [recordedTrace(run), isSameModel || coverage?.files.length === 0];
+      const comparable =
+        otherKit === undefined ? trace : otherKit.comparable(run, { base, target: trace }, isSameBuild);
+      return comparable === undefined ? 'incomparable' : { number, scenario: run.scenario, base, target: comparable };
     },
   };
 }

@@ -21,6 +21,7 @@ const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 
  */
 export async function compareBuilds(options: ComparisonOptions): Promise<ComparisonResult> {
   const comparison = new Comparison(options);
+  options.onStart?.((reason) => comparison.result(new TargetError('unable', reason)));
   try {
     await comparison.search();
     await comparison.confirm();
@@ -60,6 +61,7 @@ class Comparison {
     for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs, sides.replayed)) {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
+      if (run === 'incomparable') continue;
       options.onActivity?.('examining');
       await this.#findings.add(run, () => !(this.#announce().some(isViolation) && options.bail === true));
       const isAnyFound = this.#announce().length > 0;
@@ -90,14 +92,16 @@ class Comparison {
     const { counts } = this.#findings;
     const { cycles, remarks } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : (this.#changes ?? this.#found());
-    const reason =
-      (error && withoutRealTime(error.message)) ?? (counts.commands === 0 ? 'no command was run' : undefined);
+    const { incomparable = 0, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
+    const idle = incomparable > 0 ? 'no scenario of the base can be compared: record it again' : 'no command was run';
+    const reason = (error && withoutRealTime(error.message)) ?? (counts.commands === 0 ? idle : undefined);
     const lapsed = accepted.filter((each) => !this.#holding.includes(each));
     return {
       verdict: verdictOf(changes, reason),
       ...(reason === undefined ? {} : { reason }),
       ...{ base: base.target, target: target.target, profile: this.#sides.target.profile.name, seed: this.#sides.seed },
       ...counts,
+      ...(incomparable > 0 && { incomparable }),
       changes,
       accepted: this.#holding,
       ...(this.#coverage && {
@@ -106,6 +110,7 @@ class Comparison {
       ...(cycles.length > 0 && { cycles }),
       remarks: [
         ...this.#sides.remarks,
+        ...ofKit,
         ...remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],

@@ -155,6 +155,8 @@ export interface RecordedBase {
   /** Only of a build that measures its coverage. */
   readonly code?: Code;
   readonly runs: readonly RecordedRun[];
+  /** The version of the kit that has recorded it, if that is not this one. */
+  readonly recordedBy?: string;
 }
 
 /** How much of the changed lines of one method has run. Each list has line numbers of its own build. */
@@ -219,6 +221,8 @@ export interface ComparisonOptions extends SearchOptions {
   readonly confirm?: boolean | undefined;
   /** Told of each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
   readonly onFinding?: (finding: Change) => void;
+  /** Called at the start with a function that gives the result so far, as if the search had ended early for this reason. */
+  readonly onStart?: (soFar: (reason: string) => ComparisonResult) => void;
   /** Told when other work than the search begins. */
   readonly onActivity?: (activity: 'examining' | 'confirming') => void;
 }
@@ -241,6 +245,8 @@ export interface ComparisonResult extends Both<string> {
   readonly cosmetic: number;
   /** Scenarios in which they parted by a free choice. */
   readonly freeChoices: number;
+  /** Scenarios of a recorded base that a change of the kit has made incomparable. They are not among `runs`. */
+  readonly incomparable?: number;
   /** The worst first. */
   readonly changes: readonly Change[];
   /** The acceptances that hold. */

@@ -18,7 +18,7 @@ export function writeRecordedBase(path: string, base: RecordedBase): void {
  * Reads what `writeRecordedBase` or `compare --record` has written.
  *
  * @throws MissingInputError when there is no such file or it cannot be read.
- * @throws DataError when it is damaged, or comes from another version of the kit.
+ * @throws DataError when it is damaged, or has an unknown format.
  */
 export function readRecordedBase(path: string): RecordedBase {
   return readBaseFile(path, exactVersion());

@@ -26,6 +26,8 @@ export function scopeLines(result: ComparisonResult): string[] {
     `${counted(runs, 'scenario')} with ${counted(commands, 'command')}${parted}`,
     cosmetic + freeChoices > 0 &&
       `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
+    result.incomparable !== undefined &&
+      `${counted(result.incomparable, 'more scenario')} could not be compared, because the kit has changed`,
     accepted.length > 0 && `accepted: ${[...new Set(accepted.map(({ kind }) => kind))].join('; ')}`,
     result.verdict === 'violates' && reason !== undefined && `the search ended early: ${reason}`,
     ...(result.code === undefined ? [] : codeLines(result.code)),

@@ -14,7 +14,6 @@ import {
   type Example,
   harms,
   type MethodCoverage,
-  type RecordedBase,
   type RecordedRun,
   type Symptom,
   severities,
@@ -182,6 +181,7 @@ const comparison = closed<ComparisonDocument>({
   compared: described('Commands up to the point at which the builds parted.', count),
   cosmetic: described('Scenarios that differed only in ids, wording, new columns or the order of rows.', count),
   freeChoices: described('Scenarios in which the builds parted by a free choice.', count),
+  incomparable: optional('Scenarios of a recorded base that a change of the kit has made incomparable.', count),
   changes: described('The worst first.', listOf(change)),
   accepted: described('The accepted changes that hold.', acceptances),
   code: optional('Where the code of two frontends differs.', codeChange),
@@ -198,9 +198,9 @@ const accepted = closed<AcceptedDocument>({
 const base = closed<BaseDocument>({
   kind: exactly('tabletproof-base'),
   version: exactly(1),
-  kit: described('The version of the kit. No other one reads the file.', words),
+  kit: described('The version of the kit.', words),
   sha256: described('Of `base` as compact JSON.', words),
-  base: closed<RecordedBase>({
+  base: closed<BaseDocument['base']>({
     target: words,
     profile: someOf<string>(profileNames),
     seed: integer(),
