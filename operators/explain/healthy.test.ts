@@ -6,6 +6,7 @@ import { type Exchange, type layouts, printed, transports, type typings } from '
 import { documentOf } from './document.ts';
 import { toldIn } from './evidence/session.ts';
 import { explain } from './explain.ts';
+import { inquire } from './inquiry.ts';
 import { explainedText, pasteOf } from './testing/reference.ts';
 
 /* Pastes of clusters that are well, and model-written changes after which nobody may call them healthy. */
@@ -317,4 +318,25 @@ test('a tablet is not called sound while its number of replicas is in doubt', ()
     explain({ ...toldIn(Buffer.from(text), readPasted('paste', Buffer.from(text))), tabletId: 50 });
   expect(about(tablets + alike).doubts).toMatchObject([{ text: expect.stringContaining('how many replicas') }]);
   expect(about(tablets + alike + partition(9)).verdict).toBe('healthy');
+});
+
+test.each([
+  ['a fresh commit and a view', '09:59:58', '', 'healthy'],
+  ['a load that stays committed', '09:50:00', 'NORMAL', 'problem'],
+  ['a table that stays in a schema change', '09:59:58', 'SCHEMA_CHANGE', 'unknown'],
+])('a cluster with healthy tablets is asked further, and shows %s', async (_name, committed, state, verdict) => {
+  const text =
+    tablets +
+    answer(
+      "SHOW PROC '/transactions/1/running'",
+      'TransactionId,TransactionStatus,CommitTime,ErrMsg',
+      `5,COMMITTED,2026-03-04 ${committed},waits`,
+    ) +
+    answer("SHOW PROC '/dbs/1'", 'TableId,TableName,State', `8,orders,${state}`);
+  const { answers } = readPasted('paste', Buffer.from(text));
+  const ask = async (asked: string) =>
+    answers.find(({ sql }) => sql === asked.replace(/\d+/, '1')) ?? {
+      error: { errno: 5203, message: 'Access denied' },
+    };
+  expect((await inquire({ ask, pause: async () => undefined })).explanation.verdict).toBe(verdict);
 });

@@ -50,7 +50,9 @@ export async function inquire(informant: Informant, wishes: Pick<Told, 'profile'
   for (const { statement } of detailQuestions(answers)) await send(statement);
   for (;;) {
     const explanation = explain({ ...wishes, answers });
-    const next = nextQuestions(explanation, answers).slice(0, MOST_STATEMENTS - answers.length);
+    const isQuiet = explanation.verdict === 'healthy' && wishes.tabletId === undefined;
+    const last = isQuiet ? ask.stuckWork(evidenceOf({ answers })) : [];
+    const next = nextQuestions(explanation, answers, last).slice(0, MOST_STATEMENTS - answers.length);
     if (next.length === 0) return { explanation, answers };
     if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
     for (const { statement } of next) await send(statement);
@@ -73,8 +75,12 @@ function sharesData(answers: readonly SessionAnswer[]): boolean {
   return answers.some(({ rows = [] }) => rows.some((row) => row[0] === 'run_mode' && row.includes('shared_data')));
 }
 
-/** One for each problem and doubt. Checks come only when no question is left. */
-function nextQuestions({ problems, doubts }: Explanation, answers: readonly SessionAnswer[]): readonly Question[] {
+/** One for each problem and doubt. Checks and the `last` ones come only when no question is left. */
+function nextQuestions(
+  { problems, doubts }: Explanation,
+  answers: readonly SessionAnswer[],
+  last: readonly Question[],
+): readonly Question[] {
   const times = (statement: string) => answers.filter(({ sql }) => sql === statement).length;
   const isOpen = ({ statement, isRepeated }: Question) => times(statement) < (isRepeated ? 2 : 1);
   const firstOpen = (own: readonly Question[] = []): readonly Question[] =>
@@ -83,6 +89,7 @@ function nextQuestions({ problems, doubts }: Explanation, answers: readonly Sess
       .filter(isOpen)
       .slice(0, 1);
   const asked = [...problems, ...doubts].flatMap((each) => firstOpen(each.questions));
-  const firsts = asked.length > 0 ? asked : problems.flatMap(({ checks }) => firstOpen(checks));
+  const firsts =
+    asked.length > 0 ? asked : problems.flatMap(({ checks }) => firstOpen(checks)).concat(last.filter(isOpen));
   return [...new Map(firsts.map((question) => [question.statement, question])).values()];
 }

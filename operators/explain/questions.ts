@@ -137,6 +137,15 @@ export function tableStates({ statistic: { rows } }: Evidence): readonly Questio
   return ids.length > 3 ? [] : ids.map((id) => proc(`/dbs/${id}`, 'whether its tables are being altered'));
 }
 
+/** What can be stuck while all tablets are healthy. Unlike `versions`, these need no right on the tables. */
+export function stuckWork({ statistic: { rows } }: Evidence): readonly Question[] {
+  const ids = rows.flatMap((row) => ((row.id('TabletNum') ?? 0) > 0 ? (row.id('DbId') ?? []) : []));
+  return ids.flatMap((id) => [
+    proc(`/transactions/${id}/running`, 'whether a committed load waits'),
+    proc(`/dbs/${id}`, 'whether its tables are being altered'),
+  ]);
+}
+
 export function quorum(evidence: Evidence, id: number): readonly Question[] {
   const table = tableOf(homeOf(evidence, id));
   if (table === undefined) return homeQuestions(id);

@@ -27,7 +27,7 @@ export function seenIn(
 /** For an explanation that has found nothing: the checks that have passed, and what was not looked at. */
 export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, { tabletId }: Told) {
   const { sheets, statistic, tablets, lists, catalog, disks } = evidence;
-  const isAll = tabletId === undefined;
+  const showsLoads = catalog.unpublished !== undefined || sheets.some(({ path }) => path?.endsWith('/running'));
   const checks: readonly (readonly [isMade: boolean, passed: string, subject: string])[] = [
     [true, 'the listed nodes are alive', 'nodes'],
     [lastWith(sheets, 'Alive', 'Role') !== undefined, 'the frontends keep up with one leader', 'frontends'],
@@ -35,7 +35,8 @@ export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, {
     [statistic.tablets !== undefined, 'the statistic counts no unhealthy tablet', 'the statistic of all tablets'],
     [tablets.size > 0, 'no listed replica is bad or lags', 'single replicas'],
     [lists.has('history'), 'no listed repair or move keeps failing or repeating', 'the history of repairs and moves'],
-    [isAll && catalog.unpublished !== undefined, 'no listed partition has a load waiting', 'committed loads'],
+    [tabletId === undefined && showsLoads, 'no listed load has long waited to become visible', 'committed loads'],
+    [lastWith(sheets, 'TableId', 'State') !== undefined, 'no listed table is being altered', 'the states of tables'],
     [snapshots !== undefined, 'a recent snapshot job has finished', 'snapshots'],
   ];
   const unknown = sheets.filter(isUnknown).slice(0, 5);

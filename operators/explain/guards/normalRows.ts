@@ -73,7 +73,17 @@ const views: readonly View[] = [
     /^(?:State|Status|ErrMsg)$/i,
   ],
   [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], ofReplicas],
-  [['ReplicationNum|Create Table|PartitionType'], [hosts]],
+  [
+    ['TableId', 'State'],
+    [[isUnaltered, 'a table is being altered or restored; if that lasts, its job may be stuck', 'TableName']],
+    /^State$/i,
+  ],
+  [
+    ['TransactionStatus'],
+    [[ifCopied(isUnderWay), 'a load has failed or is not visible', '']],
+    /^(?:TransactionStatus|ErrMsg)$/i,
+  ],
+  [['ReplicationNum|Create Table'], [hosts]],
   [
     ['VISIBLE_VERSION', 'NEXT_VERSION'],
     [[ifCopied(isPublished), 'a version is not visible yet', 'VISIBLE_VERSION|NEXT_VERSION']],
@@ -133,6 +143,15 @@ export function signsIn(sheet: Sheet, known: Known): readonly Sign[] {
     const shown = sheet.names.filter((name, nth) => nth === 0 || odd.includes(name) || judged?.test(name));
     return { row, sign: failed[0][1], columns: shown.filter((name) => !secret.test(name)) };
   });
+}
+
+/** A view has no state. */
+function isUnaltered(row: Row): boolean {
+  return /^(?:NORMAL|N\/A|)$/.test(row.text('State') ?? '');
+}
+
+function isUnderWay(row: Row): boolean {
+  return /^(?:PREPARE|VISIBLE)$/.test(row.text('TransactionStatus') ?? '');
 }
 
 function hasAllSlots(row: Row): boolean {

@@ -51,13 +51,14 @@ function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Questi
   return [...ask.status(home), ...(shown === undefined ? [] : ask.quorum(evidence, shown.id))];
 }
 
-function lateTransactions({ sheets, backends }: Evidence): readonly Row[] {
+function lateTransactions({ sheets, backends, isCopied }: Evidence): readonly Row[] {
   const rows = rowsWith(sheets, 'TransactionId|TxnId', 'TransactionStatus|TxnStatus');
   const nowMs =
     latestIn([...rows, ...backends.map(({ row }) => row)], 'LastHeartbeat', 'PrepareTime', 'CommitTime') ?? 0;
   return rows.filter((row) => {
     const isLate =
-      row.text('ErrMsg') !== undefined || nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS;
+      (isCopied && row.text('ErrMsg') !== undefined) ||
+      nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS;
     return row.text('TransactionStatus', 'TxnStatus') === 'COMMITTED' && isLate;
   });
 }
