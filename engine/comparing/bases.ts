@@ -101,7 +101,8 @@ function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pause
 
 function recorded(recording: RecordedBase, adapter: Adapter): Sides {
   const { profile, suites, seed, runs, brokenLaws: laws, recordedBy } = recording;
-  const otherKit = recordedBy === undefined ? undefined : new OtherKit(recordedBy, recording);
+  const otherKit =
+    recordedBy === undefined ? undefined : new OtherKit(recordedBy, recording, adapter.stepping !== undefined);
   // The reference and its mutants are part of the kit.
   const isSameModel = recording.target === adapter.target && /^memory(?::|$)/.test(adapter.target);
   const target = buildOf(adapter, { profile: profileNamed(profile), suites });

@@ -79,5 +79,19 @@ export async function changeCoverageOf({ base, target }: ComparisonOptions): Pro
     'mode' in base ? base.stepping?.code?.() : base.code,
     target.stepping?.code?.(),
   ]);
-  return before && after && new ChangeCoverage(before, after);
+  if (before === undefined || after === undefined) return undefined;
+  if ('mode' in base || base.recordedBy === undefined) return new ChangeCoverage(before, after);
+  return new ChangeCoverage(probedAlike(before, after), probedAlike(after, before));
+}
+
+/** Without the files that have probes under only one of two kits. Their digests are of different kinds, and would always differ. */
+function probedAlike(code: Code, other: Code): Code {
+  const probed = new Set(other.methods.map(({ file }) => file));
+  return {
+    ...code,
+    methods: code.methods.filter(({ file }) => probed.has(file) || !(file in other.others)),
+    others: Object.fromEntries(
+      Object.entries(code.others).filter(([file]) => !probed.has(file) || file in other.others),
+    ),
+  };
 }

@@ -92,9 +92,12 @@ class Comparison {
     const { counts } = this.#findings;
     const { cycles, remarks } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : (this.#changes ?? this.#found());
-    const { incomparable = 0, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
-    const idle = incomparable > 0 ? 'no scenario of the base can be compared: record it again' : 'no command was run';
-    const reason = (error && withoutRealTime(error.message)) ?? (counts.commands === 0 ? idle : undefined);
+    const { incomparable = 0, isInDoubt = false, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
+    const idle =
+      incomparable > 0
+        ? 'the kit has changed too much since the base was recorded: record it again'
+        : 'no command was run';
+    const reason = (error && withoutRealTime(error.message)) ?? (counts.commands === 0 || isInDoubt ? idle : undefined);
     const lapsed = accepted.filter((each) => !this.#holding.includes(each));
     return {
       verdict: verdictOf(changes, reason),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Adapter, Incident } from '../../adapters/adapter.ts';
+import type { Adapter, Code, Incident } from '../../adapters/adapter.ts';
+import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
 import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
@@ -108,5 +109,38 @@ describe.each(['running', 'recorded'])('against a %s base', (how) => {
     const result = await compare(upon('advance', nullPointer), upon('advance', nullPointer, lockCycle));
     expect(result).toMatchObject({ verdict: 'unchanged', cycles: [{ stacks: lockCycle.stacks }] });
     expect(result.remarks.join()).toContain(lockCycle.kind);
+  });
+});
+
+describe('against a frontend that another kit has recorded', () => {
+  const method = { file: 'Alter.java', name: 'Alter.run', digest: 1, lines: [] };
+  const withCode = (report: Reporting, code: Code): Adapter => {
+    const adapter = inspectedAdapter(report);
+    return {
+      ...adapter,
+      ...(adapter.stepping && { stepping: { ...adapter.stepping, code: async () => code, seeds: readSeedCorpus } }),
+    };
+  };
+
+  test.each([
+    ['without incidents, of the same code', sound, 1, { verdict: 'unchanged', incomparable: 1 }],
+    ['without incidents, of other code', sound, 2, { verdict: 'unknown', incomparable: 1 }],
+    ['with incidents, of other code', upon('heal', lockCycle), 2, { verdict: 'violates' }],
+  ])('%s, an exception of the target is judged by what the file can tell', async (_, report, checksum, expected) => {
+    const fixedBugs = [election, heal].map((command) => ({
+      id: command.do,
+      scenario: {
+        profile: profile.name,
+        suite: 'replication',
+        topology: plainCluster(3),
+        commands: [command],
+        choices: [],
+      },
+    }));
+    // Only the newer kit has probes in Alter.java.
+    const older = withCode(report, { methods: [], others: { 'Alter.java': 7, 'Main.java': 1 } });
+    const target = withCode(throwing, { methods: [method], others: { 'Main.java': checksum } });
+    const base = { ...(await recordBase(older, { fixedBugs, runs: 0 })), recordedBy: '0.1.0+older' };
+    expect(await compareBuilds({ base, target })).toMatchObject(expected);
   });
 });

@@ -1,23 +1,31 @@
+import { grouped } from '../../../model/util/lists.ts';
 import { failureOf } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import type { Both, CanonicalRow, RecordedBase, RecordedRun } from '../types.ts';
 import { divergenceOf } from './divergence.ts';
 import type { Trace } from './trace.ts';
 
+/** Rows that the kit collects by itself, so that another version may lack them, or some fields of an order. */
+const collected: readonly CanonicalRow['subject'][] = ['order', 'detail'];
+
 /** A base that another version of the kit has recorded. Sets aside what differs because the kit has changed, and not the build. */
 export class OtherKit {
+  /** Whether a difference was set aside that may be the target's. */
+  isInDoubt = false;
   readonly #version: string;
-  readonly #hasIncidents: boolean;
-  /** The fields of orders to simulated backends that it has recorded. */
-  readonly #fields: ReadonlySet<string>;
+  /** It has stepped a frontend without the checks inside. Such a kit also played the backends differently. */
+  readonly #simulatesOtherwise: boolean;
+  /** The fields that it has recorded, for each subject. */
+  readonly #fields = new Map<string, Set<string>>();
   /** What differs in each scenario that cannot be compared. */
   readonly #reasons: string[] = [];
 
-  constructor(version: string, { runs }: RecordedBase) {
-    const orders = runs.flatMap(({ timeline }) => timeline.flatMap(({ changed }) => changed.filter(isOrder)));
+  constructor(version: string, { runs }: RecordedBase, isStepped: boolean) {
     this.#version = version;
-    this.#fields = new Set(orders.flatMap(({ cells }) => Object.keys(cells)));
-    this.#hasIncidents = runs.some(({ incidents }) => incidents !== undefined);
+    this.#simulatesOtherwise = isStepped && runs.every(({ incidents }) => incidents === undefined);
+    const rows = runs.flatMap(({ timeline }) => timeline.flatMap(({ changed }) => changed));
+    for (const [subject, same] of grouped(rows, (row) => (collected.includes(row.subject) ? row.subject : undefined)))
+      this.#fields.set(subject, new Set(same.flatMap(({ cells }) => Object.keys(cells))));
   }
 
   /** How many scenarios could not be compared. */
@@ -40,31 +48,41 @@ export class OtherKit {
   comparable({ scenario }: RecordedRun, { base, target: whole }: Both<Trace>, isSameBuild: boolean): Trace | undefined {
     const target = this.#asRecorded(whole);
     const found = divergenceOf(scenario, { base, target });
-    const [reason] = [
-      ...(isSameBuild && found ? [found.kind] : []),
-      ...(found === undefined ? judgedDifferently({ base, target: whole }, isSameBuild || !this.#hasIncidents) : []),
-    ];
-    if (reason !== undefined) return void this.#reasons.push(reason);
+    const mayBeKit = isSameBuild || this.#simulatesOtherwise;
+    const reason =
+      found === undefined
+        ? judgedDifferently({ base, target: whole }, mayBeKit)[0]
+        : isSameBuild || (mayBeKit && !breaksAt(found.step, { base, target }))
+          ? found.kind
+          : undefined;
+    if (reason !== undefined) {
+      this.isInDoubt ||= this.#simulatesOtherwise && !isSameBuild;
+      return void this.#reasons.push(reason);
+    }
     // Before the builds part, both kits have judged the same states.
     const isEarly = ({ index }: { readonly index: number }): boolean => index + 1 < (found?.step ?? 0);
     return { ...target, broken: [...base.broken.filter(isEarly), ...target.broken.filter((each) => !isEarly(each))] };
   }
 
   #asRecorded(trace: Trace): Trace {
-    const recorded = (row: CanonicalRow): CanonicalRow =>
-      isOrder(row)
-        ? { ...row, cells: Object.fromEntries(Object.entries(row.cells).filter(([field]) => this.#fields.has(field))) }
-        : row;
+    const recorded = ([name, row]: [string, CanonicalRow]): [string, CanonicalRow][] => {
+      const fields = this.#fields.get(row.subject);
+      if (fields === undefined) return collected.includes(row.subject) ? [] : [[name, row]];
+      const cells = Object.entries(row.cells).filter(([field]) => fields.has(field));
+      return [[name, { ...row, cells: Object.fromEntries(cells) }]];
+    };
     return {
       ...trace,
-      incidents: this.#hasIncidents ? trace.incidents : [],
-      at: (step) => new Map([...trace.at(step)].map(([name, row]) => [name, recorded(row)])),
+      incidents: this.#simulatesOtherwise ? [] : trace.incidents,
+      at: (step) => new Map([...trace.at(step)].flatMap(recorded)),
     };
   }
 }
 
-function isOrder({ subject }: CanonicalRow): boolean {
-  return subject === 'order';
+/** Whether the target breaks a promise in this step that the base keeps throughout. */
+function breaksAt(step: number, { base, target }: Both<Trace>): boolean {
+  const known = base.broken.map(findingKey);
+  return target.broken.some((each) => each.index + 1 === step && !known.includes(findingKey(each)));
 }
 
 /** The failures that only one of two traces has, although they show the same. */
