@@ -152,6 +152,8 @@ export interface AsyncAdapter extends Described {
   readonly mode: 'async';
   /** Scenarios of a crowd may hold commands about the whole cluster. Elsewhere a crowd keeps to its tables. */
   readonly sharesFaults?: boolean;
+  /** Faults that it cannot keep to the tablets of one scenario, so that no member of a crowd has them. */
+  readonly unsharedKinds?: readonly Command['do'][];
   /** Each starts one more system like this one, or gives the one that it has started. They end with this one. */
   readonly spares?: readonly (() => Promise<AsyncAdapter>)[];
   /** @param commands those that will be applied, where they are known: a target may spare what they do not need */

@@ -248,7 +248,7 @@ export type TabletCommand =
   | Query
   | OnBackend<'crashBackend'>
   | OnBackend<'restartBackend'>
-  | OnBackend<'addBackend'>
+  | (OnBackend<'addBackend'> & { readonly isReturning?: true })
   | OnBackend<'dropBackend'>
   | OnBackend<'decommissionBackend'>
   | LoseReplica

@@ -3,13 +3,13 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 import type { S3StoreOptions } from '../objects/s3/options.ts';
 import { nameOfTarget } from '../starrocks/connection/target.ts';
 import type { FaultInjector } from '../starrocks/live/faultInjector.ts';
+import { computeNodesMissed, frontendAnswers, type Joining, joinNodes } from '../starrocks/nodes/registration.ts';
 import { cloneFilter } from './cloneTraffic.ts';
 import { type ClusterDefinition, filledIn, memoryGiBOf, type NodesDefinition } from './definition.ts';
 import { containerFaults } from './faults.ts';
 import { guardLabelled } from './guard.ts';
 import { type Member, startMember, startPublished } from './member.ts';
 import { type ClusterNetwork, createNetwork } from './network.ts';
-import { computeNodesMissed, frontendAnswers, type Joining, joinNodes } from './registration.ts';
 import { expectRunning, lastWords, openRuntime, removeLabelled } from './runtime.ts';
 import { createBucket } from './store.ts';
 
@@ -97,13 +97,13 @@ async function startAll(start: Start): Promise<Omit<ContainerCluster, 'name' | '
     computeNodes,
     limitMs,
     expectHope: () => expectRunning(client, [fe, ...backends.members, ...computeNodes.members]),
-    lastWords: () => lastWords(client, fe),
+    lastWords: async () => `startSeconds gives it more. ${await lastWords(client, fe)}`,
   });
   const restarting = {
     frontend: target,
     limitMs,
     expectHope: () => expectRunning(client, [fe]),
-    lastWords: () => lastWords(client, fe),
+    lastWords: async () => `startSeconds gives it more. ${await lastWords(client, fe)}`,
   };
   const sharedData = {
     frontend: fe,
@@ -117,7 +117,8 @@ async function startAll(start: Start): Promise<Omit<ContainerCluster, 'name' | '
     network,
     filterClones: definition.clones && (await cloneFilter(definition.clones, filtered, start.tell)),
     members: [fe, ...backends.members, ...computeNodes.members],
-    backends: backends.members.map((member, nth) => ({ member, outage: outages[nth % outages.length] ?? 'kill' })),
+    backends: backends.members,
+    outages,
     sharedData: definition.computeNodes === undefined ? undefined : sharedData,
   });
   return { url: nameOfTarget(target), bucket, faults };
@@ -137,7 +138,11 @@ async function startStore(start: Start): Promise<S3StoreOptions | undefined> {
 }
 
 /** One after the other, so that none is being made while the cluster is already removed. */
-async function startNodes(start: Start, prefix: string, nodes: NodesDefinition | undefined): Promise<Joining> {
+async function startNodes(
+  start: Start,
+  prefix: string,
+  nodes: NodesDefinition | undefined,
+): Promise<Pick<Joining, 'heartbeatPort'> & { readonly members: readonly Member[] }> {
   const members: Member[] = [];
   if (nodes === undefined) return { members, heartbeatPort: 0 };
   for (let nth = 1; nth <= nodes.count; nth += 1) {

@@ -1,5 +1,4 @@
-/** How a backend can be taken from the others: its processes die, are frozen, or cannot be reached. */
-export type Outage = 'kill' | 'pause' | 'disconnect';
+import type { Outage } from '../starrocks/nodes/faults.ts';
 
 /** What runs in a container. */
 export interface ContainerDefinition {

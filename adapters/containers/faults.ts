@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { CommandKind } from '../../model/scenario.ts';
 import { TargetError } from '../adapter.ts';
-import type { FaultInjector, FaultyBackend } from '../starrocks/live/faultInjector.ts';
+import type { FaultInjector } from '../starrocks/live/faultInjector.ts';
+import { type Machines, NodeFaults, type Outage } from '../starrocks/nodes/faults.ts';
 import { archiveOf } from './archive.ts';
-import type { Outage } from './definition.ts';
 import type { Engine } from './engine.ts';
 import { endpointOf, type Member } from './member.ts';
 import type { ClusterNetwork } from './network.ts';
 import { expectRunning } from './runtime.ts';
 
 /** A node that can be taken away, and how. */
-export interface Mortal {
+interface Mortal {
   readonly member: Member;
   readonly outage: Outage;
 }
@@ -39,31 +39,19 @@ export interface FaultyCluster {
   readonly network: ClusterNetwork;
   /** All nodes; each must run unless a fault has taken it away. */
   readonly members: readonly Member[];
-  readonly backends: readonly Mortal[];
+  readonly backends: readonly Member[];
+  /** What a crash does to them, in turn; all are killed when absent. */
+  readonly outages?: readonly Outage[];
   /** Absent where the network does not allow it. */
   readonly filterClones?: FilterClones | undefined;
   /** Scenarios know a crash of the FE only on clusters with shared data. */
   readonly sharedData: SharedDataNodes | undefined;
 }
 
-/**
- * Crashes nodes by what can happen to a machine: its processes are killed, it stands still, or it is cut off. Which of them
- * depends on the node only, so that a scenario that is run again sees the same.
- */
+/** The faults of a cluster in containers: those of any backends that the kit starts, and with shared data those of its frontend. */
 export function containerFaults(client: Engine, cluster: FaultyCluster): FaultInjector {
-  const { network, members, backends, sharedData, filterClones } = cluster;
+  const { network, members, backends, sharedData, outages = ['kill'] } = cluster;
   const away = new Set<Member>();
-  /** What each backend is to have, once any was made there. One that is away gets it when it is back. */
-  const filters = new Map<Member, readonly CloneFault[]>();
-  const filter = async (member: Member, faults = filters.get(member)): Promise<void> => {
-    if (faults === undefined) return;
-    filters.set(member, faults);
-    if (away.has(member)) return;
-    await filterClones?.(member, faults);
-    if (faults.length === 0) filters.delete(member);
-  };
-  const turn = (member: Member, { do: kind, on }: { readonly do: CloneFault; readonly on: boolean }): Promise<void> =>
-    filter(member, [...(filters.get(member) ?? []).filter((each) => each !== kind), ...(on ? [kind] : [])]);
   const crash = async (mortal: Mortal): Promise<void> => {
     if (away.has(mortal.member)) return;
     away.add(mortal.member);
@@ -73,14 +61,14 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
     if (!away.has(mortal.member)) return;
     await bringBack(client, network, mortal);
     away.delete(mortal.member);
-    await filter(mortal.member);
   };
-  // A node that has ended by itself is not started again: the cluster would be blamed for what happened meanwhile.
   const confirm = (): Promise<void> =>
     expectRunning(
       client,
       members.filter((member) => !away.has(member)),
     );
+  const means = 'the definition of the containers';
+  const ofBackends = new NodeFaults(machinesOf(cluster, { away, crash, restart, confirm }), { outages, means });
   const startFrontend = async ({ frontend, frontendAnswers }: SharedDataNodes): Promise<void> => {
     if (!away.has(frontend)) return;
     await restart(killed(frontend));
@@ -88,9 +76,8 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
   };
   const heal = async (): Promise<void> => {
     if (sharedData !== undefined) await startFrontend(sharedData);
-    await Promise.all([...filters.keys()].map((member) => filter(member, [])));
-    await Promise.all([...backends, ...(sharedData?.computeNodes ?? []).map(killed)].map(restart));
-    await confirm();
+    await Promise.all((sharedData?.computeNodes ?? []).map(killed).map(restart));
+    await ofBackends.heal();
   };
   // In the order of the documentation: the leader with the file, then the compute nodes.
   const restore = async (file: string): Promise<void> => {
@@ -105,21 +92,13 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
   };
   return {
     commands: new Set<CommandKind>([
-      ...(backends.length === 0 ? [] : (['crashBackend', 'restartBackend'] as const)),
-      ...(filterClones === undefined ? [] : cloneFaults),
+      ...(backends.length === 0 ? [] : ofBackends.commands),
       ...(sharedData === undefined ? [] : (['crashFrontend', 'restartFrontend'] as const)),
       ...(sharedData?.restoreFile === undefined ? [] : (['restore'] as const)),
       'heal',
     ]),
     inject: async (command, backend) => {
       switch (command.do) {
-        case 'stallClones':
-        case 'failClones':
-          return turn(backendIn(cluster, backend).member, command);
-        case 'crashBackend':
-          return crash(backendIn(cluster, backend));
-        case 'restartBackend':
-          return restart(backendIn(cluster, backend));
         case 'crashFrontend':
           return crash(killed(known(sharedData, 'the FE').frontend));
         case 'restartFrontend':
@@ -127,20 +106,51 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
         case 'heal':
           return heal();
         default:
-          throw new TargetError('unable', `containers cannot do ${command.do}`);
+          return ofBackends.inject(command, backend);
       }
     },
-    meansOf: () => 'the definition of the containers',
+    meansOf: () => means,
     restore,
     confirm,
     heal,
   };
 }
 
-/** The FE lists a backend by its name or by its address, whichever it prefers. */
-function backendIn({ backends }: FaultyCluster, backend: FaultyBackend | undefined): Mortal {
-  const found = backends.find(({ member: { name, address } }) => [name, address].includes(backend?.host ?? ''));
-  return known(found, `the backend ${backend?.name} at ${backend?.host}`);
+/** How containers are stopped and started. */
+interface Power {
+  readonly away: ReadonlySet<Member>;
+  crash(mortal: Mortal): Promise<void>;
+  restart(mortal: Mortal): Promise<void>;
+  confirm(): Promise<void>;
+}
+
+function machinesOf({ backends, filterClones }: FaultyCluster, { away, crash, restart, confirm }: Power): Machines {
+  // The FE lists a backend by its name or by its address, whichever it prefers.
+  const on = (host: string): Member =>
+    known(
+      backends.find(({ name, address }) => [name, address].includes(host)),
+      `the backend at ${host}`,
+    );
+  /** What each backend is to have, once any was made there. One that is away gets it when it is back. */
+  const filters = new Map<Member, readonly CloneFault[]>();
+  const filter = async (member: Member, faults = filters.get(member)): Promise<void> => {
+    if (faults === undefined || (faults.length === 0 && !filters.has(member))) return;
+    filters.set(member, faults);
+    if (away.has(member)) return;
+    await filterClones?.(member, faults);
+    if (faults.length === 0) filters.delete(member);
+  };
+  return {
+    switches: filterClones === undefined ? [] : cloneFaults,
+    takeAway: (host, outage) => crash({ member: on(host), outage }),
+    bringBack: (host, outage) => restart({ member: on(host), outage }).then(() => filter(on(host))),
+    turn: ({ host, name, on: isOn }) =>
+      filter(
+        on(host),
+        cloneFaults.filter((each) => (each === name ? isOn : filters.get(on(host))?.includes(each))),
+      ),
+    expectRunning: confirm,
+  };
 }
 
 function killed(member: Member): Mortal {

@@ -4,9 +4,9 @@ import { isSharedOn } from '../starrocks/live/discovery.ts';
 import { leaderConnections } from '../starrocks/live/frontends.ts';
 import { runOf } from '../starrocks/live/homes.ts';
 import { strangersOf } from '../starrocks/live/strangers.ts';
+import { dismiss, membersOf } from '../starrocks/nodes/shaper.ts';
 import { cell, rows } from '../starrocks/sharedData/catalog.ts';
 import { BACKEND_VERSION } from './backends/backend.ts';
-import { dismiss, membersOf } from './shaper.ts';
 
 /**
  * Makes sure that a frontend of the user's has nothing to lose, since scenarios drop backends. Those that a killed run has left are dropped.

@@ -4,9 +4,9 @@ import type { CommandKind } from '../../model/scenario.ts';
 import { UnreliableError } from '../adapter.ts';
 import { type FaultInjector, FaultRefused } from '../starrocks/live/faultInjector.ts';
 import type { Owner } from '../starrocks/live/owner.ts';
+import type { BackendSupply, Shaper } from '../starrocks/nodes/shaper.ts';
 import type { Login } from './backends/streamLoads.ts';
 import type { Keeper } from './keeper.ts';
-import type { Shaper } from './shaper.ts';
 
 /**
  * The faults of backends that the kit plays.
@@ -28,6 +28,11 @@ export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefi
     heal: async () => void (await keeper.order('heal', null)),
     meansOf: () => "the frontend: the backends are the kit's own",
   };
+}
+
+/** Starts and removes backends that the kit plays. */
+export function supplyOf(keeper: Keeper): BackendSupply {
+  return { start: (disks) => keeper.order('startBackend', disks), keepOnly: (kept) => keeper.order('shape', kept) };
 }
 
 /** What else the kit can do with backends that it plays. */

@@ -9,6 +9,7 @@ import { frontendsOf, leaderConnections, versionOf } from '../starrocks/live/fro
 import { awaitHealth } from '../starrocks/live/health.ts';
 import { counting } from '../starrocks/live/homes.ts';
 import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
+import { dismiss, membersOf, Shaper } from '../starrocks/nodes/shaper.ts';
 import { expectVacant } from './attached.ts';
 import { addedConfiguration, PATIENT_PLANNER, sharedNothingConfiguration } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
@@ -23,8 +24,7 @@ import {
   nameOf,
   refusalText,
 } from './options.ts';
-import { faultsOf, ownerOf } from './owner.ts';
-import { dismiss, membersOf, Shaper } from './shaper.ts';
+import { faultsOf, ownerOf, supplyOf } from './owner.ts';
 import { withSpares } from './spares.ts';
 import { startBy } from './started.ts';
 
@@ -123,7 +123,7 @@ async function attach(url: string, { password = '' }: FrontendOptions): Promise<
 }
 
 async function adapterOn(keeper: Keeper, { target, restart }: Reached, options: OneOptions): Promise<FrontendAdapter> {
-  const shaper = new Shaper(keeper, options.endMs);
+  const shaper = new Shaper(supplyOf(keeper), options.endMs);
   options.onProgress?.('starting the backends');
   const version = await onLeader(target, (wire) => populate(wire, shaper));
   const told = new Set<string>();

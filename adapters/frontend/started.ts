@@ -45,14 +45,16 @@ export async function startBy(
     target,
     restart: async () => {
       // In a cluster, what was set reaches all frontends, so that the next leader has it too.
-      const set = [...(await whenUp(keeper, target, configOf))].filter(([name, value]) =>
-        isChanged(atBoot, name, value),
-      );
-      const lines = set.map(([name, value]) => `${name} = ${value}`);
+      const lines = changedLines(atBoot, await whenUp(keeper, target, configOf));
       await keeper.order('boot', { ...boot, configuration: [...boot.configuration, ...lines] });
       await whenUp(keeper, target, configOfLeader);
     },
   };
+}
+
+/** What was set while a frontend ran, as lines for its next start. */
+export function changedLines(atBoot: ConfigInForce, now: ConfigInForce): readonly string[] {
+  return [...now].flatMap(([name, value]) => (isChanged(atBoot, name, value) ? [`${name} = ${value}`] : []));
 }
 
 /** The frontend has said both, and they become a line that a shell reads. */

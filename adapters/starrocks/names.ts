@@ -17,14 +17,18 @@ export class Names implements Places {
   readonly #backends = new Map<string, string>();
   /** Addresses under which backends were added, with the scenario's names for them. */
   readonly #added = new Map<string, string>();
+  readonly #lastAddresses = new Map<string, string>();
   readonly home: string;
+  readonly labelPrefix: string;
   #look: SqlLook;
 
   /**
    * Names the backends in the order of their ids, whatever the order in which they are listed; rejects when there are more or fewer than the topology has.
    * @param home the database in which the tables of the scenario are
+   * @param labelPrefix stands before the name of a load in its label
    */
-  constructor(topology: Topology, look: SqlLook, home: string = SCENARIO_DATABASE) {
+  constructor(topology: Topology, look: SqlLook, home: string = SCENARIO_DATABASE, labelPrefix = '') {
+    this.labelPrefix = labelPrefix;
     this.home = home;
     if (look.backends.length !== topology.backends.length) {
       const counts = `${look.backends.length} backends, expected the ${topology.backends.length} of the topology`;
@@ -37,6 +41,8 @@ export class Names implements Places {
 
   /** Takes in what is there now. */
   update(look: SqlLook): void {
+    for (const row of look.backends === this.#look.backends ? [] : this.#look.backends)
+      this.#lastAddresses.set(this.nameOf(row.BackendId), `${row.IP}:${row.HeartbeatPort}`);
     this.#look = look;
     for (const { BackendId, IP, HeartbeatPort } of look.backends) {
       if (this.#backends.has(BackendId)) continue;
@@ -79,6 +85,17 @@ export class Names implements Places {
     if (present !== undefined) return `${present.IP}:${present.HeartbeatPort}`;
     const [added] = [...this.#added].findLast(([, known]) => known === name) ?? [];
     return added ?? `10.0.0.${/\d+$/.exec(name)?.[0] ?? 250}:${heartbeatPort}`;
+  }
+
+  /** The address that a backend had before it left. */
+  lastAddress(name: string): string | undefined {
+    return this.#lastAddresses.get(name);
+  }
+
+  /** The ids of all tablets of a table. */
+  tabletsOf(table: string): readonly number[] {
+    const partitions = this.table(table)?.partitions ?? [];
+    return partitions.flatMap(({ tablets }) => tablets.map(({ tabletId }) => Number(tabletId)));
   }
 
   tabletId(ref: TabletRef): string {

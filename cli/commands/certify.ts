@@ -48,7 +48,10 @@ export function defineCertify(command: Command, context: Context): void {
     // A file of deviations may name another profile.
     const profile = options.deviations === undefined ? options.profile : undefined;
     const custom = await loadCustomProperties(options);
-    context.exitWith(await certify(narrowed({ ...options, custom }, profile), isGiven, context));
+    const time = options.time ?? (isGiven('runs') ? undefined : parseTarget(options.target, context.env).usualTimeMs);
+    context.exitWith(
+      await certify(narrowed({ ...options, ...(time !== undefined && { time }), custom }, profile), isGiven, context),
+    );
   });
 }
 

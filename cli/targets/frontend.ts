@@ -110,7 +110,8 @@ function pausesIn(named: string | null): Pick<FrontendOptions, 'drawsPauses' | '
   return { drawsPauses: true, clock: 'virtual' };
 }
 
-function releaseIn(named: string | null): Pick<FrontendOptions, 'release'> {
+/** What the parameter `release` of a target says. */
+export function releaseIn(named: string | null): Pick<FrontendOptions, 'release'> {
   if (named === null) return {};
   const releases = profileNames.filter((name) => name.startsWith('starrocks-'));
   const release = releases.find((name) => name === named || name === `starrocks-${named}`);

@@ -2,6 +2,7 @@ import type { Profile } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
+import { clusterTargets } from './cluster.ts';
 import { containerTargets } from './containers.ts';
 import { frontendTargets } from './frontend.ts';
 import { memoryTargets } from './memory.ts';
@@ -16,6 +17,7 @@ import { withoutCommands } from './withoutCommands.ts';
 const kinds: readonly TargetKind[] = [
   memoryTargets,
   frontendTargets,
+  clusterTargets,
   mysqlTargets,
   stdioTargets,
   moduleTargets,

@@ -4,7 +4,7 @@ import type { OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
-import type { CommandKind } from '../../model/scenario.ts';
+import type { CommandKind, Topology } from '../../model/scenario.ts';
 import type { Redact } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import type { Terminal } from '../progress.ts';
@@ -52,6 +52,8 @@ export interface TargetWishes {
   readonly faults?: (target: string) => FaultInjector;
   /** Only scenarios with shared data will come, so that a target that the kit starts is started so. */
   readonly hasSharedData?: boolean;
+  /** The backends of the only scenario that will come, for a target that the kit starts. */
+  readonly topology?: Topology | undefined;
   /** Its runs must repeat, so that a frontend gets a virtual clock. */
   readonly mustRepeat?: boolean;
   /** Commands that it is never given, whatever it says that it can do. */
@@ -82,6 +84,8 @@ export interface TargetSpec {
   readonly harm?: string;
   /** It is judged by the documents, with the list of its release, unless the user says otherwise. */
   readonly picksDeviations?: true;
+  /** How long `certify` may take, in milliseconds, if the user limits neither its time nor its runs. */
+  readonly usualTimeMs?: number;
   /** Whether a run is recorded: what it saw cannot be had again. */
   readonly isRecorded?: true;
   /** Whether it can be opened so that its runs repeat. */

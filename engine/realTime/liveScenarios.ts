@@ -196,9 +196,13 @@ export class LiveSearch {
     const topology = drawCluster(adapter, ofDeck);
     if (topology === undefined) return [];
     const isLeaderKept = count % CROWDS_A_LEADER !== 1;
+    const leftOut = [
+      ...(isLeaderKept ? ['changeLeader'] : []),
+      ...((adapter.mode === 'async' && adapter.unsharedKinds) || []),
+    ];
     const drawing = {
       ...walkOptionsOf(options),
-      capabilities: new Set([...adapter.capabilities].filter((each) => each !== 'changeLeader' || !isLeaderKept)),
+      capabilities: new Set([...adapter.capabilities].filter((each) => !leftOut.includes(each))),
       topology,
       hand: deal(count, ofDeck),
     };

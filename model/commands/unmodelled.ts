@@ -76,11 +76,13 @@ export const activities = [
 export type Activity = (typeof activities)[number];
 
 /**
- * What is done only to stepped frontends. The reference refuses it, and only the checks that need no model go on after it.
+ * What is done only to StarRocks. The reference refuses it, and only the checks that need no model go on after it.
  */
 export interface Unmodelled {
   readonly do: 'unmodelled';
-  readonly action: TableAction | BackendAction | ClusterAction;
+  readonly action: TableAction | BackendAction | ClusterAction | 'cutOff';
+  /** For `cutOff`, which needs a real cluster: the first cannot reach the others. Each is a backend, `leader`, `follower1` or `follower2`. */
+  readonly nodes?: readonly string[];
   /** For an action on a table. */
   readonly table?: string;
   /** For an action on a backend. */
@@ -102,4 +104,9 @@ export function isAmong<Action extends Unmodelled['action']>(
   action: Unmodelled['action'],
 ): action is Action {
   return actions.some((each) => each === action);
+}
+
+/** Whether a scenario cuts nodes off from each other. */
+export function hasPartition({ commands }: { readonly commands: readonly { readonly do: string }[] }): boolean {
+  return commands.some((command) => eventOf(command) === 'cutOff');
 }

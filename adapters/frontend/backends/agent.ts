@@ -34,7 +34,7 @@ const versioned: readonly number[] = [taskTypes.create, taskTypes.publish, taskT
  * How late the tasks or answers of a busy backend are, in turn. Each type of task has its own threads, so they overtake each other. No
  * delay reaches a timeout of the frontend (`tablet_create_timeout_second`).
  */
-const delaysMs = [3_000, 0, 4_500, 1_500, 0];
+export const delaysMs = [3_000, 0, 4_500, 1_500, 0];
 /** A task of a slow backend outlasts two rounds of a daemon with the default interval (Daemon.java). */
 const SLOW_MS = 65_000;
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */

@@ -14,21 +14,22 @@ const unmodelled = {
   delayAnswers: 'answers late',
 } as const;
 
-type Name = FaultSwitch | keyof typeof unmodelled;
+/** The name of a switch, also of one that the model does not know. */
+export type SwitchName = FaultSwitch | keyof typeof unmodelled;
 type AnyEffect = Effect | (typeof unmodelled)[keyof typeof unmodelled];
 
-function isModelled(name: Name): name is FaultSwitch {
+function isModelled(name: SwitchName): name is FaultSwitch {
   return !(name in unmodelled);
 }
 
-function effectsOf(name: Name): readonly AnyEffect[] {
+function effectsOf(name: SwitchName): readonly AnyEffect[] {
   return isModelled(name) ? switches[name].effects : [unmodelled[name]];
 }
 
 /** The faults of a backend that last until they are switched off. They outlast a crash. */
 export class Switches {
   /** The tablets that each switch hits. */
-  readonly #on = new Map<Name, Set<number>>();
+  readonly #on = new Map<SwitchName, Set<number>>();
   readonly #ended = new EventEmitter().setMaxListeners(0);
 
   /** Whether a switch with this effect is on for any of these tablets. */
@@ -39,7 +40,7 @@ export class Switches {
   }
 
   /** Begins or ends a fault: for these tablets, or for all. */
-  turn(name: Name, isOn: boolean, tabletIds: readonly number[] = [ALL]): void {
+  turn(name: SwitchName, isOn: boolean, tabletIds: readonly number[] = [ALL]): void {
     const hit = this.#on.get(name) ?? new Set();
     for (const id of tabletIds) hit[isOn ? 'add' : 'delete'](id);
     this.#on.set(name, hit);

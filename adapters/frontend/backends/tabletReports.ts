@@ -7,7 +7,7 @@ import type { Life } from './machine.ts';
 export type Obeyed = Obeys<'report', { 'reports late': true }>;
 
 /** Longer than a clone, and shorter than any timeout of such a call (`thrift_rpc_timeout_ms`). */
-const DELAY_MS = 4_000;
+export const LATE_REPORT_MS = 4_000;
 
 /** All tablets of a backend at one moment. */
 export interface TabletReport {
@@ -42,10 +42,10 @@ export class TabletReports {
 
   async #late({ surroundings, signal }: Life, report: TabletReport): Promise<TabletReport> {
     // A millisecond longer, so that the leader has handled this report before the next one is made.
-    this.#underWay = wait(surroundings.clock, DELAY_MS + 1).then(() => {
+    this.#underWay = wait(surroundings.clock, LATE_REPORT_MS + 1).then(() => {
       this.#underWay = undefined;
     });
-    await wait(surroundings.clock, DELAY_MS);
+    await wait(surroundings.clock, LATE_REPORT_MS);
     signal.throwIfAborted();
     return this.#arrived(report);
   }

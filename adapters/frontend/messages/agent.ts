@@ -113,7 +113,8 @@ export type PublishRequest = ValueOf<typeof publishType>;
 const alterType = struct({ baseTabletId: needed(1, i64), tabletId: needed(2, i64), version: needed(5, i64) });
 export type AlterRequest = ValueOf<typeof alterType>;
 
-const taskType = struct({
+/** A task for a backend. */
+export const taskType = struct({
   type: needed(2, i32),
   signature: needed(3, i64),
   create: optional(5, createType),

@@ -1,19 +1,30 @@
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
-import type { Command, Outcome, Recycle } from '../../../model/scenario.ts';
-import { recycleStatements } from '../../starrocks/statements/tables.ts';
+import type { Command, Outcome } from '../../../model/scenario.ts';
+import { SchemaChanges } from '../../starrocks/unmodelled/schemaChanges.ts';
 import { Refusal } from '../backends/refusal.ts';
 import type { Scene } from '../unmodelled/scene.ts';
 
 const done: Outcome = { kind: 'done' };
 
-/** Drops something, waits, and recovers it. If the recovery is refused, the views lack the table, and DDL-1 says so. */
-export async function recycle(command: Recycle, { wire, act }: Scene): Promise<Outcome> {
-  const { drop, recover } = recycleStatements(command, SCENARIO_DATABASE);
-  const dropped = await wire.ask(drop);
-  if (dropped.kind === 'error') return { kind: 'refused', message: dropped.message };
-  await act({ do: 'advance', seconds: command.seconds });
-  await wire.ask(recover);
-  return done;
+/** The schema changes of a scenario, on simulated backends. */
+export function schemaChangesOf({
+  wire,
+  simulation,
+  backends,
+}: {
+  readonly wire: Scene['wire'];
+  readonly simulation: Pick<Scene['simulation'], 'order'>;
+  readonly backends: Pick<Scene['backends'], 'machines'>;
+}): SchemaChanges {
+  return new SchemaChanges({
+    wire,
+    home: SCENARIO_DATABASE,
+    // The daemon has its round now, so that no time passes in the command.
+    startJobs: () => simulation.order('wake', '(?i).*schema.?change.*'),
+    hold: async (tabletIds, isOn) => {
+      for (const { switches } of backends.machines) switches.turn('holdAlters', isOn, tabletIds);
+    },
+  });
 }
 
 /** Makes a fault of a backend, or ends it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Answer } from '../../starrocks/connection/wire.ts';
 import { threeMachines } from '../testing/machines.ts';
-import { SchemaChanges } from './schemaChanges.ts';
+import { schemaChangesOf } from './disturbances.ts';
 
 function withJobIn(state: string) {
   const backends = threeMachines();
@@ -13,7 +13,7 @@ function withJobIn(state: string) {
       : { kind: 'ok', info: '' };
   };
   const wire = { ask, isOpen: () => true, close: () => undefined };
-  const changes = new SchemaChanges({ wire, backends, simulation: { order: async () => '' } });
+  const changes = schemaChangesOf({ wire, backends, simulation: { order: async () => '' } });
   const { switches } = backends.machines[0];
   return { changes, verbs, switches, held: () => [7, 8].filter((id) => switches.has('alters stall', id)) };
 }

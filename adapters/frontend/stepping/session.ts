@@ -20,6 +20,9 @@ import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { Names } from '../../starrocks/names.ts';
 import { carryOut } from '../../starrocks/outcomes/carryOut.ts';
+import { Layouts } from '../../starrocks/unmodelled/layouts.ts';
+import type { SchemaChanges } from '../../starrocks/unmodelled/schemaChanges.ts';
+import { recycle } from '../../starrocks/unmodelled/statements.ts';
 import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
 import type { Reader } from '../../starrocks/views/reader.ts';
 import { Auditor, unanswered } from '../auditing/auditor.ts';
@@ -27,15 +30,13 @@ import type { History } from '../auditing/history.ts';
 import type { Backends } from '../backends/backends.ts';
 import { vouchBy } from '../owner.ts';
 import { carryOutUnmodelled } from '../unmodelled/actions.ts';
-import { Layouts } from '../unmodelled/layouts.ts';
 import type { Scene } from '../unmodelled/scene.ts';
 import { Settings } from '../unmodelled/settings.ts';
 import { detailedViews } from './details.ts';
-import { inject, recycle, refusedBy } from './disturbances.ts';
+import { inject, refusedBy, schemaChangesOf } from './disturbances.ts';
 import { type Jvm, START_MS } from './jvm.ts';
 import { monitor } from './monitoring.ts';
 import { carryOutPause } from './pause.ts';
-import { SchemaChanges } from './schemaChanges.ts';
 import { type Setting, type Setup, setUp, started } from './setup.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { runStatement } from './statements.ts';
@@ -92,7 +93,7 @@ export class SteppedSession {
     this.#reader = reader;
     this.#names = new Names(topology, look);
     this.#scene = this.#sceneOf(setting, history);
-    this.#schemaChanges = new SchemaChanges(this.#scene);
+    this.#schemaChanges = schemaChangesOf(this.#scene);
     this.#owned = new OwnedCommands(
       {
         startBackend: () => started(backends, [plainDisk]),
@@ -138,7 +139,7 @@ export class SteppedSession {
     if (simulation.turns > turns) await this.#read(command);
     if (command.do === 'createTable' && outcome.kind !== 'refused') this.#scene.layouts.noteCreation(command);
     if (command.do === 'createTable' && command.rowBytes !== undefined && outcome.kind === 'done')
-      this.#backends.weigh(this.#tabletsOf(command.table), command.rowBytes);
+      this.#backends.weigh(this.#names.tabletsOf(command.table), command.rowBytes);
     return outcome;
   }
 
@@ -279,9 +280,11 @@ export class SteppedSession {
       case 'advance':
         return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
       case 'recycle':
-        return recycle(command, this.#scene);
+        return recycle(command, this.#jvm.wire, SCENARIO_DATABASE, () =>
+          this.#act({ do: 'advance', seconds: command.seconds }),
+        );
       case 'beginSchemaChange':
-        return this.#schemaChanges.begin(command.table, this.#tabletsOf(command.table));
+        return this.#schemaChanges.begin(command.table, this.#names.tabletsOf(command.table));
       case 'endSchemaChange':
         return this.#schemaChanges.end(command.table);
       case 'unmodelled':
@@ -334,10 +337,5 @@ export class SteppedSession {
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
     await this.#scene.settings.repeat();
     await simulation.order('configured');
-  }
-
-  #tabletsOf(table: string): readonly number[] {
-    const partitions = this.#names.table(table)?.partitions ?? [];
-    return partitions.flatMap(({ tablets }) => tablets.map(({ tabletId }) => Number(tabletId)));
   }
 }

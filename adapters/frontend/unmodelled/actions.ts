@@ -8,13 +8,15 @@ import {
 } from '../../../model/commands/unmodelled.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Outcome } from '../../../model/scenario.ts';
+import { TargetError } from '../../adapter.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
-import { doubleQuoted, quoted } from '../../starrocks/statements/quoting.ts';
+import { quoted } from '../../starrocks/statements/quoting.ts';
+import { ask, refused } from '../../starrocks/unmodelled/ask.ts';
+import { CLEAN_QUEUE, rejoin } from '../../starrocks/unmodelled/statements.ts';
+import { onTable } from '../../starrocks/unmodelled/tables.ts';
 import { activitiesIn } from '../auditing/activities.ts';
-import { ask, refused } from './ask.ts';
 import type { Scene } from './scene.ts';
 import { settle } from './settle.ts';
-import { onTable } from './tables.ts';
 
 /** The waits between the looks for an activity, in seconds. They are shorter than a clone, and outlast the load statistics together. */
 const waits = [0, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2];
@@ -28,6 +30,8 @@ const database = quoted(SCENARIO_DATABASE);
  */
 export async function carryOutUnmodelled(command: Unmodelled, scene: Scene): Promise<Outcome> {
   const { action, table = '', backend = '' } = command;
+  if (action === 'cutOff')
+    throw new TargetError('unable', 'the simulation has no network partitions: use cluster:FOLDER');
   if (isAmong(tableActions, action)) return onTable(action, table, scene);
   if (isAmong(clusterActions, action)) return onCluster[action](scene, command);
   if (!scene.names.hasBackend(backend)) return refused(`there is no backend ${backend}`);
@@ -37,7 +41,7 @@ export async function carryOutUnmodelled(command: Unmodelled, scene: Scene): Pro
 }
 
 const onCluster: Record<ClusterAction, (scene: Scene, command: Unmodelled) => Promise<Outcome>> = {
-  cleanQueue: ({ wire }) => ask(wire, 'ALTER SYSTEM CLEAN TABLET SCHEDULER QUEUE'),
+  cleanQueue: ({ wire }) => ask(wire, CLEAN_QUEUE),
   recycleDatabase,
   replaceDatabase: ({ wire }) => ask(wire, `DROP DATABASE ${database}`, `CREATE DATABASE ${database}`),
   repeatCommit: async ({ backends }) => {
@@ -66,12 +70,4 @@ async function recycleDatabase({ wire, act }: Scene): Promise<Outcome> {
   const recovered = await ask(wire, `RECOVER DATABASE ${database}`);
   if (recovered.kind !== 'done') await mustDo(wire, `CREATE DATABASE ${database}`);
   return recovered;
-}
-
-/** It comes back under another id, with the tablets that it had. */
-async function rejoin(backend: string, { wire, names }: Scene): Promise<Outcome> {
-  const address = doubleQuoted(names.backendAddress(backend));
-  names.adding(backend);
-  const dropped = await ask(wire, `ALTER SYSTEM DROP BACKEND ${address} FORCE`);
-  return dropped.kind === 'done' ? ask(wire, `ALTER SYSTEM ADD BACKEND ${address}`) : dropped;
 }

@@ -1,11 +1,11 @@
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import type { Names } from '../../starrocks/names.ts';
+import type { Layouts } from '../../starrocks/unmodelled/layouts.ts';
 import type { Auditor } from '../auditing/auditor.ts';
 import type { Cluster } from '../auditing/cluster.ts';
 import type { Backends } from '../backends/backends.ts';
 import type { Simulation } from '../stepping/simulation.ts';
-import type { Layouts } from './layouts.ts';
 import type { Settings } from './settings.ts';
 
 /** The parts of a session that the commands beyond the model need. */

@@ -1,7 +1,7 @@
 import type { Outcome, SetConfig } from '../../../model/scenario.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import { doubleQuoted } from '../../starrocks/statements/quoting.ts';
-import { ask } from './ask.ts';
+import { ask } from '../../starrocks/unmodelled/ask.ts';
 
 /** What a scenario has configured. */
 export class Settings {

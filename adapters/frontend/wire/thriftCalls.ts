@@ -108,13 +108,15 @@ function readException(name: string, cursor: Cursor): Error {
   return new (type === INTERNAL_ERROR ? RemoteFailure : Error)(`${name}: ${why}`);
 }
 
-function readHead(cursor: Cursor): { readonly kind: number; readonly name: string; readonly sequence: number } {
+/** Reads what stands before the body of a message. */
+export function readHead(cursor: Cursor): { readonly kind: number; readonly name: string; readonly sequence: number } {
   const first = i32.read(cursor);
   if ((first & ~0xff) !== STRICT) throw new Malformed("this is not Thrift's strict binary protocol");
   return { kind: first & 0xff, name: text.read(cursor), sequence: i32.read(cursor) };
 }
 
-function message(kind: number, name: string, sequence: number, body: Buffer): Buffer {
+/** The bytes of a whole message. */
+export function message(kind: number, name: string, sequence: number, body: Buffer): Buffer {
   const out = new Output();
   i32.write(out, STRICT | kind);
   text.write(out, name);

@@ -18,9 +18,11 @@ export interface Parameters {
   /** The password may be sent as it is, which a login by LDAP needs. */
   readonly sendsCleartext?: true;
   readonly timeoutMs?: number;
+  /** Where the frontend takes loads over HTTP, without encryption. None are sent when absent. */
+  readonly httpPort?: number;
 }
 
-const names = ['ssl-mode', 'ssl-ca', 'enable-cleartext-plugin', 'timeout'];
+const names = ['ssl-mode', 'ssl-ca', 'enable-cleartext-plugin', 'timeout', 'http-port'];
 const MOST_SECONDS = 3_600;
 
 /**
@@ -32,11 +34,12 @@ export function parametersOf(query: URLSearchParams, host: string): Parameters {
   if (given.some((name, nth) => !names.includes(name) || given.indexOf(name) < nth))
     throw wrong(`it must have the form mysql://user@host:port/; after a ? it may have, each once: ${names.join(', ')}`);
   const tls = tlsOf(query, host);
-  const timeout = query.get('timeout');
+  const [timeout, httpPort] = [query.get('timeout'), query.get('http-port')];
   return {
     ...(tls === undefined ? {} : { tls }),
     ...(isOn(query.get('enable-cleartext-plugin')) ? { sendsCleartext: true } : {}),
     ...(timeout === null ? {} : { timeoutMs: millisecondsOf(timeout) }),
+    ...(httpPort === null ? {} : { httpPort: portOf(httpPort) }),
   };
 }
 
@@ -62,6 +65,11 @@ function millisecondsOf(text: string): number {
   const seconds = Number(amount) * (unit === 'm' ? 60 : 1);
   if (seconds >= 1 && seconds <= MOST_SECONDS) return seconds * 1000;
   throw wrong('timeout must be between 1s and 60m, such as 30s');
+}
+
+function portOf(text: string): number {
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw wrong('http-port must be a port, such as 8030');
 }
 
 function wrong(what: string): TargetError {

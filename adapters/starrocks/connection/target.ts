@@ -16,8 +16,8 @@ export interface Target extends Parameters {
   readonly loadSeconds?: number;
   /** How much longer a load may take. */
   readonly loadExtraMs?: number;
-  /** Opens a connection to a target that has no address. `host` is then what messages call it. */
-  readonly dial?: () => Socket;
+  /** Opens a connection to a target that has no address in this machine's network. */
+  readonly dial?: (host: string, port: number) => Socket | Promise<Socket>;
   /** The parameters as they were written, with their `?`. */
   readonly query?: string;
 }

@@ -61,7 +61,10 @@ interface Line {
 
 /** Logs in. Rejects with a TargetError whose message says what to do, and holds no password. */
 export async function openWire(target: Target): Promise<Wire> {
-  const line = createLine(target);
+  const security = securityOf(target);
+  const { host, port, dial } = target;
+  const socket = dial?.(host, port) ?? openSocket({ host, port, noDelay: true });
+  const line = createLine(target, security, socket instanceof Promise ? await socket : socket);
   try {
     await login(line.connection, target);
   } catch (error) {
@@ -76,9 +79,7 @@ export async function openWire(target: Target): Promise<Wire> {
   };
 }
 
-function createLine(target: Target): Line {
-  const security = securityOf(target);
-  const socket = target.dial?.() ?? openSocket({ host: target.host, port: target.port, noDelay: true });
+function createLine(target: Target, security: ConnectionOptions, socket: Socket): Line {
   const connection = mysql.createConnection({
     stream: socket,
     ...security,

@@ -6,6 +6,8 @@ import { closingOnError, createPool, type Pool, withWire } from '../connection/p
 import { sharedViews } from '../connection/sharedViews.ts';
 import { nameOfTarget, type Target } from '../connection/target.ts';
 import type { OnAnswer, Wire } from '../connection/wire.ts';
+import type { Endpoint } from '../loads/http.ts';
+import { HttpLoads } from '../loads/httpLoads.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import { capabilitiesFor } from './capabilities.ts';
 import { type Company, companiesOn } from './company.ts';
@@ -19,9 +21,9 @@ import type { ManifestPlace } from './manifest.ts';
 import { placeText } from './message.ts';
 import { openLiveSession } from './opening.ts';
 import { newOpenSessions, type OpenSessions } from './openSessions.ts';
-import type { Owner } from './owner.ts';
+import { isSimulated, type Owner } from './owner.ts';
 import { type Presence, showPresence } from './presence.ts';
-import { refusalOf } from './refusals.ts';
+import { refusalOf, singleUseRefusalOf } from './refusals.ts';
 import { expectNoSnapshots } from './sharedData/ownCatalog.ts';
 import { canSeeRecycleBin } from './sharedData/recycleBin.ts';
 import { openLiveSharedSession } from './sharedData/session.ts';
@@ -34,6 +36,8 @@ import { noteFaults } from './undo/leftFaults.ts';
 
 /** How a running StarRocks is treated. */
 export interface LiveOptions {
+  /** What messages and reports call it; its URL when absent. */
+  readonly name?: string;
   /** What it is judged by; the nearest of the known profiles when absent. */
   readonly profile?: Profile;
   /** The release that it is based on, unless its version has a known release number. */
@@ -42,6 +46,14 @@ export interface LiveOptions {
   readonly faults?: FaultInjector;
   /** Whoever runs all of its backends for the kit; scenarios then have the backends that they ask for. */
   readonly owner?: Owner;
+  /** Where a frontend takes loads over HTTP now; by default the target's `http-port`, if it names one. */
+  readonly httpEntrance?: () => Endpoint;
+  /** Ends a cluster that was started for this run. Nothing is put back there. */
+  readonly dispose?: () => Promise<void>;
+  /** It was started for a single scenario, which may do anything to it. */
+  readonly isSingleUse?: boolean;
+  /** The capabilities of another cluster of the same build, which this one is to have too. */
+  readonly proven?: ReadonlySet<string>;
   /** Commands that will never be given, so that such faults are not tried either. */
   readonly without?: readonly CommandKind[];
   /**
@@ -77,7 +89,7 @@ export async function connectLive(target: Target, options: LiveOptions): Promise
 }
 
 async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOptions): Promise<AsyncAdapter> {
-  const { faults, isTuned = false, tell = () => {} } = options;
+  const { name = nameOfTarget(target), faults, dispose, isTuned = false, tell = () => {} } = options;
   const memory = memoryOf(target, options);
   const clock = await readClock(wire);
   // What a killed run has left would make a healthy cluster look broken.
@@ -88,24 +100,30 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
   // Before anything is tuned: with a shorter interval somebody's snapshot would be replaced at once.
   if (isShared) await expectSnapshotsFree(wire, isAlone, options);
   const homes = newHomes(clock() / 1000, options.numbers);
-  const journal = isTuned || memory !== undefined ? new Journal(homes.run) : undefined;
-  const run = { pool, clock, homes, journal, tell };
+  const journal = isTuned || (memory ?? dispose) !== undefined ? new Journal(homes.run) : undefined;
+  const run = { pool, clock, homes, journal, tell, httpLoads: httpLoadsOn(target, pool, options) };
   let presence: Presence | undefined;
   try {
-    if (journal !== undefined) {
+    if (journal !== undefined && dispose === undefined) {
       await homes.sign(wire, clock() / 1000);
       presence = await showPresence(leaderConnections(target), homes.run);
       if (!isShared) await noteFaults(wire, homes.run, faults);
     }
     const tuned = isTuned && journal !== undefined ? await tune(wire, journal, isAlone) : undefined;
     const site = { ...(await siteOn(wire, run, options)), tuned };
-    for (const line of placeText(nameOfTarget(target), site.discovery, site.capabilities)) tell(line);
+    for (const line of placeText(name, site.discovery, site.capabilities)) tell(line);
     const sessions = newOpenSessions();
-    return adapterOn(site, nameOfTarget(target), sessions, () => leave(site, presence, sessions));
+    return adapterOn(site, name, sessions, () => dispose?.().finally(pool.close) ?? leave(site, presence, sessions));
   } catch (error) {
-    if (journal !== undefined) await leave({ ...run, faults: undefined }, presence);
+    if (journal !== undefined && dispose === undefined) await leave({ ...run, faults: undefined }, presence);
     throw error;
   }
+}
+
+function httpLoadsOn(target: Target, pool: Pool, { httpEntrance }: LiveOptions): HttpLoads | undefined {
+  const { host, httpPort: port } = target;
+  const entrance = httpEntrance ?? (port === undefined ? undefined : () => ({ host, port }));
+  return entrance && new HttpLoads(target, pool, entrance);
 }
 
 function memoryOf({ host, port }: Target, { memoryFolder }: LiveOptions): ManifestPlace | undefined {
@@ -114,15 +132,17 @@ function memoryOf({ host, port }: Target, { memoryFolder }: LiveOptions): Manife
 
 async function siteOn(
   wire: Wire,
-  { pool, clock, homes, journal }: Pick<Site, 'pool' | 'clock' | 'homes' | 'journal'>,
+  { pool, clock, homes, journal, httpLoads }: Pick<Site, 'pool' | 'clock' | 'homes' | 'journal' | 'httpLoads'>,
   {
     profile: given,
     release,
     faults: programs,
     owner,
     without = [],
+    proven,
     mayConfigure,
     isTuned,
+    isSingleUse,
     bucket,
     tell = () => {},
   }: LiveOptions,
@@ -135,15 +155,22 @@ async function siteOn(
   const settings = isAlone && mayChange ? journal : undefined;
   const faults = isShared
     ? programs
-    : await readyFaults({ programs, settings, without }, { pool, homes, profile, tell });
+    : await readyFaults({ programs, settings, without, proven }, { pool, homes, profile, tell });
   const seesRecycleBin = isShared && (await canSeeRecycleBin(wire));
   const permissions = { faults, isAlone, isShared, mayConfigure: mayChange, hasObservers, seesRecycleBin };
-  const capabilities = capabilitiesFor({ ...permissions, isOwned: owner !== undefined });
+  const capabilities = capabilitiesFor({
+    ...permissions,
+    isOwned: owner !== undefined,
+    takesHttpLoads: httpLoads !== undefined,
+    isSingleUse,
+  });
   const known = bucket === undefined ? {} : { bucket };
   const common = {
     leftovers: newLeftovers(profile.slotsPerPath, tell),
     shareViews: sharedViews(),
     inTurn: turns(),
+    httpLoads,
+    isSingleUse,
     tell,
   };
   return { pool, clock, homes, faults, owner, profile, capabilities, journal, isAlone, discovery, ...common, ...known };
@@ -195,9 +222,10 @@ function adapterOn(
     // What becomes of replicas depends on moments that neither foresees; there what is promised has shown more.
     ...(discovery.topology.sharedData === undefined ? {} : { behaviour: discovery.behaviour }),
     topology: discovery.topology,
-    ...(site.owner === undefined ? {} : { takesAnyTopology: true, sharesFaults: true }),
+    ...(site.owner && { sharesFaults: true }),
+    ...(isSimulated(site.owner) ? { takesAnyTopology: true } : { unsharedKinds: ['failWrites'] }),
     capabilities,
-    refusalOf,
+    refusalOf: site.isSingleUse === true ? singleUseRefusalOf : refusalOf,
     open: async (wanted, commands, crowd) =>
       sessions.follow(
         wanted.sharedData === undefined

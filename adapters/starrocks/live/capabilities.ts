@@ -1,13 +1,21 @@
 import type { CommandKind } from '../../../model/scenario.ts';
 import { type Capability, ownTableKinds } from '../../adapter.ts';
 import type { FaultInjector } from './faultInjector.ts';
-import { ownerKinds } from './owner.ts';
+import { loaderKinds, ownerKinds } from './owner.ts';
 
 /**
  * What harms nothing but tables of the kit's own. A load that is begun and committed later is not among it: in a transaction a
  * release forgets the label that the load was given.
  */
-const harmless: readonly CommandKind[] = [...ownTableKinds, 'showBalance', 'heal'];
+const harmless: readonly CommandKind[] = [...ownTableKinds, 'showBalance', 'recycle', 'heal'];
+
+/** What no search draws for a running cluster. It can leave damage that would be held against later scenarios. */
+const singleUseKinds: readonly CommandKind[] = [
+  'dropBackendWithoutForce',
+  'beginSchemaChange',
+  'endSchemaChange',
+  'unmodelled',
+];
 
 /** Faults that only whoever runs the backends can make. */
 export const backendFaults: readonly CommandKind[] = [
@@ -28,6 +36,9 @@ export interface Permissions {
   readonly faults: FaultInjector | undefined;
   /** The backends are the kit's own. */
   readonly isOwned?: boolean;
+  readonly takesHttpLoads?: boolean;
+  /** It was started for a single scenario. */
+  readonly isSingleUse?: boolean | undefined;
   /** Nobody else has tables there. */
   readonly isAlone: boolean;
   /** It keeps its data in an object store. */
@@ -70,6 +81,8 @@ export function capabilitiesFor(permissions: Permissions): ReadonlySet<Capabilit
       : []),
     ...[...(injector?.commands ?? [])].filter((kind) => isPossible(kind, permissions)),
     ...(permissions.isOwned === true ? ownerKinds : []),
+    ...(permissions.takesHttpLoads === true && !isShared ? loaderKinds : []),
+    ...(permissions.isSingleUse === true ? singleUseKinds : []),
     ...(isAlone ? (['exclusive'] as const) : []),
     ...(isAlone && mayConfigure ? (['setConfig'] as const) : []),
   ]);

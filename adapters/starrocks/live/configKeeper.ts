@@ -36,9 +36,9 @@ export class ConfigKeeper {
     }
   }
 
-  /** Sets everything once more: a frontend that was started anew has forgotten it. */
-  async again(wire: Wire): Promise<void> {
-    for (const [name, value] of this.#now) await put(wire, { name }, value);
+  /** What the scenario has set. */
+  get now(): ReadonlyMap<string, string> {
+    return this.#now;
   }
 
   /** Puts everything back, each item whatever becomes of the others. */

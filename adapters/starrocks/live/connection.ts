@@ -1,10 +1,11 @@
 import type { Command, Outcome } from '../../../model/scenario.ts';
-import { TargetError } from '../../adapter.ts';
+import { TargetError, UnreliableError } from '../../adapter.ts';
 import { spread } from '../connection/spread.ts';
 import type { Wire } from '../connection/wire.ts';
 import { ConfigKeeper } from './configKeeper.ts';
 import { patiently } from './patience.ts';
 import type { Site } from './site.ts';
+import { put, settingOf, spelled } from './undo/items.ts';
 
 /** So many connections are used beside the first one to read. */
 const BESIDE = 3;
@@ -43,6 +44,7 @@ export class LiveConnection {
 
   /** Ends all faults. */
   async heal(): Promise<Outcome> {
+    await this.#site.owner?.reconnect?.();
     await this.#site.faults?.heal();
     return { kind: 'done' };
   }
@@ -64,6 +66,31 @@ export class LiveConnection {
     const outcome = await set();
     await this.config.confirm(await this.open(), command);
     return outcome;
+  }
+
+  /** Gives the leader the settings of the run and of the scenario once more: one that was started anew has forgotten them. */
+  configureAgain(): Promise<void> {
+    return patiently(async () => {
+      for (const [name, value] of this.#settings()) await put(await this.open(), { name }, value);
+    });
+  }
+
+  /**
+   * Deadlines follow from those settings, so nothing is held against a cluster that has lost one.
+   * @throws UnreliableError when it has
+   */
+  async expectConfigured(): Promise<void> {
+    for (const [name, value] of this.#settings()) {
+      const shown = await patiently(async () => settingOf(await this.open(), { name }));
+      if (shown === undefined || spelled(shown) === spelled(value)) continue;
+      throw new UnreliableError(
+        `${name} is ${shown}, and the kit had set it to ${value}: the leader has restarted, or somebody has changed it`,
+      );
+    }
+  }
+
+  #settings(): ReadonlyMap<string, string> {
+    return new Map([...(this.#site.tuned ?? []), ...this.config.now]);
   }
 
   /**

@@ -11,6 +11,8 @@ export interface FaultyBackend {
   readonly tabletId?: string;
   /** In a crowd the tablets of the scenario, to which a fault of its own is to keep. */
   readonly onlyTablets?: readonly string[];
+  /** Many scenarios use it at once. */
+  readonly isCrowded?: true;
 }
 
 /** A fault cannot be made at this place or moment, and nothing has happened. The scenario goes on. */

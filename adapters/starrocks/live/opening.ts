@@ -50,7 +50,7 @@ export async function openLiveSession(
     const startMs = site.clock();
     const reader = new Reader(home, async () => site.clock() - startMs, inOrderOfPaths, company.isCrowded);
     const look = await firstLook(() => reader.glance(site.shareViews(wire)), site);
-    const names = new Names(completed(topology, look.backends.length), look, home);
+    const names = new Names(completed(topology, look.backends.length), look, home, site.httpLoads && `${home}_`);
     const zoneMs = zoneOfMoments(look.backends, site.clock() - EPOCH_MS);
     // Where others have tablets, the configuration and the slots are theirs as well.
     const isInOrder = site.leftovers.noteLook({ ...look, slots: site.isAlone ? look.slots : [] }, site.clock());

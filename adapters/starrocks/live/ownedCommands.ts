@@ -1,11 +1,12 @@
 import type { BeginLoad, Command, Outcome } from '../../../model/scenario.ts';
 import type { Sighting } from '../../adapter.ts';
 import type { Names } from '../names.ts';
-import type { Owner } from './owner.ts';
+import { isSimulated, type Loader, type Owner, type Simulated, type TwoStepLoad } from './owner.ts';
+import type { Site } from './site.ts';
 
-type Backends = Omit<Owner, 'shape' | 'enlist'>;
+type Backends = Loader & Partial<Simulated & Pick<Owner, 'startBackend'>>;
 
-/** The part of one scenario that falls to the owner of the backends. */
+/** The part of one scenario that no statement can carry out: loads in several steps, and the start of a backend. */
 export class OwnedCommands {
   /** Throws an `UnreliableError` if the backends have failed during the scenario where real ones would not. */
   readonly expectNoLapse: () => void;
@@ -16,7 +17,7 @@ export class OwnedCommands {
   #witnessed: readonly Sighting[] = [];
 
   constructor(owner: Backends, names: Names) {
-    this.expectNoLapse = owner.vouch();
+    this.expectNoLapse = owner.vouch?.() ?? (() => {});
     this.#owner = owner;
     this.#names = names;
   }
@@ -27,14 +28,14 @@ export class OwnedCommands {
       case 'beginLoad':
         return this.#begin(command);
       case 'prepareLoad':
-        return this.#owner.prepareLoad(this.#names.home, command.load);
+        return this.#owner.prepareLoad(this.#names.home, this.#names.labelPrefix + command.load);
       case 'commitLoad':
       case 'abortLoad':
         this.#open.delete(command.load);
-        return this.#owner.endLoad(this.#names.home, command.load, command.do);
+        return this.#owner.endLoad(this.#names.home, this.#names.labelPrefix + command.load, command.do);
       case 'addBackend':
         if (!this.#names.hasBackend(command.backend))
-          this.#names.adding(command.backend, await this.#owner.startBackend());
+          await this.#provide(command.backend, command.isReturning === true);
         return undefined;
       default:
         return undefined;
@@ -43,7 +44,7 @@ export class OwnedCommands {
 
   /** What the backends have seen of these tablets since the last time; the same object as then if that is nothing. */
   async witnessed(tablets: ReadonlySet<string>): Promise<readonly Sighting[]> {
-    const news = await this.#owner.sightings([...tablets]);
+    const news = (await this.#owner.sightings?.([...tablets])) ?? [];
     if (news.length > 0) this.#witnessed = news;
     return this.#witnessed;
   }
@@ -53,10 +54,35 @@ export class OwnedCommands {
     for (const load of this.#open) await this.carryOut({ do: 'abortLoad', load });
   }
 
-  async #begin({ load: label, table, partitions }: BeginLoad): Promise<Outcome> {
-    const rows = this.#names.keys(table, partitions).map((key) => [...key, label]);
-    const outcome = await this.#owner.beginLoad({ database: this.#names.home, table, label, partitions, rows });
-    if (outcome.kind === 'done') this.#open.add(label);
+  /** Begins a load that is labelled with its name in the scenario. */
+  async begin(load: TwoStepLoad): Promise<Outcome> {
+    const outcome = await this.#owner.beginLoad({ ...load, label: this.#names.labelPrefix + load.label });
+    if (outcome.kind === 'done') this.#open.add(load.label);
     return outcome;
   }
+
+  async #provide(backend: string, isReturning: boolean): Promise<void> {
+    const address =
+      (isReturning ? this.#names.lastAddress(backend) : undefined) ?? (await this.#owner.startBackend?.());
+    if (address !== undefined) this.#names.adding(backend, address);
+  }
+
+  #begin({ load: label, table, partitions }: BeginLoad): Promise<Outcome> {
+    const rows = this.#names.keys(table, partitions).map((key) => [...key, label]);
+    return this.begin({ database: this.#names.home, table, label, partitions, rows });
+  }
+}
+
+/** Those commands for a scenario on a running cluster; undefined where it has none of them. */
+export function ownedCommandsOn(
+  { owner, httpLoads }: Pick<Site, 'owner' | 'httpLoads'>,
+  names: Names,
+): OwnedCommands | undefined {
+  const loader: Loader | undefined = httpLoads && {
+    beginLoad: (load) => httpLoads.beginLoad(load),
+    prepareLoad: (_, label) => httpLoads.prepareLoad(label),
+    endLoad: (_, label, how) => httpLoads.endLoad(label, how),
+  };
+  const backends = isSimulated(owner) ? owner : loader && { ...owner, ...loader };
+  return backends && new OwnedCommands(backends, names);
 }

@@ -1,6 +1,7 @@
 import type { Command } from '../../../model/scenario.ts';
 import type { ClusterObject } from '../../../model/snapshot/commands.ts';
 import { type Capability, TargetError } from '../../adapter.ts';
+import { realActions } from './catalogCommands.ts';
 import { guardsData } from './safeSettings.ts';
 import { impossibleIn } from './sharedData/restoreSource.ts';
 
@@ -24,6 +25,12 @@ export function refusalOf(command: Command): string | undefined {
         ? `names ${command.table}, but on a running system only tables of its own database may be touched`
         : undefined;
   }
+}
+
+/** The same for a cluster that was started for this scenario alone. */
+export function singleUseRefusalOf(command: Command): string | undefined {
+  const isSimulated = command.do === 'unmodelled' && !realActions.includes(command.action);
+  return isSimulated ? `holds ${command.action}, which only the simulation can do` : undefined;
 }
 
 /**

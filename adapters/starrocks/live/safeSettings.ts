@@ -34,6 +34,9 @@ const whenAlone: Limits = {
   tablet_sched_min_clone_task_timeout_sec: 20,
 };
 
+/** Tuning switches these off where nobody else has tables. The first load of a table would wait for statistics, while repairs end unseen. */
+export const switchedOff: readonly string[] = ['enable_statistic_collect_on_first_load'];
+
 /** Other values of these can lose data, also of system tables and of tables in the recycle bin. */
 const guardsOfData: ReadonlySet<string> = new Set([
   'catalog_trash_expire_second',

@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, ResultSet } from '../../../model/scenario.ts';
 import { type AsyncSession, clusterKinds, type Observation, ownFaultKinds, UnrestError } from '../../adapter.ts';
@@ -8,14 +9,16 @@ import { isShow } from '../outcomes/outcomes.ts';
 import { namedLook, type SqlLook } from '../views/look.ts';
 import type { Reader } from '../views/reader.ts';
 import { openIfBlocked } from './blocklist.ts';
+import { CatalogCommands } from './catalogCommands.ts';
 import type { Company, Deed } from './company.ts';
 import type { LiveConnection } from './connection.ts';
 import { FaultRefused, type FaultyBackend } from './faultInjector.ts';
 import { dropDatabase } from './homes.ts';
-import { OwnedCommands } from './ownedCommands.ts';
+import { type OwnedCommands, ownedCommandsOn } from './ownedCommands.ts';
+import { isSimulated } from './owner.ts';
 import type { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
-import { expectHarmless } from './refusals.ts';
+import { expectHarmless, singleUseRefusalOf } from './refusals.ts';
 import type { Site } from './site.ts';
 import { SteadyLooks } from './steadyLooks.ts';
 import { isAtRest, isBad, isSkewed, replicasIn, withoutHopeless } from './stillness.ts';
@@ -26,6 +29,8 @@ export const POLL_MS = 500;
 /** A long wait reads the history at every fourth poll: with dead backends it turns over in seconds. */
 const HISTORY_EVERY = 4;
 
+const WAITING_HISTORY_MS = 10_000;
+
 /** After these a table may have other properties. */
 const tableKinds: readonly CommandKind[] = [
   'createTable',
@@ -33,6 +38,8 @@ const tableKinds: readonly CommandKind[] = [
   'alterWriteQuorum',
   'alterReplicationNum',
   'changeLeader',
+  'recycle',
+  'unmodelled',
 ];
 
 /** So long a whole crowd waits for a tablet that nothing seems able to repair. */
@@ -53,6 +60,7 @@ export class LiveSession implements AsyncSession {
   readonly #connection: LiveConnection;
   readonly #company: Company;
   readonly #owned: OwnedCommands | undefined;
+  readonly #catalog: CatalogCommands;
   /** Names of the backends whose processes the scenario has ended. */
   readonly #stopped = new Set<string>();
   /** Ids of the replicas whose data the scenario has destroyed. */
@@ -85,13 +93,26 @@ export class LiveSession implements AsyncSession {
     this.#reader = reader;
     this.#names = names;
     this.#ownPart = ownPart;
-    this.#owned = site.owner && new OwnedCommands(site.owner, names);
+    this.#owned = ownedCommandsOn(site, names);
+    const inject = (command: Command): Promise<Outcome> => this.#inject(command);
+    this.#catalog = new CatalogCommands({ connection, names, owner: site.owner, owned: this.#owned, inject });
   }
 
   async prepare(command: Command): Promise<void> {
     const prepare = async (): Promise<void> => this.#site.faults?.prepare?.(command);
-    await (clusterKinds.includes(command.do) ? this.#company.gather(prepare) : prepare());
+    await this.#keepingHistory(clusterKinds.includes(command.do) ? this.#company.gather(prepare) : prepare());
     await this.#confirmFaults(command);
+  }
+
+  /** While a member of a crowd waits for the others, their tasks push its own out of the history. */
+  async #keepingHistory(waiting: Promise<void>): Promise<void> {
+    const ended = waiting.then(() => true);
+    while (
+      this.#company.isCrowded &&
+      !(await Promise.race([ended, setTimeout(WAITING_HISTORY_MS, false, { ref: false })]))
+    )
+      await patiently(() => this.#readCostly());
+    await ended;
   }
 
   /** Crashes in a row are confirmed together, before whatever follows them. */
@@ -100,7 +121,7 @@ export class LiveSession implements AsyncSession {
   }
 
   async apply(command: Command, _choices: readonly number[]): Promise<Outcome> {
-    expectHarmless(command, this.#site.capabilities);
+    expectHarmless(command, this.#site.capabilities, this.#site.isSingleUse === true ? singleUseRefusalOf : undefined);
     const outcome = await this.#carryOut(command);
     // A backend that has come back by itself meanwhile may have had a part in the outcome.
     await this.#confirmFaults(command);
@@ -126,6 +147,7 @@ export class LiveSession implements AsyncSession {
 
   async #deed(command: Command): Promise<Deed> {
     const outcome = await this.#act(command, false);
+    if (command.do === 'changeLeader') await this.#connection.configureAgain();
     return command.do === 'addBackend'
       ? { outcome, address: this.#names.backendAddress(command.backend) }
       : { outcome };
@@ -133,6 +155,8 @@ export class LiveSession implements AsyncSession {
 
   /** What no view shows at once, and a wait must know. */
   #note(command: Command): void {
+    if (command.do === 'createTable') this.#catalog.layouts.noteCreation(command);
+    this.#reader.takesAnyLayout = this.#catalog.layouts.hasAny;
     if (command.do === 'loseReplica') this.#lost.add(this.#names.replicaId(command, command.backend));
     if (command.do === 'crashBackend') this.#stopped.add(command.backend);
     if (command.do === 'restartBackend') this.#stopped.delete(command.backend);
@@ -162,12 +186,14 @@ export class LiveSession implements AsyncSession {
       namedLook(moment, (id) => this.#names.nameOf(id), known),
     );
     const { observation } = this.#memory;
-    if (this.#owned === undefined) return observation;
+    if (this.#owned === undefined || !isSimulated(this.#site.owner)) return observation;
     return { ...observation, witnessed: await this.#owned.witnessed(this.#ownPart.tablets) };
   }
 
   async confirm(findings: readonly string[]): Promise<void> {
-    if (findings.length > 0) this.#owned?.expectNoLapse();
+    if (findings.length === 0) return;
+    this.#owned?.expectNoLapse();
+    await this.#connection.expectConfigured();
   }
 
   async close(): Promise<void> {
@@ -247,7 +273,8 @@ export class LiveSession implements AsyncSession {
     return { kind: 'done' };
   }
 
-  #aimOf(command: Command): Pick<FaultyBackend, 'tabletId' | 'onlyTablets'> {
+  #aimOf(command: Command): Pick<FaultyBackend, 'tabletId' | 'onlyTablets' | 'isCrowded'> {
+    if (this.#company.isCrowded && command.do === 'crashBackend') return { isCrowded: true };
     if (this.#company.isCrowded && ownFaultKinds.some((kind) => kind === command.do))
       return { onlyTablets: [...this.#ownPart.tablets] };
     const isThere = 'bucket' in command && 'backend' in command && this.#names.hasReplica(command, command.backend);
@@ -264,7 +291,9 @@ export class LiveSession implements AsyncSession {
     const wire = await this.#connection.open();
     const send = (): Promise<Outcome> => carryOut(wire, command, this.#names);
     const ended =
-      (await this.#owned?.carryOut(command)) ?? (await (isCounting(command) ? this.#site.inTurn(send) : send()));
+      (await this.#catalog.carryOut(command)) ??
+      (await this.#owned?.carryOut(command)) ??
+      (await (isCounting(command) ? this.#site.inTurn(send) : send()));
     const outcome = await openIfBlocked(wire, command.do, ended, this.#isRunning);
     if (outcome.kind !== 'listed') return outcome;
     const { results } = outcome;

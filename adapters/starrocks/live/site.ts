@@ -3,6 +3,7 @@ import type { Capability } from '../../adapter.ts';
 import type { InTurn } from '../connection/inTurn.ts';
 import type { Pool } from '../connection/pool.ts';
 import type { Wire } from '../connection/wire.ts';
+import type { HttpLoads } from '../loads/httpLoads.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import type { FaultInjector } from './faultInjector.ts';
 import type { Homes } from './homes.ts';
@@ -21,6 +22,10 @@ export interface Site {
   readonly faults: FaultInjector | undefined;
   /** Present where the backends are the kit's own. */
   readonly owner?: Owner | undefined;
+  /** Present where loads can be sent over HTTP. */
+  readonly httpLoads?: HttpLoads | undefined;
+  /** It was started for a single scenario, which may do anything to it. */
+  readonly isSingleUse?: boolean | undefined;
   /** What the system promises, with the numbers that are in force. */
   readonly profile: Profile;
   /** What scenarios may do there; a command that is not among it is not sent. */

@@ -42,10 +42,7 @@ test('waiting times are short while it lasts, and then what they were', async ()
     tablet_sched_be_down_tolerate_time_s: '12',
     tablet_sched_checker_interval_seconds: '20',
   });
-  // As after a start of the frontend.
-  await wire.ask(`ADMIN SET FRONTEND CONFIG ("${delay}" = "60")`);
-  await tuned.again(wire);
-  expect(await config()).toMatchObject({ [delay]: '1' });
+  expect(tuned.get(delay)).toBe('1');
   expect(await journal.restore(pool)).toEqual([]);
   expect(await config()).toEqual(before);
 });

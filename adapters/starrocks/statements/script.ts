@@ -12,6 +12,8 @@ import { alterReplicationNumStatement, createTableStatement, insertStatement, re
 export interface Places {
   /** The database in which the tables of the scenario are. */
   readonly home: string;
+  /** Stands before the name of a load in its label, where labels must differ between databases. */
+  readonly labelPrefix?: string;
   /** The id of a backend. */
   backendId(name: string): string;
   /** The id of a backend that the cluster has now; 0, which is nobody's, when it has left. */
@@ -110,7 +112,7 @@ function statementOf(command: Command, places: Places): string {
       return alterReplicationNumStatement(command, places.home);
     case 'load':
     case 'beginLoad':
-      return insertStatement(command, places.keys(command.table, command.partitions), places.home);
+      return insertStatement(command, places.keys(command.table, command.partitions), places.home, places.labelPrefix);
     case 'prepareLoad':
       return chaosCall(command.do);
     case 'commitLoad':

@@ -59,9 +59,10 @@ export function insertStatement(
   { load, table, partitions }: LoadParts,
   keys: readonly (readonly number[])[],
   home: string,
+  labelPrefix = '',
 ): string {
   const rows = (keys.length === 0 ? [[0, 0]] : keys).map((key) => `(${key.join(', ')}, ${doubleQuoted(load)})`);
   // Naming the partitions makes an unknown one an error even when the rows would fit elsewhere.
   const into = `${tableOf(table, home)} ${partitionList(partitions)}`;
-  return `INSERT INTO ${into} WITH LABEL ${quoted(load)} (p, k, v) VALUES ${rows.join(', ')}`;
+  return `INSERT INTO ${into} WITH LABEL ${quoted(labelPrefix + load)} (p, k, v) VALUES ${rows.join(', ')}`;
 }

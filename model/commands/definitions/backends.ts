@@ -1,4 +1,5 @@
 import { inForce } from '../../history/faults.ts';
+import { exactly, optional } from '../../util/schema.ts';
 import { type Definitions, lasting, none, nothing } from '../definition.ts';
 import { name } from '../members.ts';
 import { aWhile, b1, crashed } from '../probes.ts';
@@ -41,10 +42,16 @@ export const backendCommands: Definitions<
   },
   addBackend: {
     description: 'Adds a backend to the cluster.',
-    members: { backend: name },
+    members: {
+      backend: name,
+      isReturning: optional(
+        'It is the one that was dropped under this name, with its files. Only StarRocks tells it from a new one.',
+        exactly(true),
+      ),
+    },
     traits: ['wholeCluster'],
     weight: [2, 3, 6],
-    words: ({ backend }) => `add backend ${backend}`,
+    words: ({ backend, isReturning }) => `add backend ${backend}${isReturning ? ' again' : ''}`,
     simpler: none,
     record: ({ backend }, { ledger }) => {
       ledger.dropped.delete(backend);

@@ -3,7 +3,7 @@ import type { Command, OwnCommand, SetConfig } from '../../scenario.ts';
 import { between, exactly, oneOf, open, optional, text } from '../../util/schema.ts';
 import { quoted } from '../../util/words.ts';
 import { type Definitions, none } from '../definition.ts';
-import { name, tableName, word } from '../members.ts';
+import { name, names, tableName, word } from '../members.ts';
 import { aWhile, crashed, onT1 } from '../probes.ts';
 import { changeLeader, heal, slotsPerPath } from '../script.ts';
 import { lower, shorter } from '../simpler.ts';
@@ -85,9 +85,10 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
   },
   unmodelled: {
     description:
-      'Does to a stepped frontend what the reference does not model. Only the checks that need no model go on after it.',
+      'Does to StarRocks what the reference does not model. Only the checks that need no model go on after it.',
     members: {
-      action: oneOf([...tableActions, ...backendActions, ...clusterActions]),
+      action: oneOf([...tableActions, ...backendActions, ...clusterActions, 'cutOff']),
+      nodes: optional(names),
       table: optional(tableName),
       backend: optional(name),
       activity: optional(oneOf(activities)),
@@ -107,7 +108,7 @@ function simplerConfig(command: SetConfig): Command[] {
 }
 
 /** In words, what the reference does not model. */
-function unmodelledWords({ action, table, backend, activity, entries = 1 }: Unmodelled): string {
+function unmodelledWords({ action, table, backend, activity, entries = 1, nodes = [] }: Unmodelled): string {
   const words: Record<Unmodelled['action'], string> = {
     truncate: `truncate ${table}`,
     addPartition: `add a partition to ${table}`,
@@ -148,6 +149,7 @@ function unmodelledWords({ action, table, backend, activity, entries = 1 }: Unmo
     loseHeartbeat: `lose the next heartbeat to ${backend}`,
     removeDisk: `take the last disk out of ${backend}`,
     rejoin: `drop backend ${backend}, and add it again with its data`,
+    cutOff: `cut ${nodes[0]} off from ${nodes.slice(1).join(', ') || 'nobody'}`,
     cleanQueue: "empty the scheduler's queue",
     recycleDatabase: 'drop the database without FORCE, and recover it some seconds later',
   };

@@ -32,6 +32,8 @@ export class ConfirmedFaults implements FaultInjector {
   /** By their ids. */
   readonly #crashed = new Map<string, FaultyBackend>();
 
+  readonly #paths = new Map<string, readonly string[]>();
+
   /** @param harmless ids of the backends on which failWrites was tried and made no write fail */
   constructor(faults: FaultInjector, pool: Pool, profile: Profile, harmless: ReadonlySet<string>) {
     this.commands = faults.commands;
@@ -49,10 +51,12 @@ export class ConfirmedFaults implements FaultInjector {
       throw this.#noBite(command.do, `${backend.name} stored a load all the same`);
     const wasCrashed = this.#crashed.has(backend.id);
     if (command.do === 'restartBackend') this.#crashed.delete(backend.id);
+    // A disk that fails may leave the list, and the next one then has its place.
+    const path = command.do === 'failDisk' && !wasCrashed ? await this.#pathOf(backend, command.disk) : undefined;
     await this.#faults.inject(command, backend);
     if (command.do === 'crashBackend') this.#crashed.set(backend.id, backend);
     if (command.do === 'restartBackend' && wasCrashed) await this.#awaitBoot([backend]);
-    if (command.do === 'failDisk' && !wasCrashed) await this.#awaitOffline(backend, command.disk);
+    if (path !== undefined) await this.#awaitOffline(backend, path);
   }
 
   async heal(): Promise<void> {
@@ -96,12 +100,20 @@ export class ConfirmedFaults implements FaultInjector {
     throw this.#noBite('restartBackend', `${limitMs / 1000} s later there is no heartbeat of ${names}`);
   }
 
-  async #awaitOffline({ id, name }: FaultyBackend, disk: number): Promise<void> {
+  /** By the disks that the backend had before the first of them failed. */
+  async #pathOf({ id }: FaultyBackend, disk: number): Promise<string | undefined> {
+    const paths =
+      this.#paths.get(id) ?? (await this.#read((wire) => disksOf(wire, id))).map((row) => cell(row, 'RootPath'));
+    this.#paths.set(id, paths);
+    return paths[disk];
+  }
+
+  async #awaitOffline({ id, name }: FaultyBackend, path: string): Promise<void> {
     const isOffline = await this.#until(NOTICE_MS, async (wire) => {
-      const shown = rowsIn(inOrderOfPaths(await askRows(wire, `SHOW PROC '/backends/${id}'`)))[disk];
+      const shown = (await disksOf(wire, id)).find((row) => cell(row, 'RootPath') === path);
       return shown === undefined || cell(shown, 'State') !== 'ONLINE';
     });
-    if (!isOffline) throw this.#noBite('failDisk', `disk ${disk} of ${name} is ONLINE ${NOTICE_MS / 1000} s later`);
+    if (!isOffline) throw this.#noBite('failDisk', `disk ${path} of ${name} is ONLINE ${NOTICE_MS / 1000} s later`);
   }
 
   async #changeLeader(command: Command): Promise<void> {
@@ -127,6 +139,10 @@ export class ConfirmedFaults implements FaultInjector {
     const means = this.#faults.meansOf?.(kind) ?? 'what makes the faults';
     return new TargetError('unable', `${kind} does not bite: ${seen}; correct ${means}`);
   }
+}
+
+async function disksOf(wire: Wire, backendId: string) {
+  return rowsIn(inOrderOfPaths(await askRows(wire, `SHOW PROC '/backends/${backendId}'`)));
 }
 
 /** The leader and when it was started: a single frontend takes over from itself by a restart. */

@@ -19,17 +19,19 @@ export interface Means {
   readonly settings: Journal | undefined;
   /** Commands that the user wants left out. */
   readonly without: readonly CommandKind[];
+  /** What another cluster of the same build can do. Faults by SQL are not tried again then. */
+  readonly proven?: ReadonlySet<string> | undefined;
 }
 
 /** The faults of a run on a cluster with backends: tried where that can be done in advance, and confirmed whenever they are made. */
 export async function readyFaults(
-  { programs, settings, without }: Means,
+  { programs, settings, without, proven }: Means,
   place: Place,
 ): Promise<FaultInjector | undefined> {
   const confirmed = programs === undefined ? undefined : await confirming(programs, without, place);
   const wanted = sqlFaultKinds.filter((kind) => programs?.commands.has(kind) !== true && !without.includes(kind));
   if (settings === undefined || wanted.length === 0) return confirmed;
-  const kinds = await biting(wanted, settings, place);
+  const kinds = proven ? wanted.filter((kind) => proven.has(kind)) : await biting(wanted, settings, place);
   if (kinds.length === 0) return confirmed;
   const faults = new SqlFaults(kinds, confirmed, place.pool, settings);
   await withWire(place.pool, async (wire) => faults.begin(wire, await faultyBackends(wire)));

@@ -7,6 +7,7 @@ import { eventually, patiently } from '../patience.ts';
 import { COLLECTS, MAX_VERSIONS, REPORT_SECONDS, REPORTS } from '../safeSettings.ts';
 import { type Item, settingOf } from '../undo/items.ts';
 import type { Journal } from '../undo/journal.ts';
+import { faultyBackends } from './backends.ts';
 import { type Placed, trustedReplica } from './losses.ts';
 import { type ReplicaFault, runScript } from './scripts.ts';
 
@@ -130,9 +131,10 @@ export class SqlFaults implements FaultInjector {
     return patiently(() => withWire(this.#pool, (wire) => trustedReplica(wire, placed)));
   }
 
-  /** Gives a backend all that it should have now: a restart has made it forget. */
+  /** Gives a backend all that it should have now: a restart has made it forget. One that was dropped cannot be told. */
   #configure(id: string): Promise<void> {
     return this.#change(async (wire) => {
+      if (!(await faultyBackends(wire)).some((each) => each.id === id)) return;
       await turnWrites(wire, this.#settings, id, this.#failing.has(id));
       await this.#reportOften(wire, id);
     });

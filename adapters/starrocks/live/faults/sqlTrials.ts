@@ -20,13 +20,8 @@ const trials: Readonly<Record<SqlFault, Trial>> = {
     const [id] = await unaffectedBy(probe, (backend, on) => turnWrites(probe.wire, settings, backend.id, on));
     return id === undefined ? undefined : `backend ${id} stored a load all the same`;
   },
-  compact: async (probe) => {
-    const [holder] = probe.holders;
-    if (holder === undefined || !(await probe.load())) return 'there was nothing to compact';
-    const before = await rowsetsOn(probe.wire, holder);
-    const why = await runScript(probe.wire, 'compact', holder);
-    return why ?? ((await rowsetsOn(probe.wire, holder)) < before ? undefined : 'the rowsets were not merged');
-  },
+  // The backend may have merged the rowsets by itself a moment before.
+  compact: async (probe) => (await tryCompaction(probe)) && tryCompaction(probe),
   loseReplica: async ({ wire, holders: [holder] }, settings) => {
     if (holder === undefined || (await rowsetsOn(wire, holder)) === 0) return 'be_tablets does not list the tablet';
     // Without quicker reports the frontend would be blamed for a loss that nobody has told it of.
@@ -40,6 +35,14 @@ const trials: Readonly<Record<SqlFault, Trial>> = {
     return why ?? ((await rowsetsOn(wire, holder)) === 0 ? undefined : 'the backend still has the tablet');
   },
 };
+
+async function tryCompaction(probe: Probe): Promise<string | undefined> {
+  const [holder] = probe.holders;
+  if (holder === undefined || !(await probe.load())) return 'there was nothing to compact';
+  const before = await rowsetsOn(probe.wire, holder);
+  const why = await runScript(probe.wire, 'compact', holder);
+  return why ?? ((await rowsetsOn(probe.wire, holder)) < before ? undefined : 'the rowsets were not merged');
+}
 
 /**
  * Tries faults by SQL on the probe, of which a replica is gone afterwards.

@@ -226,8 +226,7 @@ class LiveSharedSession implements AsyncSession {
     const { site, connection } = this.#scene;
     connection.replace(wire);
     await site.journal?.renew(wire);
-    await site.tuned?.again(wire);
-    await connection.config.again(wire);
+    await connection.configureAgain();
   }
 
   #configure(command: Extract<Command, { do: 'setConfig' }>): Promise<Outcome> {

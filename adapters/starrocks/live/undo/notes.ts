@@ -1,5 +1,5 @@
 import { configItems } from '../../../../model/replication/configItems.ts';
-import { guardsData, isShortened, MAX_VERSIONS, REPORTS } from '../safeSettings.ts';
+import { guardsData, isShortened, MAX_VERSIONS, REPORTS, switchedOff } from '../safeSettings.ts';
 import type { Item } from './items.ts';
 
 /** An item that a run has set, or was about to set. */
@@ -44,7 +44,7 @@ function isOfTheKit({ name, backendId, before, set }: Change): boolean {
   const isLowered = Number(before) > Number(set) && Number(set) >= 0;
   if (backendId !== undefined) return isLowered && (name === REPORTS || (name === MAX_VERSIONS && set === '0'));
   const isForScenarios = !guardsData(name) && configItems.some((item) => item.name === name && item.isMutable);
-  return isForScenarios || (isShortened(name) && isLowered);
+  return isForScenarios || (isShortened(name) && isLowered) || (switchedOff.includes(name) && before === 'true');
 }
 
 function written(value: string): string {

@@ -1,12 +1,11 @@
-import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CreateTable, Outcome } from '../../../model/scenario.ts';
 import type { TableLook } from '../../observing/look.ts';
-import type { Wire } from '../../starrocks/connection/wire.ts';
-import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
-import type { Names } from '../../starrocks/names.ts';
-import { outcomeOf } from '../../starrocks/outcomes/outcomes.ts';
-import { bucketKeys } from '../../starrocks/statements/bucketKeys.ts';
-import { doubleQuoted, quoted, tableOf } from '../../starrocks/statements/quoting.ts';
+import type { Wire } from '../connection/wire.ts';
+import type { TwoStepLoad } from '../live/owner.ts';
+import type { Names } from '../names.ts';
+import { outcomeOf } from '../outcomes/outcomes.ts';
+import { bucketKeys } from '../statements/bucketKeys.ts';
+import { doubleQuoted, quoted, tableOf } from '../statements/quoting.ts';
 import { refused } from './ask.ts';
 
 /** How the rows of a table are keyed. */
@@ -59,13 +58,13 @@ export class Layouts {
     const { table } = command;
     switch (command.do) {
       case 'load': {
-        const into = `${tableOf(table, SCENARIO_DATABASE)} WITH LABEL ${quoted(command.load)}`;
+        const into = `${tableOf(table, this.#names.home)} WITH LABEL ${quoted(this.#names.labelPrefix + command.load)}`;
         const sql = `INSERT INTO ${into} (p, k, v) VALUES ${this.values(table, command.partitions, command.load)}`;
         return outcomeOf(command, sql, await this.#wire.ask(sql), this.#names);
       }
       case 'beginLoad': {
         const rows = this.#keys(table, command.partitions).map((key) => [...key, command.load]);
-        return this.#begin({ database: SCENARIO_DATABASE, table, label: command.load, partitions: [], rows });
+        return this.#begin({ database: this.#names.home, table, label: command.load, partitions: [], rows });
       }
       case 'query':
         return this.read(table);
@@ -78,7 +77,7 @@ export class Layouts {
 
   /** The load of each row of any table, sorted. */
   async read(table: string): Promise<Outcome> {
-    const answer = await this.#wire.ask(`SELECT p, k, v FROM ${tableOf(table, SCENARIO_DATABASE)}`);
+    const answer = await this.#wire.ask(`SELECT p, k, v FROM ${tableOf(table, this.#names.home)}`);
     if (answer.kind !== 'rows') return refused(answer.kind === 'error' ? answer.message : 'no rows');
     return { kind: 'listed', results: [{ columns: ['v'], rows: answer.rows.map((row) => row.slice(2)).sort() }] };
   }

@@ -1,11 +1,19 @@
 import type { TableAction } from '../../../model/commands/unmodelled.ts';
-import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
+import { DEFAULT_ROW_BYTES } from '../../../model/replication/usage.ts';
 import type { Outcome } from '../../../model/scenario.ts';
-import { tableOf } from '../../starrocks/statements/quoting.ts';
-import { createTableStatement } from '../../starrocks/statements/tables.ts';
-import { ROW_BYTES } from '../backends/tablet.ts';
+import type { Wire } from '../connection/wire.ts';
+import type { Names } from '../names.ts';
+import { tableOf } from '../statements/quoting.ts';
+import { createTableStatement } from '../statements/tables.ts';
 import { ask, askAny, refused } from './ask.ts';
-import type { Scene } from './scene.ts';
+import type { Layouts } from './layouts.ts';
+
+/** What an action needs of its session. */
+interface Scene {
+  readonly wire: Wire;
+  readonly names: Names;
+  readonly layouts: Layouts;
+}
 
 type Recreation = Extract<TableAction, `recreate${string}`>;
 
@@ -18,11 +26,11 @@ export async function onTable(action: TableAction, name: string, scene: Scene): 
   if (action.startsWith('dropPartition') && count < 2) return refused(`${name} has no second partition`);
   if (look !== undefined && (action === 'changeSchema' || action === 'addRollup')) scene.layouts.note(look);
   const values = scene.layouts.values(name, ['p1'], 'overwrite');
-  return askAny(scene.wire, statementsOn(tableOf(name, SCENARIO_DATABASE), count, values)[action]);
+  return askAny(scene.wire, statementsOn(tableOf(name, scene.names.home), count, values)[action]);
 }
 
-/** Of several statements, the first that is taken counts. */
-function statementsOn(
+/** The statements of each action on a table with so many partitions. Of several, the first that is taken counts. */
+export function statementsOn(
   table: string,
   count: number,
   values: string,
@@ -59,15 +67,12 @@ async function recreate(action: Recreation, table: string, { wire, names, layout
     buckets: layouts.note(look, Number(action === 'recreateAutomatic')),
     partitions: look.partitions.map(({ name }) => name),
   };
-  const plain = createTableStatement(
-    { do: 'createTable', table, replicationNum, writeQuorum, ...shape },
-    SCENARIO_DATABASE,
-  );
+  const plain = createTableStatement({ do: 'createTable', table, replicationNum, writeQuorum, ...shape }, names.home);
   const creation =
     action === 'recreateAutomatic'
       ? plain.replace('p INT', 'p INT NOT NULL').replace(/RANGE\(p\).* DISTRIBUTED/, '(p) DISTRIBUTED')
       : plain
           .replace('HASH(k)', 'RANDOM')
-          .replace(/\)$/, `, "bucket_size" = "${ROW_BYTES}", "mutable_bucket_num" = "${shape.buckets}")`);
-  return ask(wire, `DROP TABLE ${tableOf(table, SCENARIO_DATABASE)} FORCE`, creation);
+          .replace(/\)$/, `, "bucket_size" = "${DEFAULT_ROW_BYTES}", "mutable_bucket_num" = "${shape.buckets}")`);
+  return ask(wire, `DROP TABLE ${tableOf(table, names.home)} FORCE`, creation);
 }

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../../model/scenario.ts';
-import type { Wire } from '../../starrocks/connection/wire.ts';
+import type { Wire } from '../connection/wire.ts';
 
 /** Runs statements until one is refused. */
 export async function ask(wire: Wire, ...statements: readonly string[]): Promise<Outcome> {

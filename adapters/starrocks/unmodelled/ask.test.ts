@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Wire } from '../../starrocks/connection/wire.ts';
+import type { Wire } from '../connection/wire.ts';
 import { askAny } from './ask.ts';
 
 /** Refuses each statement but `taken`, with its own text. */

@@ -1,13 +1,12 @@
-import type { BackendSpec, Command, Medium, Topology } from '../../model/scenario.ts';
-import { type BackendRow, backendsView, loadView } from '../../model/views/replication.ts';
-import { compareIds } from '../observing/look.ts';
-import { askRows, mustDo } from '../starrocks/connection/ask.ts';
-import { turns } from '../starrocks/connection/inTurn.ts';
-import type { Wire } from '../starrocks/connection/wire.ts';
-import { eventually } from '../starrocks/live/patience.ts';
-import { rowsIfAny } from '../starrocks/views/capacityReader.ts';
-import { createRowReader, createSpareReader } from '../starrocks/views/rowCache.ts';
-import type { Keeper } from './keeper.ts';
+import type { BackendSpec, Command, Medium, Topology } from '../../../model/scenario.ts';
+import { type BackendRow, backendsView, loadView } from '../../../model/views/replication.ts';
+import { compareIds } from '../../observing/look.ts';
+import { askRows, mustDo } from '../connection/ask.ts';
+import { turns } from '../connection/inTurn.ts';
+import type { Wire } from '../connection/wire.ts';
+import { eventually } from '../live/patience.ts';
+import { rowsIfAny } from '../views/capacityReader.ts';
+import { createRowReader, createSpareReader } from '../views/rowCache.ts';
 
 /** A release renews its statistics every 20 s. One that takes much longer is judged for that. */
 const STATISTICS_MS = 25_000;
@@ -17,18 +16,26 @@ const TOLERANCE = 0.01;
 
 type Member = Pick<BackendRow, 'BackendId' | 'IP' | 'HeartbeatPort' | 'SystemDecommissioned'>;
 
+/** Whoever runs the backends of a cluster, simulated or real. */
+export interface BackendSupply {
+  /** Starts an empty one, and gives the address of its heartbeats. */
+  start(disks: BackendSpec['disks']): Promise<{ readonly host: string; readonly port: number }>;
+  /** Removes all others. Simulated ones also get these disks. */
+  keepOnly(backends: readonly { readonly host: string; readonly disks: BackendSpec['disks'] }[]): Promise<unknown>;
+}
+
 /** Gives a frontend the backends that a scenario begins with. */
 export class Shaper {
-  readonly #keeper: Keeper;
+  readonly #supply: BackendSupply;
   readonly #endMs: number;
   readonly #inTurn = turns();
   /** The backends for whose statistics the frontend has had its time. */
   #awaitedInVain = '';
 
   /** @param endMs nothing is waited for after this moment of `performance.now()` */
-  constructor(keeper: Keeper, endMs = Number.POSITIVE_INFINITY) {
+  constructor(supply: BackendSupply, endMs = Number.POSITIVE_INFINITY) {
     this.#endMs = endMs;
-    this.#keeper = keeper;
+    this.#supply = supply;
   }
 
   /** Adds, drops and equips backends. Scenarios that run side by side have the same topology, and ask in turn. */
@@ -47,7 +54,7 @@ export class Shaper {
   async enlist(wire: Wire, { backends: wanted }: Topology): Promise<ReadonlyMap<string, BackendSpec['disks']>> {
     await dismiss(wire, await membersOf(wire), wanted.length);
     for (const { disks } of wanted.slice((await membersOf(wire)).length)) {
-      const { host, port } = await this.#keeper.order('startBackend', disks);
+      const { host, port } = await this.#supply.start(disks);
       await mustDo(wire, `ALTER SYSTEM ADD BACKEND "${host}:${port}"`);
     }
     const members = (await membersOf(wire)).map(({ BackendId, IP }, nth) => ({
@@ -55,7 +62,7 @@ export class Shaper {
       host: IP,
       disks: wanted[nth]?.disks ?? [],
     }));
-    await this.#keeper.order('shape', members);
+    await this.#supply.keepOnly(members);
     return new Map(members.map(({ BackendId, disks }) => [BackendId, disks]));
   }
 

@@ -1,12 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { TargetError } from '../adapter.ts';
-import { askRows, mustDo } from '../starrocks/connection/ask.ts';
-import type { Target } from '../starrocks/connection/target.ts';
-import { openWire, type Wire } from '../starrocks/connection/wire.ts';
-import { eventually } from '../starrocks/live/patience.ts';
-import { cell, rowsIn } from '../starrocks/sharedData/catalog.ts';
-import { doubleQuoted } from '../starrocks/statements/quoting.ts';
-import type { Member } from './member.ts';
+import { TargetError } from '../../adapter.ts';
+import { askRows, mustDo } from '../connection/ask.ts';
+import type { Target } from '../connection/target.ts';
+import { openWire, type Wire } from '../connection/wire.ts';
+import { eventually } from '../live/patience.ts';
+import { cell, rowsIn } from '../sharedData/catalog.ts';
+import { doubleQuoted } from '../statements/quoting.ts';
 
 /** How often a cluster that is starting is asked. */
 const INTERVAL_MS = 200;
@@ -26,7 +25,7 @@ const computeNodes: NodeKind = { noun: 'COMPUTE NODE', sql: 'SHOW COMPUTE NODES'
 
 /** Nodes that shall join a cluster. */
 export interface Joining {
-  readonly members: readonly Member[];
+  readonly members: readonly { readonly name: string; readonly address: string }[];
   readonly heartbeatPort: number;
 }
 
@@ -99,7 +98,7 @@ async function until<T>(
     await expectHope();
     await wait(INTERVAL_MS);
   }
-  const late = `${complaint} ${limitMs / 1000} s after the containers have started; startSeconds gives them more`;
+  const late = `${complaint} ${limitMs / 1000} s after the start`;
   throw new TargetError('timeout', `${late}. ${await lastWords()}`);
 }
 

@@ -1,0 +1,38 @@
+import { createWriteStream, type WriteStream } from 'node:fs';
+import { dirname } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import type { Belongings, NodeSpec } from './orders.ts';
+
+/** So much of the end of a log goes into a message. */
+const told = { lines: 20, characters: 200 };
+
+/** What the nodes print. */
+export class NodeLogs {
+  readonly #files: readonly WriteStream[];
+  readonly #lastLines = new Map<string, readonly string[]>();
+
+  /** Without files, only the end of each log is remembered. */
+  constructor(files: Belongings['logFiles']) {
+    this.#files = files?.map((path) => createWriteStream(path, { flags: 'a' })) ?? [];
+  }
+
+  /** Keeps what a process prints. Nodes of one kind share a log, so each line ends with its host. */
+  follow({ host, kind }: NodeSpec, outputs: readonly Readable[]): void {
+    const last: string[] = [];
+    this.#lastLines.set(host, last);
+    for (const output of outputs)
+      createInterface(output).on('line', (line) => {
+        this.#files[kind === 'fe' ? 0 : 1]?.write(`${line} [${host}]\n`);
+        if (last.push(line.slice(0, told.characters)) > told.lines) last.shift();
+      });
+  }
+
+  /** The end of a node's log, as a sentence for a message. */
+  lastWords(host: string): string {
+    const lines = this.#lastLines.get(host) ?? [];
+    if (lines.length === 0) return 'It has printed nothing.';
+    const place = this.#files[0] === undefined ? '' : ` in ${dirname(String(this.#files[0].path))}`;
+    return `Its log${place} ends with:\n${lines.join('\n')}`;
+  }
+}

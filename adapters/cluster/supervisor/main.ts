@@ -1,0 +1,66 @@
+import { once } from 'node:events';
+import { connect, Socket } from 'node:net';
+import { Relay } from '../relay/relay.ts';
+import { Network } from './network.ts';
+import type { Belongings, Given, Message, Order, OrderName, Result } from './orders.ts';
+import { Processes } from './processes.ts';
+import { mountInMemory } from './system.ts';
+
+/**
+ * The supervisor: the process that holds a cluster. It has its own namespaces for processes, mounts and the network, and ends when the
+ * kit does. The kernel then removes all that is in them, so there is nothing to clean up.
+ */
+
+/** The journal of a frontend refuses to write with less than 5 GiB free. */
+const HOMES_BYTES = 64 * 2 ** 30;
+const CONNECT_MS = 3_000;
+
+const belongings: Belongings = JSON.parse(process.argv[2] ?? '');
+const network = new Network(belongings.mountPoint);
+const relay = new Relay(belongings.cloneMs);
+const processes = new Processes(belongings, network, (host, death) => say({ host, death }));
+
+type Handlers = {
+  readonly [Name in OrderName]: (given: Given<Name>) => Promise<Result<Name> extends null ? unknown : Result<Name>>;
+};
+
+const handlers: Handlers = {
+  start: (node) => processes.start(node),
+  kill: (host) => processes.kill(host).then(() => relay.forget(host)),
+  freeze: async ({ host, on }) => processes.signal(host, on ? 'SIGSTOP' : 'SIGCONT'),
+  remove: (host) => processes.remove(host).then(() => relay.forget(host)),
+  partition: (pairs) => network.partition(pairs),
+  turn: async ({ host, name, on, tabletIds }) => relay.switchesOf(host).turn(name, on, tabletIds),
+  lastWords: async (host) => processes.logs.lastWords(host),
+  connect: connectUnread,
+  runScript: (script) => processes.runScript(script),
+};
+
+/** A MySQL server speaks first, and its greeting must reach the kit. */
+async function connectUnread(place: Given<'connect'>): Promise<Socket> {
+  const socket = connect({ ...place, noDelay: true }).pause();
+  const timer = setTimeout(() => socket.destroy(new Error(`${place.host}:${place.port} does not answer`)), CONNECT_MS);
+  await once(socket, 'connect').finally(() => clearTimeout(timer));
+  return socket;
+}
+
+function say(message: Message, socket?: Socket): void {
+  process.send?.(message, socket);
+}
+
+async function carryOut<Name extends OrderName>({ id, name, given }: Order<Name>): Promise<void> {
+  try {
+    await ready;
+    const result = await handlers[name](given);
+    if (result instanceof Socket) say({ id, result: 'null' }, result);
+    else say({ id, result: JSON.stringify(result ?? null) });
+  } catch (error) {
+    say({ id, error: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+const ready = Promise.all([mountInMemory(belongings.mountPoint, HOMES_BYTES), network.open(), relay.listen()]);
+// Each order is answered with the error.
+ready.catch(() => {});
+process.on('message', (order: Order) => void carryOut(order)).on('disconnect', () => process.exit());
+if (!process.connected) process.exit();

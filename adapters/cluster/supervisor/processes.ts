@@ -1,0 +1,102 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { configureHome, makeHome, removeHome } from './home.ts';
+import { NodeLogs } from './logs.ts';
+import type { Network } from './network.ts';
+import type { Belongings, Given, NodeSpec, ScriptRun } from './orders.ts';
+
+/** The last lines of a process arrive after the news of its end. */
+const LAST_LINES_MS = 100;
+
+/** The processes of the nodes. */
+export class Processes {
+  readonly logs: NodeLogs;
+  readonly #belongings: Belongings;
+  readonly #network: Network;
+  readonly #onDeath: (host: string, message: string) => void;
+  readonly #nodes = new Map<string, NodeSpec>();
+  readonly #running = new Map<string, ChildProcess>();
+
+  /** @param onDeath told of a node that ends although nobody has killed it */
+  constructor(belongings: Belongings, network: Network, onDeath: (host: string, message: string) => void) {
+    this.logs = new NodeLogs(belongings.logFiles);
+    this.#belongings = belongings;
+    this.#network = network;
+    this.#onDeath = onDeath;
+  }
+
+  /** Starts a node by the script of its release, with the data that it had. */
+  async start(node: NodeSpec): Promise<void> {
+    const { host, kind, name, flags } = node;
+    const home = this.#homeOf(node);
+    if (!this.#nodes.has(host)) await makeHome(home, join(this.#belongings.folder, kind), node);
+    this.#nodes.set(host, node);
+    await this.#network.add(host);
+    configureHome(home, node);
+    const script = ['bash', join(home, 'bin', `start_${kind}.sh`), '--logconsole', ...flags];
+    const [program = '', ...words] = [...this.#network.on(host), ...script];
+    // It leads a group of its own, so that a signal reaches all that the script has begun.
+    const child = spawn(program, words, { cwd: home, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+    this.logs.follow(node, [child.stdout, child.stderr]);
+    this.#running.set(host, child);
+    child.on('exit', (code, signal) => {
+      if (this.#running.get(host) !== child) return;
+      this.#running.delete(host);
+      const ended = `${name} (${host}) ${endText(code, signal)}`;
+      setTimeout(() => this.#onDeath(host, `${ended}. ${this.logs.lastWords(host)}`), LAST_LINES_MS);
+    });
+  }
+
+  /** Kills a node if it runs, and waits until it is gone. */
+  async kill(host: string): Promise<void> {
+    const child = this.#running.get(host);
+    if (child === undefined) return;
+    this.signal(host, 'SIGKILL');
+    this.#running.delete(host);
+    await once(child, 'exit');
+  }
+
+  /** Sends a signal to all processes of a node. */
+  signal(host: string, signal: NodeJS.Signals): void {
+    const pid = this.#running.get(host)?.pid;
+    if (pid !== undefined) process.kill(-pid, signal);
+  }
+
+  /** Kills a node, and deletes its data. */
+  async remove(host: string): Promise<void> {
+    const node = this.#nodes.get(host);
+    await this.kill(host);
+    this.#nodes.delete(host);
+    if (node !== undefined) await removeHome(this.#homeOf(node), node);
+  }
+
+  /** Hands the nodes over to a script. */
+  async runScript({ text, variables, limitMs }: Given<'runScript'>): Promise<ScriptRun> {
+    const { mountPoint } = this.#belongings;
+    const at = (name: string): string => join(mountPoint, name);
+    this.#running.clear();
+    const remoteShell = `#!/bin/sh\ncd ${at('nodes')}/$1 && exec ${this.#network.on('$1').join(' ')} sh -c "$2"\n`;
+    writeFileSync(at('rsh'), remoteShell, { mode: 0o755 });
+    writeFileSync(at('script'), text);
+    const env = { ...process.env, RSH: at('rsh'), STARROCKS: '.', ...variables };
+    const child = spawn('bash', ['-c', 'exec bash script >output 2>&1'], {
+      cwd: mountPoint,
+      env,
+      timeout: limitMs,
+      stdio: 'ignore',
+    });
+    await once(child, 'exit');
+    return { exitCode: child.exitCode, output: readFileSync(at('output'), 'utf8') };
+  }
+
+  #homeOf({ host, kind }: NodeSpec): string {
+    return join(this.#belongings.mountPoint, 'nodes', host, kind);
+  }
+}
+
+function endText(code: number | null, signal: NodeJS.Signals | null): string {
+  if (signal === 'SIGKILL') return 'was killed, perhaps because the machine has run out of memory';
+  return signal === null ? `has ended with exit code ${code}` : `has ended with ${signal}`;
+}

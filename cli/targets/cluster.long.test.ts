@@ -1,0 +1,105 @@
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { type ClusterPlan, expectRoomFor, startCluster } from '../../adapters/cluster/cluster.ts';
+import { askRows } from '../../adapters/starrocks/connection/ask.ts';
+import { openWire } from '../../adapters/starrocks/connection/wire.ts';
+import { cell, rowsIn } from '../../adapters/starrocks/sharedData/catalog.ts';
+import { plainCluster } from '../../model/plainCluster.ts';
+import { builtProgram } from '../testing/builtProgram.ts';
+import { certify } from '../testing/judging.ts';
+import { writeReferenceRelease } from './testing/referenceRelease.ts';
+
+const scratch = mkdtempSync(join(tmpdir(), 'tabletproof-releases-'));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+const patience = { timeout: 90_000, interval: 200 };
+
+function planOf(name: string, changed = {}): ClusterPlan {
+  writeReferenceRelease(join(scratch, name), changed);
+  return { folder: join(scratch, name), frontends: 1, topology: plainCluster(3), timings: 'short', cloneMs: 0 };
+}
+
+function canStart(): boolean {
+  try {
+    expectRoomFor(planOf('trial'));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The processes of this machine, with their commands and namespaces. */
+function processes() {
+  return readdirSync('/proc').flatMap((pid) => {
+    try {
+      const [pids, network] = ['pid', 'net'].map((kind) => readlinkSync(`/proc/${pid}/ns/${kind}`));
+      return [{ command: readFileSync(`/proc/${pid}/cmdline`, 'utf8'), pids, network }];
+    } catch {
+      return [];
+    }
+  });
+}
+
+describe.runIf(canStart())(
+  'where namespaces can be made, the launcher with processes of the reference server',
+  { timeout: 240_000 },
+  () => {
+    test('kills, freezes and cuts off backends, and brings them back', async () => {
+      const { supervisor, frontends, backends } = await startCluster(planOf('outages'));
+      onTestFinished(() => supervisor.close());
+      const wire = await openWire(frontends.targetOn());
+      onTestFinished(() => wire.close());
+      const living = async () =>
+        rowsIn(await askRows(wire, 'SHOW BACKENDS')).flatMap((row) =>
+          cell(row, 'Alive') === 'true' ? [cell(row, 'IP')] : [],
+        );
+      const hosts = await living();
+      const outages = (['kill', 'pause', 'disconnect'] as const).map(
+        (outage, nth) => [hosts[nth] ?? '', outage] as const,
+      );
+      expect(hosts).toHaveLength(3);
+
+      for (const each of outages) await backends.takeAway(...each);
+      await expect.poll(living, patience).toEqual([]);
+      for (const each of outages) await backends.bringBack(...each);
+      await expect.poll(living, patience).toEqual(hosts);
+    });
+
+    test('names a node that dies, with the end of its log', async () => {
+      const { folder } = planOf('dying', { 'be/bin/start_be.sh': 'echo "libjvm.so: cannot open" >&2; exit 127' });
+      const { code, err } = await certify(`cluster:${folder}`);
+
+      expect(err).toMatch(/be\d \(10\.77\.0\.1\d\) has ended with exit code 127\..*libjvm\.so: cannot open/s);
+      expect(code).toBe(69);
+    });
+
+    test.for(['SIGINT', 'SIGKILL'] as const)(
+      'shares no network with this machine, and leaves nothing after %s',
+      async (signal) => {
+        const { folder } = planOf(signal);
+        const [files, temporary] = [readdirSync(folder, { recursive: true }), mkdtempSync(join(scratch, 'tmp-'))];
+        const env = { ...process.env, TMPDIR: temporary };
+        const kit = spawn(process.execPath, [builtProgram, 'doctor', '--target', `cluster:${folder}`], {
+          env,
+          stdio: 'ignore',
+        });
+        onTestFinished(() => void kit.kill('SIGKILL'));
+        const supervisor = () =>
+          processes().find(({ command }) => command.startsWith('bash') && command.includes(folder));
+        await expect.poll(supervisor, patience).toBeDefined();
+        const namespace = supervisor()?.pids;
+        const inside = () => processes().filter(({ pids }) => pids === namespace);
+        await expect
+          .poll(() => inside().filter(({ command }) => command.includes('\0serve')), patience)
+          .toHaveLength(5);
+        expect(inside().map(({ network }) => network)).not.toContain(readlinkSync('/proc/self/ns/net'));
+
+        kit.kill(signal);
+        await expect.poll(inside, patience).toEqual([]);
+        expect([readdirSync(folder, { recursive: true }), readdirSync(temporary)]).toEqual([files, []]);
+      },
+    );
+  },
+);
