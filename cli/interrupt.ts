@@ -22,6 +22,23 @@ export function onInterrupt(bye: () => Promise<void>): () => void {
   };
 }
 
+/**
+ * What is being opened, such that an interrupt closes it first. A running cluster is changed from the start of its opening, so that is
+ * waited for; a second interrupt ends the process at once.
+ */
+export async function closedOnInterrupt<Open extends { close(): Promise<void> }>(
+  opening: Promise<Open>,
+): Promise<Open> {
+  let closing: Promise<void> | undefined;
+  const close = (): Promise<void> => {
+    closing ??= opening.then((opened) => opened.close());
+    return closing;
+  };
+  const calm = onInterrupt(close);
+  opening.catch(calm);
+  return { ...(await opening), close: () => close().finally(calm) };
+}
+
 /** Settles when the process is asked to end. */
 export function askedToEnd(): Promise<void> {
   return new Promise((resolve) => {

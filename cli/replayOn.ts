@@ -1,19 +1,27 @@
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { byConventions, profileNameOf, type Replayable } from '../fixtures/documents.ts';
+import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
+import { hasPartition } from '../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { allProperties } from '../properties/catalog.ts';
+import type { Property } from '../properties/questions/index.ts';
 import { needsDefaultTimings, wasFoundInRealTime } from '../reports/counterexample.ts';
 import { PERMISSION_VARIABLE } from '../reports/regression.ts';
 import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
+import { plain } from '../reports/text.ts';
 import { traceBlocks } from '../reports/trace.ts';
 import type { Io } from './context.ts';
 import { type CustomOptions, loadCustomProperties } from './customProperties.ts';
 import { UsageError } from './errors.ts';
+import { closedOnInterrupt } from './interrupt.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
+import type { Staged, StagingOptions } from './staging/replay.ts';
+import { Simulations } from './staging/simulations.ts';
+import type { OpenTarget } from './targets/target.ts';
 import type { TargetOptions } from './targets/wishes.ts';
 
 /** How `replayOn` treats a target: the options of the same names of `tabletproof replay`. */
@@ -52,7 +60,13 @@ export async function replayOn(
   const profile = name === undefined ? {} : { profile: expectProfile(name, 'the options of replayOn()', '/profile') };
   const replayable = readReplayable(path);
   if (treatment.allowDestructive !== true) await expectPermission(target, process.env);
-  return replayNamed(path, replayable, { target, ...treatment, ...profile, allowDestructive: true }, process.env);
+  const options = { target, ...treatment, ...profile, allowDestructive: true } as const;
+  const simulations = new Simulations();
+  const { profile: _, ...result } = await replayNamed(path, replayable, options, {
+    env: process.env,
+    simulations,
+  }).finally(() => simulations.close());
+  return result;
 }
 
 /** @throws UsageError when replaying harms the target, and the environment does not allow that for this very one. */
@@ -64,51 +78,102 @@ async function expectPermission(target: string, env: Io['env']): Promise<void> {
   );
 }
 
-/** What one replay came to, and where it was asked for, what happened step by step. */
-export type Replayed = ReplayResult & Saved & { readonly trace?: string };
+/** What one replay came to, and by which profile. */
+export type Replayed = ReplayResult & Saved & Staged & { readonly profile?: string };
+
+/** The options of `replay`. */
+export type ReplayOptions = TargetOptions &
+  SaveOptions &
+  StagingOptions &
+  CustomOptions & { readonly profile?: Profile; readonly conventions?: true; readonly harm?: boolean };
+
+/** Where the command line runs. A test has no terminal, and leaves interrupts to its runner. */
+type Place = Pick<Io, 'env'> & { readonly terminal?: Io['stderr']; readonly simulations: Simulations };
 
 /** Replays what a file holds on the target of these options; what the target says is shown without its secrets. */
 export async function replayNamed(
   path: string,
   replayable: Replayable,
-  options: TargetOptions &
-    SaveOptions &
-    CustomOptions & {
-      readonly profile?: Profile;
-      readonly trace?: true;
-      readonly conventions?: true;
-      readonly harm?: boolean;
-    },
-  env: Io['env'],
-  terminal: Io['stderr'] = process.stderr,
+  options: ReplayOptions,
+  place: Place,
 ): Promise<Replayed> {
+  // The profile of a release would take the bugs of that release for granted, so the file's holds unless the user names another.
+  const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
+  const judging = { properties: [...allProperties, ...(await loadCustomProperties(options))], profile };
+  const replayed = await (replayable.form !== 'law' && needsStaging(replayable.fixture, options)
+    ? staged(replayable.fixture, judging, options, place)
+    : replayAsItIs(replayable, judging, options, place));
+  return { ...replayed, profile: profile.name };
+}
+
+type Judging = { readonly properties: readonly Property[]; readonly profile: Profile };
+
+/** A finding of a running cluster needs no simulation to say what it is about. */
+function needsStaging({ properties, scenario, story = '' }: Fixture, { target, save }: ReplayOptions): boolean {
+  const isOfRunning = /\b(?:cluster|containers|mysql):/.test(story);
+  return (
+    target.startsWith('cluster:') &&
+    save === undefined &&
+    ((properties.length > 0 && !isOfRunning) || hasPartition(scenario))
+  );
+}
+
+async function staged(
+  fixture: Fixture,
+  judging: Judging,
+  options: ReplayOptions,
+  { terminal, simulations }: Place,
+): Promise<Replayed> {
+  const { clusterNamed } = await import('./targets/cluster.ts');
+  const { replayStaged } = await import('./staging/replay.ts');
+  const properties = judging.properties.filter(({ id }) => fixture.properties.includes(id));
+  const absent = fixture.properties.find((id) => !properties.some((each) => each.id === id));
+  if (absent !== undefined)
+    return { verdict: 'unknown', failures: [], reason: `it is about ${absent}, whose definition is missing` };
+  const tell = (line: string): void => void terminal?.write(`${plain(`${fixture.id}: ${line}`, 1_000)}\n`);
+  const folder = options.out && join(options.out, fixture.id);
+  return replayStaged(
+    { ...judging, fixture, folder, simulations, properties, cluster: clusterNamed(options.target), tell },
+    options,
+  );
+}
+
+async function openFor(
+  replayable: Replayable,
+  profile: Profile,
+  options: ReplayOptions,
+  { env, terminal = process.stderr }: Place,
+): Promise<OpenTarget> {
   // Tests that judge adapters of their own only, need not load what reaches the others.
   const { openTarget, parseTarget } = await import('./targets/registry.ts');
   const { wishesOf } = await import('./targets/wishes.ts');
-  const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
-  const hasSharedData = replayable.form !== 'law' && replayable.fixture.scenario.topology.sharedData !== undefined;
-  const mustRepeat = replayable.form !== 'law' && replayable.fixture.compared !== undefined;
-  const isProfileGiven = options.profile !== undefined || mustRepeat;
-  const wasInRealTime =
-    options.save === undefined && replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
-  const wishes = {
+  const fixture = replayable.form === 'law' ? undefined : replayable.fixture;
+  return openTarget(parseTarget(options.target, env), profile, options.allowDestructive === true, {
     ...(await wishesOf(options, env)),
-    isProfileGiven,
-    mustRepeat,
-    hasSharedData,
-    wasInRealTime,
-    needsDefaultTimings: replayable.form !== 'law' && needsDefaultTimings(replayable.fixture),
+    isProfileGiven: true,
+    topology: fixture?.scenario.topology,
+    mustRepeat: fixture?.compared !== undefined,
+    hasSharedData: fixture?.scenario.topology.sharedData !== undefined,
+    wasInRealTime: options.save === undefined && fixture !== undefined && wasFoundInRealTime(fixture),
+    needsDefaultTimings: fixture !== undefined && needsDefaultTimings(fixture),
     terminal,
-  };
-  const custom = await loadCustomProperties(options);
-  const spec = parseTarget(options.target, env);
-  const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
+  });
+}
+
+async function replayAsItIs(
+  replayable: Replayable,
+  { properties, profile }: Judging,
+  options: ReplayOptions,
+  place: Place,
+): Promise<Replayed> {
+  const opening = openFor(replayable, profile, options, place);
+  const { adapter, redact, close } = await (place.terminal === undefined ? opening : closedOnInterrupt(opening));
   let evidence: Evidence | undefined;
   const follow = (seen: Evidence): void => {
     evidence = seen;
   };
   try {
-    const judging = { properties: [...allProperties, ...custom], profile: adapter.inForce ?? profile };
+    const judging = { properties, profile: adapter.inForce ?? profile };
     const { verdict, failures, notes, reason } = await replayAny(
       options.conventions ? byConventions(replayable) : replayable,
       adapter,

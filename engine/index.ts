@@ -8,6 +8,17 @@ export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/underway.ts';
 export { runJob, wireLawSamples } from './campaign/work.ts';
+export type { Played as PlayedStep } from './realTime/staging/player.ts';
+export { type Rehearsal, rehearse } from './realTime/staging/rehearsal.ts';
+export {
+  type StagedRun,
+  type Staging,
+  stage,
+  stageUnrehearsed,
+  unstaged,
+  whyInvisible,
+} from './realTime/staging/stage.ts';
+export type { ClientSymptom } from './realTime/staging/symptoms.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';

@@ -5,6 +5,7 @@ import { capabilityChecks } from '../../fixtures/trials/checks.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
+import { closedOnInterrupt } from '../interrupt.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile, withTarget } from '../options.ts';
 import { announced } from '../progress.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
@@ -35,7 +36,7 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
     const tell = (line: string): void => void context.stderr.write(`${line}\n`);
     const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven, tell, terminal: context.stderr };
     target = await announced(context.stderr, `opening ${spec.name}`, () =>
-      openTarget(spec, options.profile, options.allowDestructive === true, wishes),
+      closedOnInterrupt(openTarget(spec, options.profile, options.allowDestructive === true, wishes)),
     );
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;

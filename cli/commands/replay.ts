@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
-import type { Profile } from '../../model/profile.ts';
 import { isCycle } from '../../properties/incidents.ts';
 import { worstOf } from '../../properties/questions/index.ts';
 import { stackLines } from '../../reports/stacks.ts';
@@ -10,27 +9,18 @@ import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
-import { type CustomOptions, withCustomProperties } from '../customProperties.ts';
+import { withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exitOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
-import { type Replayed, replayNamed } from '../replayOn.ts';
-import type { SaveOptions } from '../saveFailure.ts';
+import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
+import { Simulations } from '../staging/simulations.ts';
 import { alignedTable } from '../table.ts';
 import { parseTarget } from '../targets/registry.ts';
-import type { TargetOptions } from '../targets/wishes.ts';
 import { integerValue, profileValue } from '../values.ts';
 
-type ReplayOptions = OutputOptions &
-  CustomOptions &
-  SaveOptions &
-  TargetOptions & {
-    readonly profile?: Profile;
-    readonly trace?: true;
-    readonly conventions?: true;
-    readonly harm: boolean;
-  };
+type ReplayOptions = OutputOptions & NamedOptions;
 
 interface Input {
   readonly path: string;
@@ -59,6 +49,11 @@ export function defineReplay(command: Command, context: Context): void {
       'with --save: how many shorter scenarios may be tried',
       integerValue('--shrink', 0, 1_000_000),
     )
+    .option('--out <folder>', 'on cluster:FOLDER: where recordings and bug reports go', 'tabletproof-reproduced')
+    .option(
+      '--no-script',
+      'on cluster:FOLDER: write those reports without a script, which needs one more cluster to try it',
+    )
     .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) =>
@@ -74,11 +69,12 @@ async function replayFiles(paths: readonly string[], options: ReplayOptions, con
   // All files are read before any of them is run, so that a broken one costs nothing.
   const inputs = paths.map((path) => ({ path, replayable: readReplayable(path) }));
   const fixtures = await replayInputs(inputs, options, context);
+  const profiles = [...new Set(fixtures.map(({ profile }) => profile))];
   print(
     context,
     options.format,
     { target, fixtures },
-    () => `${replayText(fixtures)}\n\nreplayed on ${plain(targetText(target))}`,
+    () => `${replayText(fixtures)}\n\nreplayed on ${plain(targetText(target))}, checked against ${profiles.join(', ')}`,
   );
   return exitOf(worstOf(fixtures.map(({ verdict }) => verdict)));
 }
@@ -89,14 +85,16 @@ async function replayInputs(
   { stderr, env }: Context,
 ): Promise<readonly ReplayedFile[]> {
   const progress = progressLine(stderr);
+  const simulations = new Simulations();
   const results: ReplayedFile[] = [];
   try {
     for (const { path, replayable } of inputs) {
       progress.show(`${results.length + 1}/${inputs.length} ${path}`);
-      results.push({ path, ...(await replayNamed(path, replayable, options, env, stderr)) });
+      results.push({ path, ...(await replayNamed(path, replayable, options, { env, terminal: stderr, simulations })) });
     }
   } finally {
     progress.clear();
+    await simulations.close();
   }
   return results;
 }
@@ -131,6 +129,7 @@ function detailsOf({ path, failures, trace, notes = [], saved = [], ...replayed 
       ...(trace === undefined ? [] : [trace]),
       ...seen,
       ...measured,
+      ...(replayed.script === undefined ? [] : [plain(`script: ${replayed.script}`)]),
       ...saved.map((file) => plain(`saved: ${file}`)),
     ].join('\n'),
   ];

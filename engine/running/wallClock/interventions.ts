@@ -14,8 +14,11 @@ export function hasIntervened(command: Command, before: Observation, after: Obse
   const { sharedData: later } = after;
   if (earlier !== undefined && later !== undefined) return isMoving(earlier) || isMoving(later);
   if (after.nowMs - before.nowMs > LONGEST_MOMENT_MS || hasReport(command, before, after)) return true;
+  const dropped = command.do === 'dropBackendWithoutForce' ? command.backend : undefined;
   return (
-    hasRound(before, after) || !sameElements(aliveIn(before), aliveIn(after)) || losesHints(command, before, after)
+    hasRound(before, after) ||
+    !sameElements(aliveIn(before, dropped), aliveIn(after, dropped)) ||
+    losesHints(command, before, after)
   );
 }
 
@@ -113,8 +116,8 @@ function mayDropHint(which: 'named' | 'other', command: OnPartitions<string>, se
   );
 }
 
-function aliveIn({ backends }: Observation): readonly string[] {
-  return backends.filter(({ alive }) => alive).map(({ id }) => id);
+function aliveIn({ backends }: Observation, except: string | undefined): readonly string[] {
+  return backends.filter(({ alive, name }) => alive && name !== except).map(({ id }) => id);
 }
 
 /** Whether a snapshot is being made or removed, or a restore is under way. */

@@ -125,9 +125,18 @@ function continued(adapter: Adapter, scenario: Scenario, waitsMs: readonly numbe
   const possible = (commands: readonly Command[]) => commands.filter((command) => carriesOut(adapter, command));
   const ends = new Map(inquiry.endsOfFaults(scenario).map((command) => [JSON.stringify(command), command]));
   const waits = waitsMs.flatMap((ms, nth) => [...(nth === 0 ? [] : inquiry.loads(scenario, label)), wait(ms)]);
-  const recovery = [...scenario.commands, ...possible([...ends.values(), ...waits])];
+  const recovery = [
+    ...scenario.commands,
+    ...possible([...ends.values(), ...returnsAfter(adapter, scenario), ...waits]),
+  ];
   const commands = [...recovery, ...possible([...inquiry.reads(scenario), ...inquiry.loads(scenario, label)])];
   return { scenario: { ...scenario, commands }, waited: recovery.length - 1 };
+}
+
+/** A backend that was dropped without FORCE still has its files, so an operator adds it again. Only StarRocks is known to take them back. */
+function returnsAfter({ stepping }: Adapter, { commands }: Scenario): readonly Command[] {
+  const drops = stepping === undefined ? [] : commands.filter((command) => command.do === 'dropBackendWithoutForce');
+  return drops.map(({ backend }) => ({ do: 'addBackend', backend, isReturning: true }));
 }
 
 /** Gives labels that no load of the scenario has. */
