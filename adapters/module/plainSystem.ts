@@ -55,18 +55,25 @@ function sessionOf(cluster: PlainCluster<WireShown>, checks: Checks): AsyncSessi
     apply: async (command, choices) => {
       const outcome = await cluster.apply(command, choices);
       const checked = checks.applied({ id: 1, outcome });
-      if ('value' in checked) return checked.value.outcome;
+      if ('value' in checked) return copyOf(checked.value.outcome);
       throw misfit(`apply ${command.do}`, checked.flaw);
     },
     observe: async () => {
       const checked = checks.observed({ id: 1, observation: await cluster.observe() });
       if ('flaw' in checked) throw misfit('observe', checked.flaw);
-      const taken = observer.take(checked.value.observation);
+      const shown = checked.value.observation;
+      // Of tablets the observer makes rows of its own.
+      const taken = observer.take('sharedData' in shown ? copyOf(shown) : shown);
       if ('observation' in taken) return taken.observation;
       throw new TargetError('nonsense', `what observe shows cannot be: ${taken.nonsense}`);
     },
     close: async () => cluster.close?.(),
   };
+}
+
+/** A system may hand out its own lists, and change them later. They may be proxies, which `structuredClone` refuses. */
+function copyOf<Answer>(answer: Answer): Answer {
+  return JSON.parse(JSON.stringify(answer));
 }
 
 function misfit(name: string, { pointer, found, expected }: Flaw): TargetError {
