@@ -39,7 +39,7 @@ ${treatment.join('')}} as const;
 
 test(${literal(name)}, async () => {
   const result = await replayOn(new URL('./${file}', import.meta.url), target, options);
-  expect(result).toEqual({ verdict: 'pass', failures: [] });
+  expect(result, result.reason).toMatchObject({ verdict: 'pass', failures: [] });
 }, ${TIMEOUT_MS});
 `;
 }
@@ -55,7 +55,7 @@ async function adapter(): Promise<Adapter> {
 
 test(${literal(name)}, async () => {
   const result = await executeFixture(new URL('./${file}', import.meta.url), await adapter());
-  expect(result).toEqual({ verdict: 'pass', failures: [] });
+  expect(result, result.reason).toMatchObject({ verdict: 'pass', failures: [] });
 }, ${TIMEOUT_MS});
 `;
 }

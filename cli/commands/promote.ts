@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { profileNameOf } from '../../fixtures/documents.ts';
@@ -37,7 +37,7 @@ interface Regression {
 export function definePromote(command: Command, context: Context): void {
   withFormat(command)
     .argument('<finding...>', 'its name in the report, such as SL-4, the number of a change, or its folder or file')
-    .option('--from <dir>', 'folder of the report', defaultReportFolder)
+    .option('--from <dir>', 'folder of the report; without it also those that vitest writes', defaultReportFolder)
     .option('--to <dir>', 'folder of your fixtures', 'regressions')
     .option('--target <target>', 'the system that the test checks (default: the one that showed the finding)')
     .action((findings: readonly string[], { from, to, target, format }: PromoteOptions) => {
@@ -58,9 +58,19 @@ function fileOf(finding: string, report: string): string {
   return join(place, existsSync(join(place, 'law.json')) ? 'law.json' : 'fixture.json');
 }
 
+/** Each test file of vitest has a report of its own, whose name begins as the default one does. */
+function reportsAt(report: string, name: string): readonly string[] {
+  const hasIt = findingFolders(report).some((folder) => basename(folder) === name);
+  if (report !== defaultReportFolder || hasIt) return [report];
+  const beside = readdirSync('.', { withFileTypes: true }).filter(
+    (each) => each.isDirectory() && each.name.startsWith(`${report}-`),
+  );
+  return [report, ...beside.map((each) => each.name)];
+}
+
 /** A finding of the latest run, or else the only earlier one of that name. */
 function folderNamed(name: string, report: string): string {
-  const folders = findingFolders(report);
+  const folders = reportsAt(report, name).flatMap(findingFolders);
   const exact = folders.filter((folder) => basename(folder) === name);
   const [found, ...others] =
     exact.length > 0 ? exact : folders.filter((folder) => basename(folder).replace(/-[0-9a-f]{12}$/, '') === name);
@@ -69,7 +79,10 @@ function folderNamed(name: string, report: string): string {
       name,
       folders.map((folder) => basename(folder)),
     );
-    throw new MissingInputError(name, `there is no such file, and no such finding in ${report}${hint}`);
+    throw new MissingInputError(
+      name,
+      `there is no such file, and no such finding in ${report}${hint}; --from names another report`,
+    );
   }
   if (others.length > 0)
     throw new UsageError(`earlier runs have found several ${name}; choose one of ${[found, ...others].join(', ')}`);
