@@ -49,7 +49,9 @@ function comparedWith(expected: Witness, seen: Witness, topic: Topic): Course {
       const rows = compareRows(frame.expected, frame.rows, matters).map((row) => withNames(row, sides));
       return {
         ...frame,
-        comparisons: [...answers, ...rows].map((row) => (bearsOn(row, topic) ? row : { ...row, differing: [] })),
+        comparisons: [...answers, ...withoutNoticing(rows)].map((row) =>
+          bearsOn(row, topic) ? row : { ...row, differing: [] },
+        ),
       };
     });
     return { seen, expected, frames: compared, parting: compared.find(({ comparisons }) => comparisons.some(differs)) };
@@ -59,6 +61,18 @@ function comparedWith(expected: Witness, seen: Witness, topic: Topic): Course {
   // Times, sizes and wording differ between any two systems. They count where nothing else does and the property names them.
   return comparedBy((subject, column) =>
     topic.proving.some(([kind, ...columns]) => kind === subject && columns.includes(column)),
+  );
+}
+
+/** How soon a system notices a crash or a restart is left open. Until both sides have, the status of its replicas tells nothing. */
+function withoutNoticing(rows: readonly Comparison[]): readonly Comparison[] {
+  const disputed = rows
+    .filter(({ subject, differing }) => subject === 'backend' && differing.includes('State'))
+    .flatMap(({ owners }) => owners);
+  return rows.map((row) =>
+    row.subject === 'replica' && row.owners.some((owner) => disputed.includes(owner))
+      ? { ...row, differing: row.differing.filter((column) => column !== 'Status') }
+      : row,
   );
 }
 
