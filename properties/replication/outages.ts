@@ -24,17 +24,16 @@ import {
   whileRepairing,
 } from '../questions/index.ts';
 
-/** That repairs do not wait for a backend which may never come back (R07, R08, R14). */
+/** That repairs do not wait for a backend which may never come back (R08, R14). */
 export const outageProperties: readonly Property[] = [
   {
     id: 'SC-31',
     title: 'a repair that the living backends can carry out happens while another backend stays dead',
-    clauses: ['R07', 'R08', 'R14'],
+    clauses: ['R08', 'R14'],
     basis: whileRepairing(
       stated(
         'Automatic replica repair',
         'a lagging replica gets an incremental clone, and the replica of a silent backend is made anew on a living one',
-        'R07',
         'R08',
       ),
     ),
