@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import { campaignDefaults } from '../engine/index.ts';
 import { type Profile, profileNames } from '../model/profile.ts';
 import type { Suite } from '../properties/questions/index.ts';
-import { suites } from '../properties/questions/index.ts';
+import { suiteNames, suites } from '../properties/questions/index.ts';
 import { targetForms } from './targets/registry.ts';
 import {
   commandsValue,
@@ -82,7 +82,7 @@ export function withTarget(command: Command): Command {
 export function withDrawing(command: Command, runs: number = campaignDefaults.runs): Command {
   return command
     .addOption(
-      new Option('--suite <names>', `what to test, separated by commas: ${suites.join(', ')}`)
+      new Option('--suite <names>', `what to test, separated by commas: ${suiteNames.join(', ')}`)
         .argParser(suitesValue)
         .default(suites, 'all'),
     )

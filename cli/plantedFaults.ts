@@ -1,7 +1,7 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import type { MutantReport, Planting } from '../engine/selfCheck/mutation.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
-import { properties } from '../properties/catalog.ts';
+import { properties, propertiesOf } from '../properties/catalog.ts';
 import type { Suite } from '../properties/questions/index.ts';
 import type { Io } from './context.ts';
 import { namedAmong } from './names.ts';
@@ -27,7 +27,7 @@ export function suitesFor(chosen: readonly Mutant[], suites: readonly Suite[]): 
 }
 
 function isAbout(mutant: Mutant, suites: readonly Suite[]): boolean {
-  return suitesOf(mutant).some((suite) => suites.includes(suite));
+  return propertiesOf(suites).some(({ id }) => mutant.expected.includes(id));
 }
 
 function suitesOf({ expected }: Mutant): readonly Suite[] {

@@ -13,10 +13,7 @@ describe('wrong usage is one sentence and 64', () => {
     [['certify', '--runs', 'many'], /--runs is 'many', but must be a whole number from 1/],
     [['certify', '--seed', '1.5'], /--seed is '1.5'/],
     [['certify', '--time', '5 days'], /--time is '5 days'/],
-    [
-      ['certify', '--suite', 'snapshots'],
-      /unknown suite 'snapshots' \(did you mean snapshot\?\); there are: replication/,
-    ],
+    [['certify', '--suite', 'snapshots'], /unknown suite 'snapshots' \(did you mean snapshot\?\); there are: quorum/],
     [['certify', '--suite', 'replicatoin'], /unknown suite 'replicatoin' \(did you mean replication\?\)/],
     [
       ['certify', '--profile', 'starrocks-mian'],

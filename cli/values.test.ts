@@ -21,7 +21,7 @@ describe('names', () => {
     [() => suitesValue('replicaton'), /did you mean replication\?/],
     [
       () => suitesValue('snapshots'),
-      /did you mean snapshot\?\); there are: replication, operations, balancing, snapshot, restore$/,
+      /did you mean snapshot\?\); there are: quorum, clones, slots, balancing, retention, replication, operations, snapshot, restore$/,
     ],
     [() => suitesValue(''), /unknown suite ''/],
     [() => formatValue('yaml'), /unknown format 'yaml'; there are: table, json/],

@@ -2,7 +2,7 @@ import { allKinds } from '../model/commands/kinds.ts';
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
 import type { Suite } from '../properties/questions/index.ts';
-import { suites } from '../properties/questions/index.ts';
+import { suiteNames } from '../properties/questions/index.ts';
 import { UsageError } from './errors.ts';
 import { unknownName } from './names.ts';
 
@@ -25,7 +25,7 @@ export function profileValue(name: string): Profile {
 
 /** The value of `--suite`: names with commas between. Throws a UsageError when one is unknown. */
 export function suitesValue(text: string): readonly Suite[] {
-  return wordsAmong('suite', text, suites);
+  return wordsAmong('suite', text, suiteNames);
 }
 
 /** The value of `--without`: names of commands with commas between. Throws a UsageError when one is unknown. */

@@ -103,6 +103,7 @@ export { judgedWithList } from './verdict/deviations.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/result.ts';
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
+export { type SubjectResult, subjectResults, subjectVerdicts } from './verdict/subjects.ts';
 export { addSkipped, addUnjudged, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
 export type { CampaignResult, Note, PropertyResult, SituationResult, Tally } from './verdict/types.ts';
 export { isUnfinished, situationsLacking } from './verdict/verdict.ts';

@@ -1,3 +1,4 @@
+import { baseSuitesOf } from '../properties/subjects.ts';
 import { bailing, briefIfBailed, tellingAccusations } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';
 import { addEarlier, tryEarlier } from './campaign/earlier.ts';
@@ -32,7 +33,8 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   const jobs = jobsOf(options);
   // Where time passes by itself, each scenario depends on all before it, and so they are not cut into jobs.
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
-  const search = reference !== undefined && jobs.count > jobs.laws ? new LiveSearch(underway, reference) : undefined;
+  const live = { ...underway, options: { ...options, suites: baseSuitesOf(options.suites) } };
+  const search = reference !== undefined && jobs.count > jobs.laws ? new LiveSearch(live, reference) : undefined;
   // Without `bail` a finding does not end the search: what shrinking leaves of the time goes to more scenarios.
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());

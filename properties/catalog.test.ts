@@ -5,7 +5,7 @@ import { runCampaign } from '../engine/index.ts';
 import { profiles } from '../model/profile.ts';
 import { properties, propertiesOf, propertiesWithSafety } from './catalog.ts';
 import { operationsProperties } from './operations/index.ts';
-import { type Suite, suites } from './questions/index.ts';
+import { type BaseSuite, suites } from './questions/index.ts';
 import { balancingProperties, replicationProperties, restoreProperties, snapshotProperties } from './suites.ts';
 
 const bySuite = {
@@ -14,7 +14,7 @@ const bySuite = {
   balancing: balancingProperties,
   snapshot: snapshotProperties,
   restore: restoreProperties,
-} satisfies Record<Suite, unknown>;
+} satisfies Record<BaseSuite, unknown>;
 
 const idsOf = (of: typeof properties): readonly string[] => of.map(({ id }) => id);
 

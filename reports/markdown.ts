@@ -4,12 +4,14 @@ import { cycleBlocks, cyclesIn } from './cycles.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
+import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
 import { type Cause, representativeOf } from './story/causes.ts';
 import { harmNote } from './story/harm.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
+import { subjectsMarkdown } from './subjects.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 import { toleratedTable } from './tolerated.ts';
@@ -26,6 +28,8 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     `# ${markdown(verdictLine(result))}`,
     `${markdown(scopeLine(result))}.`,
     `${markdown(issueLine(findings))}.`,
+    subjectsMarkdown(result),
+    ...remediesOf(result).map((line) => markdown(line)),
     ...extentLines(result).map((line) => `This run: ${markdown(line)}.`),
     ...(result.log === undefined
       ? []

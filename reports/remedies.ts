@@ -2,6 +2,10 @@ import { type Capability, commandKinds } from '../adapters/adapter.ts';
 import { commandsOf } from '../adapters/starrocks/live/hooks/fault.ts';
 import { hookedFaults } from '../adapters/starrocks/live/hooks/faultHooks.ts';
 import type { CampaignResult } from '../engine/index.ts';
+import { type PropertyResult, subjectResults } from '../engine/index.ts';
+import type { Lack } from '../properties/prerequisites.ts';
+import { type RowKind, rowDefinitions, rowKinds } from '../properties/rowKinds.ts';
+import { isBaseSuite, subjectDefinitions } from '../properties/subjects.ts';
 
 /** What gives a running cluster a capability, besides a program for a fault. */
 const means: Readonly<Partial<Record<Capability, string>>> = {
@@ -12,17 +16,61 @@ const means: Readonly<Partial<Record<Capability, string>>> = {
   restore: 'a program for restore in --faults',
 };
 
-/** What to change when the certificate is withheld although nothing has failed. */
-export function remediesOf({ verdict, properties, target }: CampaignResult): readonly string[] {
+/** All that the target lacks for these properties, each once. */
+export function lackOf(properties: readonly PropertyResult[]): Lack {
+  return {
+    unable: [...new Set(properties.flatMap(({ unable = [] }) => unable))],
+    unshown: rowKinds.filter((kind) => properties.some(({ unshown }) => unshown?.includes(kind))),
+  };
+}
+
+/** What to change when the certificate is withheld although nothing has failed, and what more of a subject could be checked. */
+export function remediesOf(result: CampaignResult): readonly string[] {
+  const { verdict, properties, target } = result;
+  if (verdict === 'conforms' && properties.some(({ isMain }) => isMain)) return additionsFor(properties);
   if (verdict !== 'unknown') return [];
   const open = properties.filter(({ level, tolerated }) => level === 'must' && tolerated !== true);
-  const lacking = [...new Set(open.flatMap(({ unable = [] }) => unable))];
-  const isCluster = /^(mysql|containers):/.test(target);
-  const enabling = isCluster ? meansFor(lacking) : [];
+  const { unable, unshown } = lackOf(open);
+  const isCluster = /^(mysql|containers|cluster):/.test(target);
+  const enabling = isCluster ? meansFor(unable) : [];
+  const canBeExcused = open.every((each) => (each.unable === undefined ? each.unshown === undefined : !each.isMain));
   return [
     ...(enabling.length === 0 ? [] : [`to check more, use: ${enabling.join('; ')}`]),
-    ...(lacking.length === 0 ? [] : [`to certify the rest, ${excuseFor(lacking, isCluster)}`]),
+    ...(unshown.length === 0 ? [] : [`to check more, show: ${placesOf(unshown)}`]),
+    ...(unable.length + unshown.length === 0 ? [] : subjectsToChoose(result)),
+    ...(unable.length > 0 && canBeExcused && leavesSomeSubject(result)
+      ? [`to certify the rest, ${excuseFor(unable, isCluster)}`]
+      : []),
   ];
+}
+
+/** What a target would have to add for these properties, in one line or none. */
+export function additionsFor(properties: readonly PropertyResult[]): readonly string[] {
+  const { unable, unshown } = lackOf(properties);
+  const parts = [
+    ...(unable.length === 0 ? [] : [`add: ${unable.join(', ')}`]),
+    ...(unshown.length === 0 ? [] : [`show: ${placesOf(unshown)}`]),
+  ];
+  return parts.length === 0 ? [] : [`to check more, ${parts.join('; ')}`];
+}
+
+function placesOf(kinds: readonly RowKind[]): string {
+  return kinds.map((kind) => rowDefinitions[kind].place).join('; ');
+}
+
+function subjectsToChoose(result: CampaignResult): readonly string[] {
+  const passed = subjectResults(result).filter(({ subject, verdict }) => verdict === 'pass' && !isBaseSuite(subject));
+  return passed.length === 0
+    ? []
+    : [`to certify what the target has, use --suite ${passed.map(({ subject }) => subject).join()}`];
+}
+
+/** Leaving things out is no advice where each subject of the run would lose a main promise by it. */
+function leavesSomeSubject({ properties }: CampaignResult): boolean {
+  const promises = Object.values(subjectDefinitions)
+    .map(({ main }) => properties.filter(({ id }) => main.includes(id)))
+    .filter(({ length }) => length > 0);
+  return promises.length === 0 || promises.some((main) => lackOf(main).unable.length === 0);
 }
 
 function meansFor(lacking: readonly Capability[]): readonly string[] {

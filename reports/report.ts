@@ -7,7 +7,7 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../engine/index.ts';
-import { unconfirmedIn } from '../engine/index.ts';
+import { type SubjectResult, subjectResults, unconfirmedIn } from '../engine/index.ts';
 import type { Basis } from '../properties/questions/index.ts';
 import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
@@ -66,6 +66,8 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOu
   readonly seed: number;
   readonly runs: number;
   readonly commands: number;
+  /** Absent in older files. */
+  readonly subjects?: readonly SubjectResult[];
   readonly properties: readonly PropertyResult[];
   readonly counterexamples: readonly ReportedCounterexample[];
   readonly unconfirmed?: readonly UnconfirmedFailure[];
@@ -105,6 +107,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     seed,
     runs,
     commands,
+    subjects: subjectResults(result),
     properties: result.properties.map(reportedProperty),
     counterexamples: result.counterexamples.map((counterexample, nth) =>
       reportedCounterexample(counterexample, folders[nth] ?? ''),

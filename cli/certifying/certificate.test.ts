@@ -53,8 +53,17 @@ function printed(result: CampaignResult, verbosity: Verbosity = {}): string {
   });
 }
 
-test('a green certificate has at most seven lines, and counts what --verbose lists', () => {
-  const lines = printed(green).split('\n');
+test('a green certificate has five lines of subjects and at most seven more, and counts what --verbose lists', () => {
+  const all = printed(green).split('\n');
+  expect(all.slice(0, 6).map((line) => line.split(' ')[0])).toEqual([
+    'quorum',
+    'clones',
+    'slots',
+    'balancing',
+    'retention',
+    '',
+  ]);
+  const lines = all.slice(6);
   expect(lines.length).toBeLessThanOrEqual(7);
   expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   expect(lines.join(' ')).toMatch(
@@ -70,7 +79,7 @@ test('a green certificate has at most seven lines, and counts what --verbose lis
 test('an unknown one says what stands in the way, and no more', () => {
   const open = some(5, 'MUST', { level: 'must', verdict: 'vacuous', reason: 'never' });
   expect(printed({ ...green, verdict: 'unknown', properties: [...green.properties, ...open] })).toMatch(
-    /^MUST-1, MUST-2, MUST-3, MUST-4, MUST-5 are vacuous: never\n\nunknown: /,
+    /^MUST-1, MUST-2, MUST-3, MUST-4, MUST-5 are vacuous: never\n\n(?:.+\n){5}\nunknown: /,
   );
   expect(printed({ ...green, verdict: 'unknown', properties: [] })).toContain('no bucket');
   expect(printed({ ...green, verdict: 'unknown', bailed: true })).toMatch(/^the finding .* was withdrawn/);

@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
+import { lackText } from '../../properties/prerequisites.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { cyclesIn } from '../../reports/cycles.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
 import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
-import { remediesOf } from '../../reports/remedies.ts';
+import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
 import { stackLines } from '../../reports/stacks.ts';
@@ -14,6 +15,7 @@ import { type Cause, causeHeading, causeText, representativeOf } from '../../rep
 import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
+import { subjectLines } from '../../reports/subjects.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
@@ -63,6 +65,11 @@ export function certificateText(findings: Findings, printing: Printing): string 
     ),
     verbose ? alignedTable(columns, result.properties.map(cells)) : '',
     ...notes.map(paragraph),
+    result.session === undefined
+      ? subjectLines(result)
+          .map((line) => wrapped(line))
+          .join('\n')
+      : '',
     [paint(colors.bold(wrapped(verdictLine(result)))), ...closingLines(findings, printing)].join('\n'),
   ];
   return inert(blocks.filter((block) => block !== '').join('\n\n'));
@@ -80,6 +87,7 @@ function detailsOf({ result, out }: Findings, { earlier }: Printing): readonly (
     noteLines(result),
     ...cyclesIn(result).map(({ stacks }) => stackLines(stacks, 'brief')),
     openLines(result, result.properties, true),
+    optionalLines(result),
     knownLines(result),
     remarkLines(result),
     earlier === 0 ? [] : [kept],
@@ -124,6 +132,13 @@ function cells(property: PropertyResult): readonly string[] {
   return [id, level, toldVerdict(property), String(exercised), clauses.join(','), title];
 }
 
+/** What a subject does without. */
+function optionalLines({ properties, deviations }: CampaignResult): readonly string[] {
+  const isListed = ({ id }: PropertyResult) => deviations?.notJudged.some(({ property }) => property === id);
+  const left = properties.filter((each) => toldVerdict(each) === 'not checked' && !isListed(each));
+  return byReason(left.map(({ id, reason = '' }) => ({ id, why: `not checked: ${plain(reason)}` })));
+}
+
 /** What is known and was seen, what was not, and what is not judged. */
 function knownLines({ deviations, runs }: CampaignResult): readonly string[] {
   if (deviations === undefined) return [];
@@ -157,11 +172,8 @@ function openLines(
   const open = among.filter(
     (each) => isOpen(each) && (each.reason === undefined || each.reason !== interrupted?.message),
   );
-  const lacking = [...new Set(open.flatMap(({ unable }) => unable ?? []))];
-  const reasonOf = ({ unable, reason }: PropertyResult): string =>
-    unable === undefined || isVerbose
-      ? (reason ?? 'no reason was given')
-      : `the target cannot do: ${lacking.join(', ')}`;
+  const reasonOf = ({ unable, unshown, reason }: PropertyResult): string =>
+    (unable ?? unshown) === undefined || isVerbose ? (reason ?? 'no reason was given') : lackText(lackOf(open));
   return byReason(
     open.map((each) => ({ id: each.id, why: `${each.verdict}: ${plain(reasonOf(each))}` })),
     isVerbose,

@@ -1,9 +1,13 @@
-import type { Adapter } from '../../adapters/adapter.ts';
+import type { Adapter, Capability } from '../../adapters/adapter.ts';
+import { commandsOf } from '../../adapters/starrocks/live/hooks/fault.ts';
+import { hookedFaults } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
 import { drawableSuites } from '../../engine/index.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { allProperties, canJudgeSessions, propertiesWithSafety } from '../../properties/catalog.ts';
 import { isListedFor } from '../../properties/incidents.ts';
+import { type Lack, lackFor } from '../../properties/prerequisites.ts';
 import { missingFor, type Property, type Suite } from '../../properties/questions/index.ts';
+import { isInSuites } from '../../properties/subjects.ts';
 import { plain } from '../../reports/text.ts';
 import { wrapped } from '../../reports/wrapping.ts';
 import { type Io, print } from '../context.ts';
@@ -48,9 +52,28 @@ export function printListing(
   );
 }
 
+/** In real time a run takes minutes. So it says at its start which MUSTs are likely to wait in vain for a fault. */
+export function forecastLines({ adapter, recording }: OpenTarget, properties: readonly Property[]): readonly string[] {
+  if (recording !== undefined || adapter.capabilities.has('virtualTime')) return [];
+  const reasons = properties
+    .filter((each) => each.level === 'must' && missingFor(each, adapter).length === 0)
+    .map((each) => ({ id: each.id, faults: foreseenLack(adapter, each)?.unable.filter(isFault) ?? [] }))
+    .filter(({ faults }) => faults.length > 0)
+    .map(({ id, faults }) => ({ id, why: `unlikely to be checked without ${faults.join(', ')}` }));
+  return byReason(reasons).map((line) => wrapped(line));
+}
+
+function isFault(capability: Capability): boolean {
+  return hookedFaults.some((fault) => commandsOf(fault).some((kind) => kind === capability));
+}
+
+function foreseenLack({ capabilities }: Adapter, property: Property): Lack | undefined {
+  return lackFor(property, { capabilities, unshown: [] }, false);
+}
+
 function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: readonly Suite[]): string | undefined {
   const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
-  if (property.check !== undefined || suites.includes(property.suite)) return lack;
+  if (property.check !== undefined || isInSuites(property, suites)) return lack;
   if (lack === undefined && propertiesWithSafety(suites).includes(property))
     return `the suite ${property.suite} was not chosen, but this is watched, and a failure counts`;
   const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;
@@ -60,12 +83,9 @@ function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: 
 }
 
 function lackOf(adapter: Adapter, property: Property): string | undefined {
-  const unable = missingFor(property, adapter);
-  if (unable.length > 0) return `the target cannot do ${unable.join(', ')}`;
-  const { occasions } = property;
-  return occasions?.every((each) => !adapter.capabilities.has(each))
-    ? `the target can do none of ${occasions.join(', ')}`
-    : undefined;
+  const missing = missingFor(property, adapter);
+  const unable = missing.length > 0 ? missing : foreseenLack(adapter, property)?.unable;
+  return unable && `the target cannot do ${unable.join(', ')}`;
 }
 
 function lackOfSession(property: Property): string | undefined {

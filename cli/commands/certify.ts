@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
+import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -17,7 +18,7 @@ import {
 } from '../certifying/deviations.ts';
 import { evidenceOf } from '../certifying/evidence.ts';
 import { type JudgeOptions, judge } from '../certifying/judge.ts';
-import { printListing } from '../certifying/listing.ts';
+import { forecastLines, printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import { runsFor } from '../certifying/runs.ts';
@@ -29,7 +30,14 @@ import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
-import { expectInspectable, narrowed, type SelectOptions, takesAnySuite, withSelection } from '../selecting.ts';
+import {
+  expectInspectable,
+  judgedIn,
+  narrowed,
+  type SelectOptions,
+  takesAnySuite,
+  withSelection,
+} from '../selecting.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
@@ -107,6 +115,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         printListing(target, options, given.format, context);
         return exits.conforms;
       }
+      if (!given.quiet) forecastLines(target, inSuites(judgedIn(suite, options), suite)).forEach(note);
       const list = listed ?? pickedDeviations(target, options);
       const deviations = list && listFor(target.adapter.target, list);
       const knowledge = knowledgeOf(

@@ -1,7 +1,7 @@
 import { Argument, type Command } from 'commander';
 import { shippedDeviations } from '../../fixtures/deviations/shipped.ts';
 import { profileNames } from '../../model/profile.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
 import { reporterNames } from '../../reports/reporters.ts';
 import { shellWord } from '../../reports/shellWord.ts';
 import type { Context } from '../context.ts';
@@ -18,7 +18,7 @@ export function defineCompletion(command: Command, { stdout }: Context): void {
 /** The values of options that have few. All others complete file names. */
 function values(): ReadonlyMap<string, readonly string[]> {
   return new Map<string, readonly string[]>([
-    ['--suite', suites],
+    ['--suite', suiteNames],
     ['--profile', profileNames],
     ['--reporter', reporterNames],
     ['--format', ['table', 'json']],

@@ -2,6 +2,7 @@ import { type Adapter, type Crowd, UnreliableError, UnrestError } from '../../ad
 import { schemaChangeKinds } from '../../model/commands/kinds.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
+import { baseSuitesOf } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Follow } from '../running/execute.ts';
 import { type OnStep, runAsync, runSync } from '../running/execute.ts';
@@ -16,7 +17,7 @@ import { afterRun } from '../tolerating/doubts.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { isNote } from '../tolerating/notes.ts';
 import type { Gathered } from '../verdict/result.ts';
-import { addExercised, addFound, addSkipped, addUnjudged } from '../verdict/tally.ts';
+import { addExercised, addFound, addShown, addSkipped, addUnjudged } from '../verdict/tally.ts';
 import type { CampaignOptions } from './options.ts';
 import { asChecked, isNew, isWorthShrinking, keep, type Weigh, weighing } from './shrinkFindings.ts';
 
@@ -61,7 +62,7 @@ export function walkOptionsOf({
     ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
-  return { profile, suite: suites.join(','), length, ...target, ...played };
+  return { profile, suite: baseSuitesOf(suites).join(','), length, ...target, ...played };
 }
 
 /** A real job starts only on a healthy table, and has hidden tablets. The model that walks follow knows neither. */
@@ -220,8 +221,11 @@ export async function play(
   const steps: Answered[] = [];
   const note = notingIn(steps);
   const weigh = weighing(underway.options, underway.gathered);
+  // A real cluster has all rows, even if a look seldom meets some.
+  const mayLackRows = adapter.capabilities.has('virtualTime') && adapter.stepping === undefined;
   const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, played, weigh);
   const onStep: OnStep = (command, outcome, before, after) => {
+    if (mayLackRows) addShown(underway.gathered, after);
     const wish = follow(judge, before, after, command);
     note(command, outcome, before, after);
     return watch?.() ?? wish;

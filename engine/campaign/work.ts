@@ -1,6 +1,7 @@
 import type { Incident } from '../../adapters/adapter.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { essenceOf } from '../../properties/questions/index.ts';
+import { isBaseSuite } from '../../properties/subjects.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
 import type { Follow } from '../running/execute.ts';
 import { interruption } from '../running/execute.ts';
@@ -87,7 +88,9 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
   const pauseAfter = pausing(options.adapter, options.seed);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
-    const scenario = chooser.scenarioOf(run);
+    const drawn = chooser.scenarioOf(run);
+    // By the name of its subject a replay knows what to ask of the target.
+    const scenario = options.suites.every(isBaseSuite) ? drawn : { ...drawn, suite: options.suites.join() };
     let reached: Ended['reached'];
     const adapter = probed(options.adapter, (hits, code) => {
       reached = { hits, code };

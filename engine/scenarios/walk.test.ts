@@ -74,7 +74,7 @@ describe('scenarios', () => {
 
   it('are not drawn for a suite that nobody knows', () => {
     expect(() => drawn('replication,restoring', profile.name, 1, 1)).toThrow(
-      /suite 'restoring'; there are: replication/,
+      /suite 'restoring'; there are: quorum, .*replication/,
     );
   });
 

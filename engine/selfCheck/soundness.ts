@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { type SoundVariant, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
+import { baseSuitesOf } from '../../properties/subjects.ts';
 import { runCampaign } from '../runCampaign.ts';
 import type { Counterexample } from '../running/findings.ts';
 
@@ -38,7 +39,7 @@ export function groupsOf(
 /** Judges the reference with all of these variants at once. */
 export async function judgeGroup(options: Varying, group: readonly SoundVariant[]): Promise<SoundnessResult> {
   const { profile, seed, runs, length, shrinkExecutions } = options;
-  const suites = suitesFor(group, options.suites);
+  const suites = suitesFor(group, baseSuitesOf(options.suites));
   // Laws ask for the documents' own numbers, which a variant may have others of.
   const properties = options.properties.filter(({ form, suite }) => form !== 'law' && suites.includes(suite));
   const adapter = variedAdapter(profile, group);

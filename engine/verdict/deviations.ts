@@ -74,8 +74,8 @@ function tolerated(
 }
 
 /** Why the target cannot do what a property needs; undefined when not all of it is listed. */
-function inabilityOf({ unable }: PropertyResult, listed: readonly Inability[]): string | undefined {
-  if (unable === undefined) return undefined;
+function inabilityOf({ unable, isMain }: PropertyResult, listed: readonly Inability[]): string | undefined {
+  if (unable === undefined || isMain) return undefined;
   const reasons = unable.map((need) => listed.find(({ capabilities }) => capabilities.includes(need))?.reason);
   return reasons.includes(undefined) ? undefined : [...new Set(reasons)].join('; ');
 }

@@ -1,7 +1,9 @@
-import type { Capability } from '../../adapters/adapter.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { isListedFor } from '../../properties/incidents.ts';
+import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
 import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
+import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
+import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { overlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
@@ -36,6 +38,8 @@ export interface Gathered {
   runs: number;
   commands: number;
   interrupted: Interruption | undefined;
+  /** The kinds of rows that no observation had; absent where nobody has looked. */
+  unshown?: readonly RowKind[];
   /** A finding has ended the search. */
   bailed?: true;
   /** Only of a target that is steered job by job. */
@@ -120,7 +124,7 @@ export function listedOf(
     .filter((each) => holdsIn(profile, each) && isListedFor(adapter, each))
     .filter(
       (each) =>
-        suites.includes(each.suite) || !isSafety(each) || counterexamples.some(({ property }) => property === each.id),
+        isInSuites(each, suites) || !isSafety(each) || counterexamples.some(({ property }) => property === each.id),
     );
 }
 
@@ -141,18 +145,31 @@ function propertyResult(
   const open = own.find((each) => isUntried(each) || each.toleratedBy?.rule === 'false alarm');
   const [unconfirmed] = unconfirmedIn({ setAside: own });
   const skipped = mostFrequentFirst(gathered, id);
-  const judged = verdictOf(options.adapter, gathered, property, exercised + notes.length);
+  const judged = verdictOf(options, gathered, property, exercised + notes.length);
   return {
     ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
     ...(unconfirmed === undefined
       ? {}
       : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
     ...(open === undefined || judged.verdict === 'fail'
-      ? judged
+      ? { ...judged, ...standingOf(options, gathered, property, judged.verdict) }
       : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(notes.length === 0 ? {} : { notes }),
   };
+}
+
+/** What a subject makes of a property that was not checked. */
+function standingOf(
+  { suites }: Campaign,
+  { interrupted }: Gathered,
+  property: Property,
+  verdict: Verdict,
+): Pick<PropertyResult, 'isMain' | 'tolerated'> {
+  const demand = demandOn(property, suites);
+  if (demand === 'main') return { isMain: true };
+  const isOpen = verdict === 'unknown' || verdict === 'vacuous';
+  return demand === 'optional' && isOpen && interrupted === undefined ? { tolerated: true } : {};
 }
 
 function mostFrequentFirst({ skipped }: Gathered, id: string): readonly (readonly [reason: string, times: number])[] {
@@ -165,23 +182,32 @@ function apologyFor({ soundSystem, kind, message, foundRun }: Counterexample): s
   return `the kit is at fault, not the target: the conforming implementation ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
 }
 
-function verdictOf(
-  adapter: Campaign['adapter'],
-  gathered: Gathered,
-  property: Property,
-  exercised: number,
-): { verdict: Verdict; reason?: string; unable?: readonly Capability[] } {
+type Judged = Pick<PropertyResult, 'verdict' | 'reason' | 'unable' | 'unshown'>;
+
+function lacking(lack: Lack): Judged {
+  const { unable, unshown } = lack;
+  return {
+    verdict: 'unknown',
+    reason: lackText(lack),
+    ...(unable.length > 0 && { unable }),
+    ...(unshown.length > 0 && { unshown }),
+  };
+}
+
+function verdictOf({ adapter, suites }: Campaign, gathered: Gathered, property: Property, exercised: number): Judged {
   const broken = gathered.counterexamples.filter((counterexample) => counterexample.property === property.id);
   const clearest = broken.find((counterexample) => reasonOf(counterexample) === counterexample.message) ?? broken[0];
   if (clearest !== undefined) return { verdict: 'fail', reason: reasonOf(clearest) };
   const unable = missingFor(property, adapter);
-  if (unable.length > 0) return { verdict: 'unknown', reason: `the target cannot do: ${unable.join(', ')}`, unable };
+  if (unable.length > 0) return lacking({ unable, unshown: [] });
   const unanswered = gathered.unanswered.get(property.id) ?? gathered.interrupted?.message;
   if (unanswered !== undefined) return { verdict: 'unknown', reason: unanswered };
-  const { occasions } = property;
-  if (exercised === 0 && occasions !== undefined && !occasions.some((each) => adapter.capabilities.has(each))) {
-    return { verdict: 'unknown', reason: `the target can do none of: ${occasions.join(', ')}`, unable: occasions };
-  }
+  // A pass needs the rows at once. That a target has none at all is said only after a while.
+  const unshown = (gathered.unshown ?? []).filter(
+    (kind) => exercised > 0 || gathered.commands >= rowDefinitions[kind].within * baseSuitesOf(suites).length,
+  );
+  const lack = lackFor(property, { capabilities: adapter.capabilities, unshown }, exercised > 0);
+  if (lack !== undefined) return lacking(lack);
   if (exercised > 0) return { verdict: 'pass' };
   if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
   const [usual] = mostFrequentFirst(gathered, property.id);

@@ -1,3 +1,5 @@
+import type { Observation } from '../../adapters/adapter.ts';
+import { rowDefinitions, rowKinds } from '../../properties/rowKinds.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import type { Finding, Found } from '../running/findings.ts';
 import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
@@ -17,6 +19,7 @@ export function tallyOf(gathered: Gathered): Tally {
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries(gathered.unjudged) }),
     ...(gathered.overlaps.size === 0 ? {} : { overlaps: [...gathered.overlaps].sort() }),
+    ...(gathered.unshown && { unshown: gathered.unshown }),
     unanswered: Object.fromEntries(gathered.unanswered),
     found: [...gathered.found.values()],
     counterexamples: [...gathered.counterexamples],
@@ -41,9 +44,16 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
   addReach(gathered, tally.reach);
+  if (tally.commands > 0)
+    gathered.unshown = (gathered.unshown ?? rowKinds).filter((kind) => tally.unshown?.includes(kind));
   if (tally.coverage === undefined) return;
   const { branches, reached = [], corpus = [] } = tally.coverage;
   addCoverage(gathered, branches, [...reached, ...corpus.flatMap(({ probes }) => probes)]);
+}
+
+/** Notes which kinds of rows an observation has. */
+export function addShown(gathered: Gathered, seen: Observation): void {
+  gathered.unshown = (gathered.unshown ?? rowKinds).filter((kind) => !rowDefinitions[kind].isIn(seen));
 }
 
 /** Notes that these probes were reached, on a target with so many branches. */

@@ -1,5 +1,6 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
+import type { RowKind } from '../../properties/rowKinds.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { OverlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
@@ -64,6 +65,10 @@ export interface PropertyResult {
   readonly reason?: string;
   /** What it needs and the target cannot do, where nothing else keeps it from being judged. */
   readonly unable?: readonly Capability[];
+  /** The kinds of rows that it reads and the target has never shown. */
+  readonly unshown?: readonly RowKind[];
+  /** It is a main promise of a chosen subject, so no inability excuses it. */
+  readonly isMain?: true;
   /** The verdict is none that forbids a certificate: a known deviation, or something that the target cannot do by its nature. */
   readonly tolerated?: true;
 }
@@ -97,6 +102,8 @@ export interface Tally {
   readonly unjudged?: Readonly<Record<string, number>>;
   /** The events that have happened during one or two activities. */
   readonly overlaps?: readonly string[];
+  /** The kinds of rows that no observation had; absent where nobody has looked. */
+  readonly unshown?: readonly RowKind[];
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */

@@ -43,7 +43,7 @@ export type Checking<S> =
   | { readonly check: Check<S>; readonly start?: never }
   | { readonly start: () => Check<S>; readonly check?: never };
 
-type SharedDataSuite = 'snapshot' | 'restore';
+type SharedDataSuite = 'snapshot' | 'restore' | 'retention';
 
 /** A promise of your own system. It is checked whenever its suite runs, which is `replication` when absent. */
 export type CustomProperty =

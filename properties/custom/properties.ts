@@ -29,6 +29,7 @@ function propertyOf(definition: CustomProperty): Property {
   } as const;
   switch (definition.suite) {
     case 'snapshot':
+    case 'retention':
     case 'restore':
       return { ...common, of: 'sharedData', start: () => watcherOf(id, definition) };
     default:

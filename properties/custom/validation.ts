@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { allCapabilities } from '../../adapters/adapter.ts';
 import { didYouMean } from '../../model/util/closest.ts';
-import { suites } from '../questions/index.ts';
+import { suiteNames } from '../questions/index.ts';
 import { type CustomProperty, CustomPropertyError, isCustomId } from './definition.ts';
 
 /** What is wrong with the value of a field; undefined when nothing is. */
@@ -19,7 +19,7 @@ const rules: Readonly<Record<keyof CustomProperty, Rule>> = {
     (id) => typeof id === 'string' && isCustomId(id),
   ),
   title: expecting(`a text of 1 to ${MOST_CHARACTERS} characters`, isHeading),
-  suite: optional(oneOf(suites)),
+  suite: optional(oneOf(suiteNames)),
   level: optional(oneOf(['must', 'should'])),
   needs: optional((needs) => aList(needs) ?? [needs].flat().map(oneOf(allCapabilities, 'a capability')).find(Boolean)),
   conclusive: optional(expecting('true or false', (value) => typeof value === 'boolean')),

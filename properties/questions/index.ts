@@ -34,6 +34,7 @@ export { missingFor } from './needs.ts';
 export { validUnderPauses } from './pauses.ts';
 export { isRelease } from './profiles.ts';
 export {
+  type BaseSuite,
   essenceOf,
   type Facts,
   type IncidentProperty,
@@ -47,7 +48,10 @@ export {
   type SharedDataStep,
   type Step,
   type Subject,
+  type SubjectName,
   type Suite,
+  subjectNames,
+  suiteNames,
   suites,
   type TabletProperty,
   type Verdict,

@@ -10,9 +10,19 @@ import type { Based } from './basis.ts';
 /** Whether a certificate needs the property to have been judged: a MUST with nothing to judge forbids one, a SHOULD does not. */
 export type Level = 'must' | 'should';
 
-/** The parts of the specification that can be certified by themselves. */
+/** The parts into which the specification is divided. Each has scenarios of its own. */
 export const suites = ['replication', 'operations', 'balancing', 'snapshot', 'restore'] as const;
-export type Suite = (typeof suites)[number];
+export type BaseSuite = (typeof suites)[number];
+
+/** The five things that the kit is about. `subjects.ts` gives each its properties. */
+export const subjectNames = ['quorum', 'clones', 'slots', 'balancing', 'retention'] as const;
+export type SubjectName = (typeof subjectNames)[number];
+
+/** What can be certified by itself. */
+export type Suite = BaseSuite | SubjectName;
+
+/** All names of those, the subjects first. */
+export const suiteNames: readonly Suite[] = [...new Set([...subjectNames, ...suites])];
 
 /** One command with what a client saw before and after it. */
 export interface Step {

@@ -75,7 +75,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     form: 'always',
     judge: (step, say) => {
       if (!mustHaveSnapshot(step) || !leaderAnswers(step) || mayListNone(say, step)) return;
-      say.exercised();
+      if (isAtRisk(step) || step.after.snapshots.length === 0) say.exercised();
       if (step.after.snapshots.length === 0)
         say.violated('nothing listed', 'a snapshot was finished since ON, but cluster_snapshots is empty');
     },
@@ -126,6 +126,11 @@ function mustHaveSnapshot(step: SharedDataStep): boolean {
   return step.story.hasLive && staysOn(step);
 }
 
+/** Whoever gives up the old snapshot too early shows it only while the next one is unfinished, or has failed. */
+function isAtRisk(step: SharedDataStep): boolean {
+  return Folders.isUploading(step.after) || Jobs.inOrder(step, step.after.jobs).at(-1)?.STATE === 'ERROR';
+}
+
 const mayListNone = excuses<[SharedDataStep]>({
   ...unsettled,
   'this release ends the old snapshot before it records the new one': ({ profile }) =>
@@ -140,13 +145,14 @@ const mayHaveNone = excuses<[SharedDataStep]>({
 function judgeRestorable(step: SharedDataStep, say: Say): void {
   const { story, after } = step;
   if (!mustHaveSnapshot(step) || mayHaveNone(say, step)) return;
-  say.exercised();
   // A release writes a snapshot into the folder of an older one with the same name.
   const shared = after.bucket.folders.filter(
     ({ name }) => Jobs.isNameRepeated(story, name) && Jobs.named(after, name) !== undefined,
   );
   const own = [...Folders.ownIn(step), ...shared];
-  if (own.some(Folders.isRestorable)) return;
+  const hasOne = own.some(Folders.isRestorable);
+  if (!hasOne || isAtRisk(step)) say.exercised();
+  if (hasOne) return;
   const found = own.length === 0 ? 'none is there at all' : `${own.length} are there, and none is complete`;
   say.violated('no restorable snapshot', `a snapshot was finished since ON, but of folders in the bucket ${found}`);
 }

@@ -1,25 +1,26 @@
+import { expect, test } from 'vitest';
 import { folder, look, nameOf, snapshotRow, table } from './testing/looks.ts';
 import { pair, testPairs } from './testing/pairs.ts';
-import { act, breakStore, off, on, refuse, wait } from './testing/runs.ts';
+import { act, breakStore, judged, off, on, refuse, wait } from './testing/runs.ts';
 
 const finished = [on, wait(110, '1:FINISHED')];
+const uploading = wait(100, '1:FINISHED 2:UPLOADING');
 const dropTable = { do: 'dropObject', object: { kind: 'table', name: 't1', database: 'd1' } } as const;
 const recycled = { catalog: { tables: [], recycled: ['t1'] } };
 const erased = { catalog: { tables: [], recycled: [] } };
 
+test.each(['SN-2', 'SN-3'])('%s is not exercised by a snapshot that replaces another between two looks', (id) => {
+  expect(judged(id, [...finished, wait(100, '1:DELETED 2:FINISHED')], look('')).exercised).toBe(0);
+});
+
 testPairs([
   pair('SN-1: no snapshot in time', on, wait(400, ''), finished.slice(1)),
-  pair(
-    'SN-2: no restorable snapshot',
-    finished,
-    wait(1, '1:FINISHED', { bucket: { folders: [] } }),
-    wait(1, '1:FINISHED'),
-  ),
+  pair('SN-2: no restorable snapshot', finished, wait(1, '1:FINISHED', { bucket: { folders: [] } }), uploading),
   pair(
     'SN-2: no restorable snapshot',
     finished,
     wait(1, '1:FINISHED', { bucket: { folders: [folder(1, {}, 'ROLE')] } }),
-    wait(100, '1:EXPIRED 2:FINISHED', { bucket: { folders: [folder(1, {}, 'ROLE'), folder(2)] } }),
+    [uploading, wait(1, '1:EXPIRED 2:FINISHED', { bucket: { folders: [folder(1, {}, 'ROLE'), folder(2)] } })],
   ),
   pair(
     'SN-2: no restorable snapshot',
@@ -29,14 +30,14 @@ testPairs([
       bucket: { folders: [folder(1, { isIntact: false })] },
     }),
     [
-      wait(1, '1:FINISHED'),
+      uploading,
       act({ do: 'damageSnapshot', job: 1, part: 'ROLE', how: 'remove' }, '1:FINISHED', {
         bucket: { folders: [folder(1, {}, 'ROLE')] },
       }),
       wait(1, '1:FINISHED', { bucket: { folders: [folder(1, {}, 'ROLE')] } }),
     ],
   ),
-  pair('SN-3: nothing listed', finished, wait(1, '1:FINISHED', { snapshots: [] }), wait(1, '1:FINISHED')),
+  pair('SN-3: nothing listed', finished, wait(1, '1:FINISHED', { snapshots: [] }), wait(100, '1:FINISHED 2:ERROR')),
   pair(
     'SN-4: superseded stays finished',
     [...finished, wait(100, '1:FINISHED 2:FINISHED')],

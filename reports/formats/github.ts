@@ -3,6 +3,7 @@ import { type Findings, newCauses } from '../findings.ts';
 import { causeHeading, representativeOf } from '../story/causes.ts';
 import { commandBlocks, headingOf, storyBlocks } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
+import { subjectsMarkdown } from '../subjects.ts';
 import { scopeLine, verdictLine, warningsOf } from '../summary.ts';
 import { counted, markdown, plain } from '../text.ts';
 import { locationOf } from './location.ts';
@@ -67,6 +68,7 @@ export function jobSummary(findings: Findings): string {
   return [
     `## tabletproof: ${markdown(verdictLine(result))}`,
     `Target: ${markdown(scopeLine(result))}.`,
+    subjectsMarkdown(result),
     ...[...extentLines(result), ...warningsOf(result)].map(markdown),
     ...told,
     ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),

@@ -1,10 +1,12 @@
 import { createRequire } from 'node:module';
 import type { Builder, TestCase } from 'junit-report-builder';
 import type { PropertyResult } from '../../engine/index.ts';
+import { subjectResults } from '../../engine/index.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { stackLines } from '../stacks.ts';
 import { storyText } from '../story/plainText.ts';
+import { subjectExtent } from '../subjects.ts';
 import { toldVerdict, warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
 
@@ -22,6 +24,8 @@ export function junitXml(findings: Findings): string {
       .property('target', plain(target))
       .property('profile', profile)
       .property('seed', String(seed));
+    for (const each of subjectResults(findings.result))
+      suite.property(`subject.${each.subject}`, `${each.verdict} ${subjectExtent(each)}`.trim());
     for (const property of properties.filter((each) => each.suite === name)) {
       conclude(
         suite

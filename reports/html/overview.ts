@@ -3,6 +3,8 @@ import { clauses } from '../../properties/clauses.ts';
 import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';
 import type { Findings } from '../findings.ts';
+import { remediesOf } from '../remedies.ts';
+import { subjectRows } from '../subjects.ts';
 import { toldVerdict } from '../summary.ts';
 import { toleratedTable } from '../tolerated.ts';
 import { anchorOf } from './finding.ts';
@@ -22,6 +24,13 @@ const tones: Readonly<Record<string, string>> = {
 
 function tag(verdict: string): Markup {
   return html`<span class="tag ${tones[verdict]}">${verdict}</span>`;
+}
+
+/** The five subjects, and what the target would have to add. */
+export function subjectOverview(result: CampaignResult): Markup {
+  const rows = subjectRows(result).map(([name, title, verdict, extent]) => [name, tag(verdict), title, extent]);
+  return html`<h2>Subjects</h2>${table('Subjects', ['Subject', 'Verdict', 'About', 'Extent'], rows)}
+    ${remediesOf(result).map((line) => html`<p class="soft">${line}</p>`)}`;
 }
 
 /** The clauses with the worst verdict of their properties: the broken ones in full, with their findings. */

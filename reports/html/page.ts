@@ -14,7 +14,14 @@ import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { anchorOf, findingBody } from './finding.ts';
 import { type Content, html, type Markup } from './markup.ts';
-import { clauseOverview, deviationOverview, listOverview, propertyOverview, toleratedOverview } from './overview.ts';
+import {
+  clauseOverview,
+  deviationOverview,
+  listOverview,
+  propertyOverview,
+  subjectOverview,
+  toleratedOverview,
+} from './overview.ts';
 import { script } from './script.ts';
 import { styleSheet } from './styleSheet.ts';
 
@@ -42,7 +49,7 @@ export function reportPage(findings: Findings): string {
     `${result.verdict}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
-    <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
+    <main>${subjectOverview(result)}${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
     ${toleratedOverview(result)}${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,

@@ -4,7 +4,10 @@ import { customProperties } from '../../properties/custom/index.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
 import { selectedAmong, suitesOf } from '../../properties/selection.ts';
+import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Findings } from '../findings.ts';
+import { additionsFor } from '../remedies.ts';
+import { subjectLines } from '../subjects.ts';
 import { issueLine } from '../summary.ts';
 import { plain } from '../text.ts';
 import { judge, profileOf } from './judging.ts';
@@ -28,16 +31,22 @@ export function conformance(options: ConformanceSettings = {}): void {
   const all = [...builtIn, ...customProperties(options.customProperties ?? [])];
   const selected = selectedAmong(inSuites(all, options.suites ?? allSuites), options, profileOf(options));
   const suites = options.suites ?? suitesOf(selected);
+  const isNarrowed = (options.properties ?? []).length + (options.clauses ?? []).length > 0;
+  const run = isNarrowed || suites.every(isBaseSuite) ? suitesOf(selected) : suites;
   const properties = shardOf(selected, options.shard);
   const watched = shardOf(safetyBeyond(options), options.shard);
   describe('conformance', () => {
     let judged: Findings;
     beforeAll(async () => {
-      judged = await judge(options, suitesOf(selected), [...properties, ...watched]);
-      console.info(plain(issueLine(judged)));
+      judged = await judge(options, run, [...properties, ...watched]);
+      const { result } = judged;
+      console.info([plain(issueLine(judged)), ...subjectLines(result), ...additionsFor(result.properties)].join('\n'));
     }, options.timeoutMs ?? TIMEOUT_MS);
     declareJudged(options, () => judged);
-    for (const suite of suites) declareSuite(suite, properties, options, () => judged);
+    for (const [nth, suite] of suites.entries()) {
+      const undeclared = properties.filter((each) => !isInSuites(each, suites.slice(0, nth)));
+      declareSuite(suite, undeclared, options, () => judged);
+    }
     if (watched.length > 0) declareSafety(watched, () => judged);
     if (options.deviations !== undefined) declareUpToDate(() => judged);
   });
@@ -49,7 +58,7 @@ function declareSuite(
   { tags }: ConformanceSettings,
   judged: () => Findings,
 ): void {
-  const declared = properties.filter((property) => property.suite === suite);
+  const declared = inSuites(properties, [suite]);
   if (declared.length === 0) return;
   describe(suite, () => {
     for (const { id, level, title } of declared) {
@@ -67,7 +76,7 @@ function declareSuite(
 /** What is watched besides the chosen suites. Whoever names properties or clauses gets those alone. */
 function safetyBeyond({ suites = allSuites, properties = [], clauses = [] }: ConformanceSettings): readonly Property[] {
   if (properties.length + clauses.length > 0) return [];
-  return propertiesWithSafety(suites).filter(({ suite, check }) => check === undefined && !suites.includes(suite));
+  return propertiesWithSafety(suites).filter((each) => each.check === undefined && !isInSuites(each, suites));
 }
 
 function declareSafety(watched: readonly Property[], judged: () => Findings): void {

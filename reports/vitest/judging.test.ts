@@ -29,10 +29,15 @@ test('what a system cannot do is skipped, and what had too few runs fails', { ta
   expect(endingOf('WQ-1', findings)).toEqual({ kind: 'skip', why: 'not checked: the target cannot do: laws' });
   expect(endingOf('WQ-20', findings)).toMatchObject({
     kind: 'skip',
-    why: expect.stringContaining('can only do createTable'),
+    why: expect.stringContaining('cannot do: failWrites'),
   });
   expect(endingOf('DU-1', findings)).toMatchObject({ kind: 'fail', why: expect.stringContaining('vacuous') });
   expect(whyNoVerdict(findings.result, false)).toMatch(/none of the properties/);
+});
+
+test('a subject whose main promise the system gives no chance fails the first test', { tags: 'long' }, async () => {
+  const { result } = await judged({ adapter: little, runs: 2, length: 30, clauses: ['R03'] });
+  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*add: failWrites/s);
 });
 
 test('a finding is shrunk although the system throws in a later run', { tags: 'long' }, async () => {

@@ -37,7 +37,7 @@ export async function judge(
     const result = await judged(options, campaignOf(options, adapter, profile, suites, properties));
     const findings = findingsOf(result, {
       out: folder,
-      named: namedByAdapter(result),
+      named: namedByAdapter({ ...result, target: options.replayTarget ?? result.target }),
       complete: true,
       date: new Date(),
       inForce: adapter.inForce,

@@ -13,6 +13,8 @@ export interface ConformanceSettings {
    * ended. The built-in reference when absent.
    */
   readonly adapter?: Adapter | ((profile: Profile) => Adapter | Promise<Adapter>);
+  /** The same system as `--target` names it, such as `module:./adapter.ts`. With it, `replay` and `promote` know what to check. */
+  readonly replayTarget?: string;
   /** What the system promises; the documents when absent. */
   readonly profile?: ProfileName;
   /** Parts to judge; all that the system can have when absent. */
@@ -66,6 +68,8 @@ export interface ConformanceOptions extends ConformanceSettings {
  */
 export function expectNoOtherTarget(options: ConformanceSettings): void {
   if (options.adapter !== undefined) return;
+  if (options.replayTarget !== undefined)
+    throw new RangeError('replayTarget is only a name: give your system as adapter too');
   const key = Object.keys(options).find(
     (each) => each === 'target' || each === 'adapter' || didYouMean(each, ['adapter']) !== '',
   );

@@ -1,13 +1,6 @@
-import { type Capability, commandKinds, type SyncAdapter, type SyncSession } from '../../adapters/adapter.ts';
+import { type Capability, commandKinds, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import {
-  type CampaignOptions,
-  type CampaignResult,
-  campaignDefaults,
-  newJudge,
-  runCampaign,
-  witness,
-} from '../../engine/index.ts';
+import { type CampaignOptions, type CampaignResult, campaignDefaults, runCampaign } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import type { Topology } from '../../model/scenario.ts';
@@ -19,19 +12,22 @@ const ROOMY_BYTES = 2 ** 50;
 
 /**
  * Tells the properties for which a target can do too little from those that only had too few runs. Both are vacuous. The former
- * become unknown: the reference gives them nothing to judge either, when it can do no more than the target.
+ * become unknown: the reference gives them nothing to judge either, when it can do no more than the target. This finds the
+ * combinations of capabilities that `properties/prerequisites.ts` does not foresee.
  */
 export async function withOutOfReach(result: CampaignResult, campaign: CampaignOptions): Promise<CampaignResult> {
   const { adapter, profile, suites } = campaign;
   const unable = commandKinds.filter((kind) => !adapter.capabilities.has(kind));
   const doubted = campaign.properties.filter(({ id }) =>
-    result.properties.some((each) => each.id === id && each.verdict === 'vacuous'),
+    result.properties.some(
+      (each) => each.id === id && each.verdict === 'vacuous' && each.level === 'must' && !each.tolerated,
+    ),
   );
   if (unable.length === 0 || doubted.length === 0) return result;
   const tried = await runCampaign({
     ...campaignDefaults,
     ...{
-      adapter: calmReference(profile, adapter.capabilities, await showsDisks(campaign)),
+      adapter: calmReference(profile, adapter.capabilities),
       profile,
       suites,
       properties: doubted,
@@ -54,12 +50,12 @@ function reasonFor(capabilities: ReadonlySet<Capability>, unable: readonly Capab
 }
 
 /** A reference in which only commands make anything happen. Moves and full disks are no capabilities, and a small system has neither. */
-function calmReference(profile: Profile, capabilities: ReadonlySet<Capability>, hasDisks: boolean): SyncAdapter {
+function calmReference(profile: Profile, capabilities: ReadonlySet<Capability>): SyncAdapter {
   const reference = memoryAdapter(profile, { rules: { ...referenceRules, mostMoves: () => 0 } });
   return {
     ...reference,
     capabilities: new Set([...capabilities, 'virtualTime']),
-    open: (topology) => (hasDisks ? reference.open(roomy(topology)) : withoutDisks(reference.open(roomy(topology)))),
+    open: (topology) => reference.open(roomy(topology)),
   };
 }
 
@@ -69,24 +65,4 @@ function roomy(topology: Topology): Topology {
     disks: disks.map(({ medium }) => ({ medium, totalBytes: ROOMY_BYTES })),
   }));
   return { ...topology, backends };
-}
-
-/** Whether the target shows the disks of its backends. A small system may know nothing of disks. */
-async function showsDisks({ adapter, profile }: CampaignOptions): Promise<boolean> {
-  if (!adapter.capabilities.has('virtualTime') || !adapter.capabilities.has('advance')) return true;
-  const topology = { backends: [{ name: 'b1', disks: [{ medium: 'HDD', totalBytes: ROOMY_BYTES }] }] } as const;
-  const commands = [{ do: 'advance', seconds: 1 }] as const;
-  const scenario = { profile: profile.name, suite: 'replication', topology, commands, choices: [] };
-  const [first] = (await witness(adapter, scenario, newJudge([], profile))).timeline.moments;
-  return first?.changed.some(({ subject }) => subject === 'disk') ?? true;
-}
-
-function withoutDisks(session: SyncSession): SyncSession {
-  return {
-    apply: (command, choices) => session.apply(command, choices),
-    observe: () => {
-      const seen = session.observe();
-      return { ...seen, backends: seen.backends.map((backend) => ({ ...backend, disks: [] })) };
-    },
-  };
 }

@@ -1,7 +1,9 @@
 import { type CampaignResult, isUnfinished, type PropertyResult } from '../../engine/index.ts';
 import { properties } from '../../properties/catalog.ts';
+import { subjectDefinitions } from '../../properties/subjects.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
+import { additionsFor } from '../remedies.ts';
 import { storyText } from '../story/plainText.ts';
 import { warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
@@ -19,8 +21,10 @@ export type Ending = { readonly kind: 'pass' } | { readonly kind: 'skip' | 'fail
 export function endingOf(id: string, judged: Findings): Ending {
   const property = judged.result.properties.find((each) => each.id === id);
   if (property === undefined) return { kind: 'skip', why: 'not checked: the system has no clusters of this kind' };
-  if (property.tolerated === true) return { kind: 'skip', why: `known: ${whyKnown(property, judged)}` };
-  if (property.unable !== undefined) return { kind: 'skip', why: `not checked: ${plain(property.reason ?? '')}` };
+  const known = property.tolerated === true ? whyKnown(property, judged) : '';
+  if (known !== '') return { kind: 'skip', why: `known: ${known}` };
+  if (property.tolerated ?? property.unable ?? property.unshown)
+    return { kind: 'skip', why: `not checked: ${plain(property.reason ?? '')}` };
   if (
     property.verdict === 'unknown' &&
     property.reason === judged.result.interrupted?.message &&
@@ -55,7 +59,23 @@ export function whyNoVerdict(result: CampaignResult, isPart: boolean): string | 
   if (interrupted !== undefined) return plain(`the system broke off: ${interrupted.message}`);
   if (result.verdict === 'unknown' && isUnfinished(result)) return plain(warningsOf(result).join('; '));
   const isJudged = judged.some(({ verdict }) => verdict === 'pass' || verdict === 'fail');
-  return isJudged || isPart ? undefined : 'none of the properties had anything to check';
+  return (
+    whyNoSubject(judged, isPart) ?? (isJudged || isPart ? undefined : 'none of the properties had anything to check')
+  );
+}
+
+/** A main promise that the system gives no chance is no skipped test, if its subject was chosen or is all that the run is about. */
+function whyNoSubject(judged: readonly PropertyResult[], isPart: boolean): string | undefined {
+  const subjects = Object.values(subjectDefinitions).filter(({ main }) => judged.some(({ id }) => main.includes(id)));
+  const only = subjects.length === 1 && !isPart ? subjects.flatMap(({ main }) => main) : [];
+  const open = judged.filter(
+    ({ id, isMain, tolerated, unable, unshown }) => (isMain || only.includes(id)) && !tolerated && (unable ?? unshown),
+  );
+  if (open.length === 0) return undefined;
+  return [
+    ...open.map(({ id, title }) => `a main promise was not checked: ${id}, ${title}`),
+    ...additionsFor(open),
+  ].join('\n');
 }
 
 /** A system need not have the habit that such a property is about. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseTarget } from '../../cli/targets/registry.ts';
 import { profileNames } from '../../model/profile.ts';
-import { suites as suitesOfKit } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
 import { argumentsOf, type Inputs, inputChecks, mistakesIn, releases, suites } from './inputs.js';
 import { manifest } from './manifest.ts';
 
@@ -41,7 +41,7 @@ function runStep(name: string, given: Inputs, actionPath = root) {
 describe('the inputs', () => {
   test('are those of action.yml, with the suites and releases of the kit', () => {
     expect(Object.keys(inputChecks)).toEqual(Object.keys(manifest.inputs));
-    expect(suites).toEqual(suitesOfKit);
+    expect(suites).toEqual(suiteNames);
     expect(releases.map((name) => `starrocks-${name}`)).toEqual(profileNames.filter((name) => /^star/.test(name)));
   });
 

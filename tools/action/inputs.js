@@ -8,7 +8,17 @@ import { join } from 'node:path';
 /** @typedef {(value: string, inputs: Inputs) => string | undefined} Check says what is wrong with a value, if anything */
 
 /** The values of `--suite`. */
-export const suites = ['replication', 'operations', 'balancing', 'snapshot', 'restore'];
+export const suites = [
+  'quorum',
+  'clones',
+  'slots',
+  'balancing',
+  'retention',
+  'replication',
+  'operations',
+  'snapshot',
+  'restore',
+];
 /** The releases that have a profile and a list of known deviations. */
 export const releases = ['3.4', '3.5', '4.0', '4.1', 'main'];
 

@@ -40,7 +40,7 @@ import {
   someOf,
   words,
 } from '../../model/util/schema.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';
 import { incident, incidentDetails, type Stored, stacks } from './incidents.ts';
@@ -204,7 +204,7 @@ const base = closed<BaseDocument>({
     target: words,
     profile: someOf<string>(profileNames),
     seed: integer(),
-    suites: listOf(oneOf(suites)),
+    suites: listOf(oneOf(suiteNames)),
     brokenLaws: optional(promises),
     code: optional('Digests of the methods and lines of a frontend.', code),
     runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises, incidents }), undefined, 1),

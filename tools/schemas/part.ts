@@ -43,7 +43,8 @@ import {
   words,
 } from '../../model/util/schema.ts';
 import type { Subject } from '../../properties/questions/index.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
+import { rowKinds } from '../../properties/rowKinds.ts';
 import { schemaFile } from './file.ts';
 import { incidentDetails } from './incidents.ts';
 import { subjectMembers, tabletsOfSubject } from './subject.ts';
@@ -161,7 +162,7 @@ const manifest = named(
     title: words,
     capabilities,
     profile,
-    suites: listOf(oneOf(suites), undefined, 1),
+    suites: listOf(oneOf(suiteNames), undefined, 1),
     seed: integer(),
     runs: natural,
     length: between(1, 100_000),
@@ -184,6 +185,7 @@ const tally = named(
     counterexamples: listOf(counterexample),
     skipped: optional(mapOf(mapOf(natural))),
     overlaps: optional(texts),
+    unshown: optional(listOf(oneOf(rowKinds))),
     unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words })),
     reach: optional(open({ known: natural, missed: texts })),

@@ -49,7 +49,7 @@ import type {
 } from '../../model/views/sharedData.ts';
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
 import type { View } from '../../model/views/view.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
 import { incident, type Stored } from './incidents.ts';
 import { command, topology } from './words.ts';
@@ -222,7 +222,7 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
       kit: words,
       target: words,
       profile: text(64),
-      suites: listOf(oneOf(suites)),
+      suites: listOf(oneOf(suiteNames)),
       seed: integer(),
       startedAt: words,
     }),

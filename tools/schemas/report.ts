@@ -6,7 +6,13 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../../engine/index.ts';
-import { harmLevels, startingPoints, tolerationRules } from '../../engine/index.ts';
+import {
+  harmLevels,
+  type SubjectResult,
+  startingPoints,
+  subjectVerdicts,
+  tolerationRules,
+} from '../../engine/index.ts';
 import {
   between,
   closed,
@@ -28,6 +34,8 @@ import {
   texts,
 } from '../../model/util/schema.ts';
 import type { Basis } from '../../properties/questions/index.ts';
+import { subjectNames } from '../../properties/questions/index.ts';
+import { rowKinds } from '../../properties/rowKinds.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
@@ -78,10 +86,21 @@ const propertyResult = definition<PropertyResult>('propertyResult', 'One propert
   ),
   notes: optional('Where the target departs from conventions that do not bind it.', listOf(note, 1_000)),
   unable: optional('What the property needs and the target cannot do.', listOf(word, 1_000)),
+  unshown: optional('The kinds of rows that it reads and the target has never shown.', listOf(oneOf(rowKinds))),
+  isMain: optional('It is a main promise of a chosen subject, so no inability excuses it.', exactly(true)),
   tolerated: optional(
     'It does not count against the certificate: a known deviation, or something that the target cannot do by its nature.',
     exactly(true),
   ),
+});
+
+const subjectResult = definition<SubjectResult>('subjectResult', 'One of the five subjects and its verdict.', {
+  subject: oneOf(subjectNames),
+  verdict: oneOf(subjectVerdicts),
+  properties: described('How many of its properties were part of the run.', count),
+  checked: described('How many of those have passed or failed.', count),
+  failed: described('Those that have failed, known deviations aside.', listOf(property)),
+  unchecked: described('Its main promises that have neither passed nor failed.', listOf(property)),
 });
 
 const foundSource = optional('The source that has made the scenario of that run.', text(200));
@@ -230,6 +249,7 @@ const report = described(
     seed: integer(),
     runs: count,
     commands: count,
+    subjects: optional(listOf(subjectResult)),
     properties: listOf(propertyResult, 10_000),
     counterexamples: listOf(counterexample, 10_000),
     situations: optional(

@@ -61,7 +61,7 @@ const scenario = described(
   'A run that can be repeated on any target: where it starts, what happens, how open choices are decided.',
   closed<Scenario>({
     profile: described('The profile whose numbers hold.', text(64)),
-    suite: described('The suites that the scenario belongs to, with commas between.', text(64)),
+    suite: described('The suites that the scenario belongs to, with commas between.', text(100)),
     topology,
     commands: listOf(command, 100_000),
     choices: described(

@@ -1,7 +1,8 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { isRelease, type Property, type Suite, suites } from '../../../properties/questions/index.ts';
+import { type BaseSuite, isRelease, type Property, suites } from '../../../properties/questions/index.ts';
+import { basesOf } from '../../../properties/subjects.ts';
 import type { Judge } from '../../running/checker/judge.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
@@ -55,7 +56,7 @@ export function coverageFirst(
   const drawable = suitesOf(options);
   const sought: Sought = new Map(
     worthSeeking
-      .filter((each) => each.check === undefined && drawable.includes(each.suite))
+      .filter((each) => each.check === undefined && drawable.includes(baseOf(each)))
       // No opening run prepares a load, or changes a schema on a frontend.
       .filter(({ needs }) => !needs.includes('prepareLoad'))
       .filter(({ needs }) => options.scriptsSchemaChanges !== true || !needs.includes('beginSchemaChange'))
@@ -101,14 +102,14 @@ function bestCandidate(
 ): Scenario {
   const wanted = [...sought.keys()];
   const neediest = neediestSuite(sought);
-  const draw = (suite: Suite): Preview =>
+  const draw = (suite: BaseSuite): Preview =>
     previewOf(
       walk({ ...options, profile: behaviour }, random, suite),
       memoryAdapter(behaviour),
       wanted,
       options.profile,
     );
-  for (const suite of stock.size === 0 ? new Set(wanted.map((each) => each.suite)) : [neediest])
+  for (const suite of stock.size === 0 ? new Set(wanted.map(baseOf)) : [neediest])
     for (let nth = 0; nth < fewest; nth += 1) stock.add(draw(suite));
   let [best] = ranked(stock, (each) => gainOf(each, sought));
   let drawn = fewest;
@@ -127,18 +128,18 @@ function gainOf({ exercised }: Preview, sought: Sought): number {
 }
 
 /** What has been sought in vain for long counts for less, so that it does not keep the other suites waiting. */
-function neediestSuite(sought: Sought): Suite {
-  const needOf = (suite: Suite): number =>
+function neediestSuite(sought: Sought): BaseSuite {
+  const needOf = (suite: BaseSuite): number =>
     [...sought].reduce(
-      (sum, [property, left]) => sum + (property.suite === suite ? worth[property.level] * left : 0),
+      (sum, [property, left]) => sum + (baseOf(property) === suite ? worth[property.level] * left : 0),
       0,
     );
   return ranked(suites, needOf)[0];
 }
 
-function losePatience(sought: Sought, suite: Suite, drawn: number): void {
+function losePatience(sought: Sought, suite: BaseSuite, drawn: number): void {
   for (const [property, left] of sought) {
-    if (property.suite !== suite) continue;
+    if (baseOf(property) !== suite) continue;
     if (left > drawn) sought.set(property, left - drawn);
     else sought.delete(property);
   }
@@ -146,4 +147,9 @@ function losePatience(sought: Sought, suite: Suite, drawn: number): void {
 
 function exercisedBy({ exercised }: Judge, properties: readonly Property[]): readonly Property[] {
   return properties.filter((_, nth) => exercised[nth] !== 0);
+}
+
+/** A custom property may name a subject as its suite. */
+function baseOf({ suite }: Property): BaseSuite {
+  return basesOf(suite)[0];
 }

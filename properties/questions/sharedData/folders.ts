@@ -115,3 +115,12 @@ export function locationOf({ catalog }: SharedDataView, folder: SnapshotFolderVi
 function locationIn(volumes: Volumes, { volume }: SnapshotFolderView): string {
   return normalised(volumes.find(({ name }) => name === volume)?.location ?? volume);
 }
+
+/** Whether a snapshot is on its way into the bucket. */
+export function isUploading({ jobs, bucket }: SharedDataView): boolean {
+  const hasBegun = (name: string): boolean => bucket.folders.some((folder) => folder.name === name);
+  return jobs.some(
+    ({ STATE, SNAPSHOT_NAME }) =>
+      STATE === 'UPLOADING' || ((STATE === 'INITIALIZING' || STATE === 'SNAPSHOTING') && hasBegun(SNAPSHOT_NAME)),
+  );
+}

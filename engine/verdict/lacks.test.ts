@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
+import { profiles } from '../../model/profile.ts';
+import { properties } from '../../properties/catalog.ts';
+import { idsWithPrerequisites } from '../../properties/prerequisites.ts';
+import { subjectNames, suites } from '../../properties/questions/index.ts';
+import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { type Gathered, nothingGathered, resultOf } from './result.ts';
+import { sumOf, tallyOf } from './tally.ts';
+
+function judged(id: string, without: readonly Capability[], seen: Partial<Gathered> = {}) {
+  const adapter = { target: 'mine', capabilities: new Set(allCapabilities.filter((each) => !without.includes(each))) };
+  const own = properties.filter((each) => each.id === id);
+  const campaign = { adapter, profile: profiles['documented-3.4'], suites, properties: own, seed: 1, runs: 1 };
+  return resultOf(campaign, { ...nothingGathered(), ...seen }).properties[0];
+}
+
+test.each(['SC-9', 'SC-12', 'SL-1', 'SL-2', 'SL-3'])('in real time %s names the fault that it lacks', (id) => {
+  expect(judged(id, ['virtualTime', 'stallClones'])).toMatchObject({
+    verdict: 'unknown',
+    reason: 'the target cannot do: stallClones',
+  });
+  expect(judged(id, ['virtualTime'])?.verdict).toBe('vacuous');
+  expect(judged(id, ['virtualTime', 'stallClones'], { exercised: new Map([[id, 1]]) })?.verdict).toBe('pass');
+});
+
+test('slots that are not shown are not all free', () => {
+  expect(judged('SL-4', [], { exercised: new Map([['SL-4', 9]]), unshown: ['slots'] })).toMatchObject({
+    verdict: 'unknown',
+    unshown: ['slots'],
+  });
+});
+
+test('a short run does not prove that a target has no moves', () => {
+  expect(judged('LB-10', [], { unshown: ['moves'], commands: 10 })?.verdict).toBe('vacuous');
+  expect(judged('LB-10', [], { unshown: ['moves'], commands: 10_000 })?.reason).toBe('the target has shown no moves');
+});
+
+test('rows are missing only if each part of a campaign has looked for them in vain', () => {
+  const part = (seen: Partial<Gathered>) => tallyOf({ ...nothingGathered(), commands: 1, ...seen });
+  const parts = [part({ unshown: ['moves', 'slots'] }), part({ commands: 0 }), part({ unshown: ['slots'] })];
+  expect(sumOf(parts).unshown).toEqual(['slots']);
+  expect(sumOf([...parts, part({})]).unshown).toEqual([]);
+});
+
+test('subjects and prerequisites name properties that exist, and a main promise is a MUST of its subject', () => {
+  const members = Object.values(subjectDefinitions).flatMap((each) => each.members);
+  const known = new Set(properties.flatMap(({ id }) => [id, id.replace(/-.*/, '')]));
+  expect([...idsWithPrerequisites, ...members].filter((each) => !known.has(each))).toEqual([]);
+  for (const subject of subjectNames) {
+    const musts = properties.filter((each) => each.level === 'must' && isInSuites(each, [subject])).map(({ id }) => id);
+    expect(musts).toEqual(expect.arrayContaining([...subjectDefinitions[subject].main]));
+  }
+});

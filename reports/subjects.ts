@@ -1,0 +1,42 @@
+import { type CampaignResult, type SubjectResult, subjectResults } from '../engine/index.ts';
+import { subjectDefinitions } from '../properties/subjects.ts';
+import { markdown, markdownTable } from './text.ts';
+
+type Judged = Pick<CampaignResult, 'properties'>;
+
+/** So many failed properties are named in the line of a subject. */
+const MOST_NAMED = 3;
+
+/** How much of a subject was checked, and what stands against it. */
+export function subjectExtent({ verdict, properties, checked, failed, unchecked }: SubjectResult): string {
+  if (verdict === 'not checked') return '';
+  const extent = `${checked} of ${properties} properties checked`;
+  const more = failed.length > MOST_NAMED ? ` and ${failed.length - MOST_NAMED} more` : '';
+  if (verdict === 'fail') return `${extent}; failed: ${failed.slice(0, MOST_NAMED).join(', ')}${more}`;
+  return verdict === 'unknown' ? `${extent}, but not its main promise (${unchecked.join(', ')})` : extent;
+}
+
+/** One line for each subject, in columns. */
+export function subjectLines(result: Judged): readonly string[] {
+  return subjectResults(result).map((each) =>
+    `${each.subject.padEnd(10)} ${each.verdict.padEnd(8)} ${subjectExtent(each)}`.trimEnd(),
+  );
+}
+
+/** The same as rows: name, title, verdict and extent. */
+export function subjectRows(result: Judged): readonly (readonly [string, string, string, string])[] {
+  return subjectResults(result).map((each) => [
+    each.subject,
+    subjectDefinitions[each.subject].title,
+    each.verdict,
+    subjectExtent(each),
+  ]);
+}
+
+/** The same as a table in Markdown. */
+export function subjectsMarkdown(result: Judged): string {
+  return markdownTable(
+    ['subject', 'about', 'verdict', 'extent'],
+    subjectRows(result).map((row) => row.map((cell) => markdown(cell))),
+  );
+}
