@@ -76,6 +76,7 @@ export { walk, walkDrill } from './scenarios/walk.ts';
 export { drawCommand, type WalkOptions } from './scenarios/walking/plan.ts';
 export { drawableSuites, isSharedDataSuite } from './scenarios/walking/suites.ts';
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './shrinking/arbitrary.ts';
+export { fewerKinds } from './shrinking/candidates/edits/fewerKinds.ts';
 export { shrinking } from './shrinking/candidates/shrink.ts';
 export { shrinkingInSteps } from './shrinking/candidates/stepped.ts';
 export { minimize } from './shrinking/minimize.ts';

@@ -3,13 +3,16 @@ import type { Command } from 'commander';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
 import { type Case, fullRunner, needsOf } from '../../fixtures/expected/cases.ts';
-import { drawnExercises } from '../../fixtures/expected/exercises/drawn.ts';
+import { drawnExercises, isDrawn } from '../../fixtures/expected/exercises/drawn.ts';
 import { exercises } from '../../fixtures/expected/exercises/exercises.ts';
 import { lawExercises } from '../../fixtures/expected/exercises/laws.ts';
 import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
 import { caseText } from '../../fixtures/expected/text.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
+import { propertiesOf } from '../../properties/catalog.ts';
+import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
+import { clausesOfSubjects, isBaseSuite } from '../../properties/subjects.ts';
 import { counted } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -81,7 +84,9 @@ async function generate(
   const drafts = [
     ...found.flatMap((each): Draft[] => ('reason' in each ? [] : [{ ...each, file: `${each.mutant}.json` }])),
     ...(isPack ? exerciseDrafts(options).filter(({ document }) => isSelected([], document.clauses)) : []),
-  ].filter(({ document }) => needsOf(document).every((need) => capabilities.has(need)));
+  ]
+    .flatMap((draft) => (isPack ? forSubjects(draft, options.suite) : [draft]))
+    .filter(({ document }) => needsOf(document).every((need) => capabilities.has(need)));
   if (drafts.length + missing.length === 0)
     throw new UsageError('there is no case for this selection and these capabilities');
   const cases = await withExpectedResults(drafts, options, context);
@@ -116,13 +121,35 @@ async function capabilitiesFor(
 }
 
 function exerciseDrafts({ profile, seed, suite }: GenerateOptions): readonly Draft[] {
-  const scenarios = [...exercises(profile, seed), ...drawnExercises(profile, seed)].filter(({ scenario }) =>
-    suite.some((each) => each === scenario.suite),
+  const scenarios = [...exercises(profile, seed), ...drawnExercises(profile, seed)].filter(
+    (each) => isOfBaseSuite(each, suite) || isAboutSubjects(each, suite),
   );
   return [
     ...scenarios.map((document) => ({ file: `${document.id}.json`, document })),
     ...lawExercises(profile, seed, suite).map(({ id, law }) => ({ file: `${id}.json`, document: law })),
   ];
+}
+
+function isOfBaseSuite({ scenario, properties }: Fixture, chosen: readonly Suite[]): boolean {
+  const bases = chosen.filter(isBaseSuite);
+  return bases.some((each) => each === scenario.suite) || propertiesOf(bases).some(({ id }) => properties.includes(id));
+}
+
+/** A random scenario is about repairs, whose slots it watches too. */
+function isAboutSubjects(fixture: Fixture, chosen: readonly Suite[]): boolean {
+  if (isDrawn(fixture)) return chosen.includes('clones') || chosen.includes('slots');
+  const { properties, clauses } = fixture;
+  if (properties.length > 0) return propertiesOf(chosen).some(({ id }) => properties.includes(id));
+  return clauses.every((clause) => clausesOfSubjects(chosen).includes(clause));
+}
+
+/** A case that is there for the sake of subjects says so, and then asks for nothing beyond them. */
+function forSubjects(draft: Draft, chosen: readonly Suite[]): readonly Draft[] {
+  const { document } = draft;
+  const suite = chosen.filter((each) => !isBaseSuite(each)).join();
+  if (suite === '' || document.kind === 'tabletproof-law' || isOfBaseSuite(document, chosen)) return [draft];
+  if (!isAboutSubjects(document, chosen)) return [];
+  return [{ ...draft, document: { ...document, scenario: { ...document.scenario, suite } } }];
 }
 
 type Written = Omit<Draft, 'document'> & { readonly document: Case };

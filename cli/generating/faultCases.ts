@@ -4,6 +4,7 @@ import type { Mutant } from '../../adapters/mutants/catalog.ts';
 import type { MutantReport } from '../../engine/selfCheck/mutation.ts';
 import { corpus } from '../../fixtures/corpus.ts';
 import { type Fixture, type LawCase, profileNameOf } from '../../fixtures/documents.ts';
+import { leastDemanding } from '../../fixtures/expected/demands.ts';
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
 import { jsonText } from '../../fixtures/write.ts';
@@ -43,7 +44,8 @@ export async function faultCases(
   );
   const cases: (FaultCase | Missing)[] = [];
   for (const mutant of chosen) {
-    const document = shipped.get(mutant.name);
+    const kept = shipped.get(mutant.name);
+    const document = kept?.kind === 'tabletproof-fixture' ? leastDemanding(kept, mutant, options.profile) : kept;
     cases.push(document === undefined ? await foundCase(mutant, report, options) : { mutant: mutant.name, document });
   }
   return cases;

@@ -214,7 +214,7 @@ func linkedTablets(seen, before object, since float64) (backends, tablets, repli
 				replicas = append(replicas, rows...)
 				tablets = append(tablets, object{"id": obj(tablet)["id"], "visibleVersion": visible, "replicationNum": obj(partition)["replicationNum"],
 					"healthy": count(rows, healthyReplica), "complete": count(rows, complete), "doubled": float64(len(rows) - len(holders)),
-					"replicas": float64(len(rows)), "staying": count(rows, object{"healthy": true, "backend.decommissioned": false}),
+					"replicas": float64(len(rows)), "living": count(rows, object{"IsBad": false, "backend.alive": true}), "staying": count(rows, object{"healthy": true, "backend.decommissioned": false}),
 					"homes": float64(len(homes)), "moves": count(moves, object{"TabletId": obj(tablet)["id"]})})
 			}
 		}
@@ -256,6 +256,7 @@ func linked(seen, before object, since float64) object {
 }
 
 func statistics(seen object, replicas []any, since float64) []any {
+	work := float64(len(list(seen["running"]))) + count(seen["history"], object{"State": "FINISHED", "Finished": object{"min": since + 1}})
 	for _, task := range list(seen["history"]) {
 		since = max(since, num(obj(task)["Finished"]))
 	}
@@ -263,10 +264,44 @@ func statistics(seen object, replicas []any, since float64) []any {
 		since = num(seen["nowMs"])
 	}
 	sized := object{"Capacity": object{"min": 1.0}}
-	return extended(append(filter(cell(seen, "load.HDD"), sized), filter(cell(seen, "load.SSD"), sized)...), func(row object) object {
-		return object{"restMs": num(seen["nowMs"]) - since, "replicas": count(replicas, object{"BackendId": row["BeId"]}),
+	return extended(append(standings(filter(cell(seen, "load.HDD"), sized)), standings(filter(cell(seen, "load.SSD"), sized))...), func(row object) object {
+		return object{"work": work, "extraRoom": extraRoom(row, seen["backends"]), "restMs": num(seen["nowMs"]) - since, "replicas": count(replicas, object{"BackendId": row["BeId"]}),
 			"coefficients": num(row["CapCoeff"]) + num(row["ReplCoeff"]),
 			"offCurve":     num(row["CapCoeff"]) - min(1, max(0.5, 2*num(row["UsedCapacity"])/num(row["Capacity"])-0.5))}
+	})
+}
+
+// extraRoom says by what part of its disks the statistics give a backend more room than those have.
+func extraRoom(row object, backends any) float64 {
+	free, total := 0.0, 0.0
+	for _, backend := range filter(backends, object{"id": row["BeId"]}) {
+		for _, disk := range list(obj(backend)["disks"]) {
+			free, total = free+num(obj(disk)["freeBytes"]), total+num(obj(disk)["totalBytes"])
+		}
+	}
+	if total == 0 {
+		return 0
+	}
+	return (num(row["Capacity"]) - num(row["UsedCapacity"]) - free) / total
+}
+
+// standings adds to each backend how it compares with the available ones of its medium.
+func standings(rows []any) []any {
+	total, peers := 0.0, filter(rows, object{"Available": true})
+	for _, row := range rows {
+		total += num(obj(row)["ReplicaNum"])
+	}
+	share := func(row object) float64 { return num(row["UsedCapacity"]) / num(row["Capacity"]) }
+	return extended(rows, func(row object) object {
+		underrated, held := 0.0, num(row["ReplicaNum"])
+		for _, each := range peers {
+			peer := obj(each)
+			disks, replicas := share(peer)-share(row), (num(peer["ReplicaNum"])-held)/max(1, total)
+			if peer["CapCoeff"] == row["CapCoeff"] && min(disks, replicas) >= 0 && max(disks, replicas) > 0.02 && num(peer["Score"]) <= num(row["Score"]) {
+				underrated++
+			}
+		}
+		return object{"underrated": underrated, "takers": count(peers, object{"Class": "LOW", "ReplicaNum": object{"max": held - 2}})}
 	})
 }
 

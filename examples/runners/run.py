@@ -124,10 +124,21 @@ def linked_tablets(seen, before, since):
             replicas += rows
             counts = {column: sum(row[column] for row in rows) for column in ("healthy", "complete")}
             staying = sum(fits(row, {"healthy": True, "backend.decommissioned": False}) for row in rows)
-            counts.update(replicas=len(rows), staying=staying, homes=homes, moves=moves[tablet["id"]])
+            living = sum(fits(row, {"IsBad": False, "backend.alive": True}) for row in rows)
+            counts.update(replicas=len(rows), living=living, staying=staying, homes=homes, moves=moves[tablet["id"]])
             doubled = len(rows) - len({row["BackendId"] for row in rows})
             tablets.append({**counts, "id": tablet["id"], "visibleVersion": visible, "replicationNum": partition["replicationNum"], "doubled": doubled})
     return backends, remembering(tablets, before.get("tablets"), "id"), remembering(replicas, before.get("replicas"), "ReplicaId")
+
+
+def standing(row, rows):
+    """How a backend compares with the available ones of its medium."""
+    total, takers, underrated = max(1, sum(each["ReplicaNum"] for each in rows)), 0, 0
+    for peer in (each for each in rows if each["Available"]):
+        more = (peer["UsedCapacity"] / peer["Capacity"] - row["UsedCapacity"] / row["Capacity"], (peer["ReplicaNum"] - row["ReplicaNum"]) / total)
+        takers += peer["Class"] == "LOW" and row["ReplicaNum"] - peer["ReplicaNum"] >= 2
+        underrated += peer["CapCoeff"] == row["CapCoeff"] and min(more) >= 0 and max(more) > 0.02 and peer["Score"] <= row["Score"]
+    return {"takers": takers, "underrated": underrated}
 
 
 def linked(seen, before, since):
@@ -146,11 +157,16 @@ def linked(seen, before, since):
         users = Counter(each["Type"] for each in seen["running"] if path in ((each["SrcBe"], each["SrcPath"]), (each["DestBe"], each["DestPath"])))
         return {**row, "used": row["TotalSlots"] - row["AvailSlots"], "repairs": users["REPAIR"], "moves": users["BALANCE"]}
 
-    def statistic(row):
+    def statistic(row, rows):
         is_at_rest = not seen["pending"] and not seen["running"] and all(each["healthy"] for each in replicas)
         rest = now - max([since] + [each["Finished"] or 0 for each in seen["history"]]) if is_at_rest else 0
         curve = min(1, max(0.5, 2 * row["UsedCapacity"] / row["Capacity"] - 0.5))
         held = sum(each["BackendId"] == row["BeId"] for each in replicas)
+        work = len(seen["running"]) + sum(each["State"] == "FINISHED" and (each["Finished"] or 0) > since for each in seen["history"])
+        disks = (find(backends, id=row["BeId"]) or {}).get("disks", [])
+        free, total = (sum(disk[name] for disk in disks) for name in ("freeBytes", "totalBytes"))
+        extra = (row["Capacity"] - row["UsedCapacity"] - free) / total if total else 0
+        row = {**row, **standing(row, [each for each in rows if each["Capacity"] > 0]), "work": work, "extraRoom": extra}
         return {**row, "restMs": rest, "replicas": held, "coefficients": row["CapCoeff"] + row["ReplCoeff"], "offCurve": row["CapCoeff"] - curve}
 
     tasks = {name: [task(row) for row in seen[name]] for name in ("pending", "running", "history")}
@@ -159,7 +175,7 @@ def linked(seen, before, since):
         **{"backends": backends, "tablets": tablets, "replicas": replicas, **tasks, "clones": tasks["running"] + tasks["history"]},
         "removed": [{**was, "tablet": find(tablets, id=was["TabletId"]), "backend": find(backends, id=was["BackendId"])} for was in gone],
         "slots": remembering([slots(row) for row in seen["slots"]], before.get("slots"), "BeId", "PathHash"),
-        "statistics": [statistic(row) for rows in seen.get("load", {}).values() for row in rows if row["Capacity"] > 0],
+        "statistics": [statistic(row, rows) for rows in seen.get("load", {}).values() for row in rows if row["Capacity"] > 0],
     }
 
 

@@ -2,6 +2,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { identityOf, without } from '../../scenarios/edits.ts';
 import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength } from './candidates.ts';
 import { atDefaultInterval } from './edits/defaultInterval.ts';
+import { fewerKinds } from './edits/fewerKinds.ts';
 import { learn, type Meaning, meaningOf, repaired } from './repair/repair.ts';
 import { withoutPreparation } from './richer.ts';
 import { droppedAndEnriched, droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
@@ -21,7 +22,7 @@ function searchBudget({ commands }: Scenario): number {
  */
 export type Shrinking = Generator<Scenario, Scenario, boolean>;
 
-/** Shrinks a scenario that fails: shorter first, then simpler, until nothing helps any more. */
+/** Shrinks a scenario that fails: shorter first, then simpler, until nothing helps any more, and at last with fewer kinds of commands. */
 export function* shrinking(failing: Scenario): Shrinking {
   const meaning = meaningOf(failing);
   const tried = new Set([identityOf(failing)]);
@@ -32,7 +33,7 @@ export function* shrinking(failing: Scenario): Shrinking {
     best = yield* firstFailing(best, sameLength, tried);
     if (best === before && best.commands.length <= pairsUpTo) best = yield* withoutPairs(best, meaning, tried);
     if (best === before) best = yield* searched(best, tried);
-    if (best === before) return best;
+    if (best === before) return yield* firstFailing(best, fewerKinds, tried, (each) => repaired(each, meaning));
     learn(meaning, best);
   }
 }

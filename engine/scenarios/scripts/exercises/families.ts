@@ -1,12 +1,13 @@
 import { eventExercises } from './events.ts';
-import { alterExercises, quorumExercises } from './loads.ts';
-import { balanceExercises, hintExercises, slotExercises, statementExercises } from './operators.ts';
+import { alterExercises, countingExercises, quorumExercises } from './loads.ts';
+import { balanceExercises, hintExercises, rebalanceExercises, slotExercises, statementExercises } from './operators.ts';
 import { checkerExercises, repairExercises } from './repairs.ts';
 import { restoreExercises, snapshotExercises } from './snapshots.ts';
 
 /** The scripts of test vectors. */
 export const exerciseFamilies = [
   quorumExercises,
+  countingExercises,
   alterExercises,
   repairExercises,
   checkerExercises,
@@ -14,6 +15,7 @@ export const exerciseFamilies = [
   hintExercises,
   slotExercises,
   balanceExercises,
+  rebalanceExercises,
   eventExercises,
   snapshotExercises,
   restoreExercises,

@@ -15,7 +15,7 @@ const failures: Readonly<Record<string, (backends: readonly string[]) => readonl
   'are-bad-in-one-partition': (backends) => backends.map((backend) => markBad(backend, { partition: 'p2' })),
 };
 
-/** Each write quorum with as many failing replicas as it bears, and with one more. */
+/** Each write quorum with as many failing replicas as it bears, and with one more, and the repair afterwards. */
 export function quorumExercises(random: Random): readonly Exercise[] {
   return quorums.flatMap((writeQuorum) =>
     Object.entries(failures).flatMap(([failure, failing]) => {
@@ -30,19 +30,36 @@ export function quorumExercises(random: Random): readonly Exercise[] {
               .toLowerCase()
               .replace('enough', 'some'),
             title: `a load under ${writeQuorum} while ${count} of ${all.length} replicas ${failure.replaceAll('-', ' ')}`,
-            ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13'], backends },
+            ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13', 'R14'], backends },
             commands: [
-              ...[
-                create(all.length, { writeQuorum }),
-                load(1),
-                ...switched('stallClones', all),
-                ...failing(all.slice(-count)),
-              ],
+              ...[create(all.length, { writeQuorum }), load(1), ...failing(all.slice(-count))],
               ...[load(2), ...queries(all.length), ...recovery([]), load(3), query],
             ],
           }),
         );
     }),
+  );
+}
+
+/** Each write quorum with each number of replicas, of which one after the other fails. A system needs no clock and no repair for these. */
+export function countingExercises(): readonly Exercise[] {
+  const faults = {
+    'fail-to-write': (backend: string) => switched('failWrites', [backend]),
+    crash: (backend: string) => [crash(backend)],
+  };
+  return quorums.flatMap((writeQuorum) =>
+    Object.entries(faults).flatMap(([fault, failing]) =>
+      [2, 3, 4, 5].map((replicas): Exercise => {
+        const backends = backendsOf(replicas);
+        const losses = namesOf(backends).flatMap((backend, nth) => [...failing(backend), load(nth + 2), query]);
+        return {
+          id: `quorum-${writeQuorum}-of-${replicas}-that-${fault}`.toLowerCase(),
+          title: `loads under ${writeQuorum} while ${replicas} replicas ${fault.replaceAll('-', ' ')}, one after the other`,
+          ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13'], backends },
+          commands: [create(replicas, { writeQuorum }), load(1), ...losses],
+        };
+      }),
+    ),
   );
 }
 

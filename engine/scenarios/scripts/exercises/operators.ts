@@ -2,6 +2,7 @@ import {
   addBackend,
   changeLeader,
   crash,
+  heal,
   query,
   showHistory,
   slotsPerPath,
@@ -75,6 +76,28 @@ export function balanceExercises(random: Random): readonly Exercise[] {
     commands: [
       ...[crash('b3'), aWhile, create(2, { medium, buckets: 4 + random.below(3), rowBytes: 2 ** 32 })],
       ...[load(1), { do: 'restartBackend', backend: 'b3' } as const, showHistory, aLongTime, aLongTime, query],
+    ],
+  }));
+}
+
+/** Backends that come late get their share, whatever befalls the first moves. The second long wait shows a balancer that has stopped. */
+export function rebalanceExercises(random: Random): readonly Exercise[] {
+  const late = ['b4', 'b5'];
+  const troubles: Readonly<Record<string, readonly Command[]>> = {
+    'nothing-happens': [],
+    'clones-fail': [...switched('failClones', late), aWhile, aWhile],
+    'clones-time-out': [...switched('stallClones', late), aLongTime],
+    'the-leader-changes': [...switched('stallClones', late), aWhile, changeLeader],
+    'a-source-crashes': [...switched('stallClones', late), aWhile, crash('b1'), aWhile],
+    'loads-go-on': [...switched('stallClones', late), aWhile, load(2)],
+  };
+  return Object.entries(troubles).map(([trouble, commands], nth) => ({
+    id: `backends-are-added-and-${trouble}`,
+    title: `two backends are added, and ${trouble.replaceAll('-', ' ')}`,
+    ...{ suite: 'balancing', clauses: ['R23', 'R25', 'R27'], backends: backendsOf(3) },
+    commands: [
+      ...[create(1 + (nth % 3), { buckets: 6 + random.below(3) }), load(1), aWhile, ...late.map(addBackend)],
+      ...[...commands, heal, aWhile, aLongTime, ...recovery([])],
     ],
   }));
 }
