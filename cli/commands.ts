@@ -26,6 +26,12 @@ const groups = {
 /** Every command, in the order of the help. */
 export const commands: readonly CommandEntry[] = [
   {
+    name: 'init',
+    description: 'write a small working adapter for one subject, with its test, into your project',
+    group: groups.judging,
+    load: async () => (await import('./commands/init.ts')).defineInit,
+  },
+  {
     name: 'certify',
     description: 'test a system against the specification, and write a report',
     group: groups.judging,

@@ -20,6 +20,8 @@ test.each(examples)('examples/library/$name prints what it says', { tags: 'long'
 });
 
 test('every function, class and list that the package exports is used in an example', () => {
-  const all = examples.map(({ text }) => text).join('\n');
+  const all = [...examples.map(({ text }) => text), readFileSync(join(folder, '../subjects/quorum.ts'), 'utf8')].join(
+    '\n',
+  );
   expect(Object.keys(everything).filter((name) => !new RegExp(`\\b${name}\\b`).test(all))).toEqual([]);
 });

@@ -1,0 +1,77 @@
+import { lstatSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, relative, sep } from 'node:path';
+import type { Command } from 'commander';
+import { OutputError } from '../../fixtures/errors.ts';
+import { writeFileAtomically } from '../../fixtures/files.ts';
+import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
+import { type Context, print } from '../context.ts';
+import { unknownName } from '../names.ts';
+import { type OutputOptions, withFormat } from '../options.ts';
+
+type InitOptions = OutputOptions & { readonly to?: string };
+
+/** The comment of an example that names the line to break. */
+const invitation = /^ *\/\/ To see the test fail.*\r?\n/m;
+
+/** `init [SUBJECT]`: writes a small working system, its adapter and its test into the user's project. */
+export function defineInit(command: Command, context: Context): void {
+  withFormat(command)
+    .argument('[subject]', `one of ${subjectNames.join(', ')}`, 'quorum')
+    .option('--to <dir>', 'folder of the files (default: conformance/SUBJECT)')
+    .action((name: string, { to, format }: InitOptions) => {
+      const subject = subjectNames.find((each) => each === name);
+      if (subject === undefined) throw unknownName('subject', name, subjectNames);
+      const folder = to ?? join('conformance', subject);
+      const adapter = join(folder, `${subject}.ts`);
+      const files = writeNew(folder, [...sourcesOf(subject), [`${subject}.test.ts`, testOf(subject, adapter)]]);
+      const next = ['run the test with: npx vitest run', `a comment in ${adapter} names a line that makes it fail`];
+      print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
+    });
+}
+
+/** The example of a subject and those that it builds on. The test does not watch what the latter invite to break. */
+function sourcesOf(subject: SubjectName): ReadonlyMap<string, string> {
+  const root = dirname(createRequire(import.meta.url).resolve('tabletproof/package.json'));
+  const read = (name: string): string => readFileSync(join(root, 'examples', 'subjects', name), 'utf8');
+  const sources = new Map([[`${subject}.ts`, read(`${subject}.ts`)]]);
+  // The loop also visits what it adds.
+  for (const text of sources.values())
+    for (const [, name = ''] of text.matchAll(/from '\.\/(\w+\.ts)'/g))
+      sources.set(name, read(name).replace(invitation, ''));
+  return sources;
+}
+
+function testOf(subject: SubjectName, adapter: string): string {
+  const path = relative('.', adapter).replaceAll(sep, '/');
+  return `import { conformance } from 'tabletproof/vitest';
+import adapter from './${subject}.ts';
+
+conformance({
+  adapter,
+  suites: ['${subject}'],
+  runs: 40,
+  // How \`tabletproof replay\` and \`tabletproof promote\` find the same system.
+  replayTarget: ${JSON.stringify(`module:${path}`)},
+});
+`;
+}
+
+/** Writes all files, or none if one of them is there. */
+function writeNew(folder: string, files: readonly (readonly [name: string, text: string])[]): readonly string[] {
+  const paths = files.map(([name]) => join(folder, name));
+  const taken = paths.find(isTaken);
+  if (taken !== undefined)
+    throw new OutputError(taken, 'it is there already, so nothing was written. Choose another folder with --to');
+  for (const [name, text] of files) writeFileAtomically(join(folder, name), text);
+  return paths;
+}
+
+/** A link that leads nowhere counts too. Where nobody can look, writing says why. */
+function isTaken(path: string): boolean {
+  try {
+    return lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+  } catch {
+    return false;
+  }
+}
