@@ -5,14 +5,16 @@
  * Every function, class and list here is used in one of the short programs of `examples/library/`, which run as they are:
  *
  * - `judge.ts`: a campaign against a system, and its report
- * - `ownSystem.ts`: how a system of your own is reached
  * - `scenario.ts`: a scenario of your own, and decisions that are taken otherwise
  * - `replay.ts`: recorded cases in a test
  * - `fastCheck.ts`: generated scenarios, clusters and commands in a property of your own
+ * - `modelRun.ts`: commands for `fc.commands`, judged by the properties
  * - `customProperty.ts`: a promise of your own, checked beside those of the kit
- * - `model.ts`: the model step by step
+ * - `model.ts`: the two models step by step
  * - `catalog.ts`: clauses, properties, planted faults, profiles
  * - `server.ts`: the reference behind the MySQL protocol, and a client that judges it
+ *
+ * `examples/subjects/` shows how a system of your own is reached.
  */
 export type {
   Adapter,
@@ -36,6 +38,7 @@ export { type PlainCluster, type PlainSystem, plainAdapter } from './adapters/mo
 export { type Mutant, mutantNamed, mutants } from './adapters/mutants/catalog.ts';
 export { withFault, withSnapshotFault } from './adapters/mutants/mutant.ts';
 export { step } from './adapters/planted/effects.ts';
+export { sharedDataStep } from './adapters/planted/snapshots.ts';
 export type {
   WireObservation as PlainObservation,
   WireSharedDataObservation as PlainSharedDataObservation,
@@ -53,18 +56,25 @@ export {
   type Symptom,
 } from './engine/comparing/index.ts';
 export {
+  type AsyncModelCommands,
+  asyncModelCommands,
   type CampaignOptions,
   type CampaignResult,
   CommandArbitrary,
   type Counterexample,
   type Execution,
   executeScenario,
+  type ModelCommandOptions,
+  type ModelCommands,
+  modelCommands,
   type Note,
   type Progress,
   type PropertyResult,
   runCampaign,
   ScenarioArbitrary,
   type ScenarioOptions,
+  type SubjectResult,
+  subjectResults,
   TopologyArbitrary,
 } from './engine/index.ts';
 export { readAcceptedChanges } from './fixtures/comparison/accepted.ts';
@@ -81,6 +91,8 @@ export type { State } from './model/replication/state.ts';
 export { initialState, type StepResult } from './model/replication/step.ts';
 export type * from './model/scenario.ts';
 export { referenceSnapshotRules, type SnapshotRules } from './model/snapshot/rules.ts';
+export type { SharedDataState } from './model/snapshot/state.ts';
+export { initialSharedDataState, type SharedDataStepResult } from './model/snapshot/step.ts';
 export type { ReplicaStatusRow, SlotsRow, TaskRow } from './model/views/replication.ts';
 export type {
   BucketView,
@@ -106,10 +118,11 @@ export type {
   Say,
   SharedDataStep,
   Step,
+  SubjectName,
   Suite,
   Verdict,
 } from './properties/questions/index.ts';
-export { suites } from './properties/questions/index.ts';
+export { subjectNames, suites } from './properties/questions/index.ts';
 export { writeComparison } from './reports/comparison/folder.ts';
 export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';
 export { writeReport } from './reports/folder.ts';

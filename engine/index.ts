@@ -3,6 +3,13 @@
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
 export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
+export {
+  type AsyncModelCommands,
+  asyncModelCommands,
+  type ModelCommandOptions,
+  type ModelCommands,
+  modelCommands,
+} from './campaign/modelRun/commands.ts';
 export type { CampaignOptions, Checkpoint, EarlierCase, Job, Pool, Progress, Shard } from './campaign/options.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';

@@ -1,9 +1,11 @@
 import { done, refused } from '../../model/replication/outcomes.ts';
-import type { Outcome } from '../../model/scenario.ts';
-import { addWork, type SharedDataDraft } from '../../model/snapshot/draft.ts';
+import type { Command, Outcome } from '../../model/scenario.ts';
+import { addWork, type Choose, type SharedDataDraft } from '../../model/snapshot/draft.ts';
 import type { SnapshotEffects } from '../../model/snapshot/faultPoints.ts';
 import { failJob, startJob } from '../../model/snapshot/jobs.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../model/snapshot/rules.ts';
+import type { SharedDataState } from '../../model/snapshot/state.ts';
+import { sharedDataStep as modelStep, type SharedDataStepResult } from '../../model/snapshot/step.ts';
 import { memoized } from '../../model/util/memo.ts';
 
 const effects: SnapshotEffects<SharedDataDraft> = {
@@ -37,4 +39,14 @@ function createSnapshot(draft: SharedDataDraft): Outcome {
   const volume = rules.volumeForOn(undefined, state.meta.volumes, state.builtinVolume, state.profile);
   if (volume !== undefined) startJob(draft, state.meta.manager.volume ?? volume);
   return done;
+}
+
+/** One step of the model of snapshots under any rules: pure; `choose` decides what the specification leaves open. */
+export function sharedDataStep(
+  rules: SnapshotRules,
+  state: SharedDataState,
+  command: Command,
+  choose: Choose,
+): SharedDataStepResult {
+  return modelStep(withSnapshotEffects(rules), state, command, choose);
 }

@@ -6,6 +6,7 @@ import {
   propertiesWithSafety,
   referenceRules,
   runCampaign,
+  subjectResults,
   writeReport,
 } from 'tabletproof';
 
@@ -27,6 +28,7 @@ const result = await runCampaign({
   shrinkExecutions: 20,
 });
 console.log(result.verdict); // prints violates
+console.log(subjectResults(result).find(({ subject }) => subject === 'quorum')?.verdict); // prints fail
 
 // The same folder as `tabletproof certify` writes, with a file to replay for each failure.
 const report = writeReport(join(tmpdir(), 'tabletproof-example'), result, true);
