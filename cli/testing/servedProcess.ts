@@ -12,6 +12,7 @@ export interface ServedOptions {
   readonly bucket: string;
   readonly accessKey: string;
   readonly secretKey: string;
+  readonly sessionToken?: string;
   /** Where its clusters outlive it. */
   readonly dataFolder: string;
 }
@@ -33,11 +34,7 @@ export interface ServedProcess {
 export async function startServed({ endpoint, bucket, dataFolder, ...keys }: ServedOptions): Promise<ServedProcess> {
   const store = ['--s3-endpoint', endpoint, '--s3-bucket', bucket, '--data-dir', dataFolder];
   const options = ['serve', '--port', '0', '--shared-data', '--format', 'json', ...store];
-  const env = {
-    ...process.env,
-    TABLETPROOF_S3_ACCESS_KEY: keys.accessKey,
-    TABLETPROOF_S3_SECRET_KEY: keys.secretKey,
-  };
+  const env = { ...process.env, ...keyVariablesOf(keys) };
   const child = spawn(process.execPath, [builtProgram, ...options], { cwd: root, env });
   const text = { out: '', err: '' };
   child.stdout.on('data', (bytes: Buffer) => {
@@ -55,6 +52,17 @@ export async function startServed({ endpoint, bucket, dataFolder, ...keys }: Ser
     return ended;
   };
   return { child, text, place: { host, port }, kill };
+}
+
+/** The keys of a bucket as the program reads them. */
+export function keyVariablesOf(
+  keys: Pick<ServedOptions, 'accessKey' | 'secretKey' | 'sessionToken'>,
+): Record<string, string> {
+  return {
+    TABLETPROOF_S3_ACCESS_KEY: keys.accessKey,
+    TABLETPROOF_S3_SECRET_KEY: keys.secretKey,
+    TABLETPROOF_S3_SESSION_TOKEN: keys.sessionToken ?? '',
+  };
 }
 
 /** Waits for something that happens elsewhere. */

@@ -11,7 +11,7 @@ import { checkS3Options, keyPrefixOf, type S3StoreOptions } from './options.ts';
 
 /** An object store behind an S3 endpoint. */
 export interface S3Store extends ObjectStore {
-  /** Creates the bucket, unless it is there and belongs to the owner of the keys. */
+  /** Creates the bucket, unless the keys can list it already. They need no right to create one then. */
   createBucket(): Promise<void>;
   /** Ends the idle connections. */
   close(): void;
@@ -41,7 +41,7 @@ export async function createS3Store(options: S3StoreOptions): Promise<S3Store> {
       checkCopyKeys(from, to);
       await copyObject(connection, whole(from), whole(to));
     },
-    createBucket: () => createBucket(connection),
+    createBucket: () => createBucket(connection, folder),
     close: () => connection.client.destroy(),
   };
 }
@@ -92,12 +92,29 @@ async function copyObject(connection: S3Connection, from: string, to: string): P
   });
 }
 
-async function createBucket(connection: S3Connection): Promise<void> {
+/** Stores disagree on how they refuse to create a bucket that is there, so it is looked for first. */
+async function createBucket(connection: S3Connection, folder: string): Promise<void> {
+  if (await canList(connection, folder)) return;
   const { options, s3, client } = connection;
   const call = callS3(connection, 'create itself', async (signal) => {
     await client.send(new s3.CreateBucketCommand({ Bucket: options.bucket }), { abortSignal: signal });
   });
   await unless('BucketAlreadyOwnedByYou', call, () => undefined);
+}
+
+/** Some stores deny a look into a bucket that is not there. */
+async function canList(connection: S3Connection, Prefix: string): Promise<boolean> {
+  const { options, s3, client } = connection;
+  const command = { Bucket: options.bucket, Prefix, MaxKeys: 1 };
+  const call = callS3(connection, 'list its objects', async (signal) => {
+    await client.send(new s3.ListObjectsV2Command(command), { abortSignal: signal });
+    return true;
+  });
+  return unless(
+    'AccessDenied',
+    unless('NoSuchBucket', call, () => false),
+    () => false,
+  );
 }
 
 /** The result of a call, or what to make of it when the store answers with the code. */

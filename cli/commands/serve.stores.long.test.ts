@@ -1,0 +1,31 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { isWhole } from '../../adapters/testing/effort.ts';
+import { createBucketOf, realStores } from '../../adapters/testing/stores.ts';
+import { certify } from '../testing/judging.ts';
+import { keyVariablesOf, startServed } from '../testing/servedProcess.ts';
+
+const effort = isWhole ? '--suite snapshot,restore --runs 20' : '--suite retention --runs 2 --length 60';
+
+test.for(realStores)(
+  'snapshots and restores on $name, with keys that cannot create a bucket',
+  async (store, { skip }) => {
+    skip(!store.isInstalled, `${store.name} is not installed`);
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-store-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const access = await store.start(folder);
+    await expect(createBucketOf({ ...access, bucket: 'another' })).rejects.toThrow(/did not create itself/);
+
+    const { place, kill } = await startServed({ ...access, dataFolder: join(folder, 'served') });
+    onTestFinished(kill);
+    const { code, out, err } = await certify(
+      `mysql://root@${place.host}:${place.port}/`,
+      ['--allow-destructive', '--jobs', '1', ...effort.split(' ')],
+      { TABLETPROOF_S3_ENDPOINT: access.endpoint, TABLETPROOF_S3_BUCKET: access.bucket, ...keyVariablesOf(access) },
+    );
+    expect(code, out + err).toBe(0);
+    expect(out).toMatch(/^retention +pass /m);
+  },
+);
