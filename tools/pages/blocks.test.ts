@@ -67,6 +67,8 @@ test('code compiles', { tags: 'long' }, () => {
       typeRoots: [join(root, 'node_modules', '@types')],
       paths: {
         ...Object.fromEntries(paths.map(([door, file]) => [`tabletproof${door}`, [join(root, file)]])),
+        'tabletproof/schemas/*': [join(root, 'fixtures', 'schemas', '*')],
+        'ajv/*': [join(root, 'node_modules', 'ajv', '*')],
         'fast-check': [join(root, 'node_modules', 'fast-check', 'lib', 'fast-check.d.ts')],
       },
     },
