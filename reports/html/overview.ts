@@ -18,6 +18,7 @@ const tones: Readonly<Record<string, string>> = {
   unconfirmed: 'warn',
   vacuous: 'idle',
   'not checked': 'idle',
+  'partly checked': 'idle',
   differs: 'idle',
   pass: 'good',
 };
@@ -41,7 +42,8 @@ export function clauseOverview({ result, causes }: Findings): Markup {
       .filter((property) => property.clauses.includes(clause.id))
       .map(toldVerdict)
       .map((each) => (each === 'differs' ? 'pass' : each));
-    const verdict = Object.keys(tones).find((each) => told.includes(each));
+    const worst = Object.keys(tones).find((each) => told.includes(each));
+    const verdict = worst === 'not checked' && told.includes('pass') ? 'partly checked' : worst;
     return verdict === undefined ? [] : [{ ...clause, verdict }];
   });
   const broken = judged.flatMap(({ id, promise, verdict }) => {
