@@ -1,10 +1,10 @@
+import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
-import { hasPartition } from '../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { allProperties } from '../properties/catalog.ts';
 import type { Property } from '../properties/questions/index.ts';
@@ -114,7 +114,7 @@ function needsStaging({ properties, scenario, story = '' }: Fixture, { target, s
   return (
     target.startsWith('cluster:') &&
     save === undefined &&
-    ((properties.length > 0 && !isOfRunning) || hasPartition(scenario))
+    ((properties.length > 0 && !isOfRunning) || scenario.commands.some(({ do: kind }) => singleUseKinds.includes(kind)))
   );
 }
 

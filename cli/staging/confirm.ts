@@ -60,7 +60,7 @@ export async function confirm(trial: Trial): Promise<Confirmation> {
   const obstacle = obstacleIn(trial.fixture.scenario);
   if (obstacle !== undefined) return unstaged(obstacle);
   expectRoomFor(planFor(trial));
-  if (hasPartition(trial.fixture.scenario)) return attempt(trial, undefined);
+  if (trial.properties.length === 0 || hasPartition(trial.fixture.scenario)) return attempt(trial, undefined);
   trial.tell('running it in the simulation, to learn its situations');
   const rehearsal = await rehearsed(trial);
   if ('result' in rehearsal) return rehearsal;

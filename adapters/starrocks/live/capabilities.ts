@@ -10,7 +10,7 @@ import { loaderKinds, ownerKinds } from './owner.ts';
 const harmless: readonly CommandKind[] = [...ownTableKinds, 'showBalance', 'recycle', 'heal'];
 
 /** What no search draws for a running cluster. It can leave damage that would be held against later scenarios. */
-const singleUseKinds: readonly CommandKind[] = [
+export const singleUseKinds: readonly CommandKind[] = [
   'dropBackendWithoutForce',
   'beginSchemaChange',
   'endSchemaChange',
