@@ -1,6 +1,6 @@
-import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
 import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';

@@ -43,3 +43,18 @@ test('a version that becomes visible while a table is read shows at the next gli
   expect((await reader.glimpse(wire, false)).partitions[0]?.visibleVersion).toBe(7);
   expect((await reader.glimpse(wire, false)).partitions[0]?.visibleVersion).toBe(8);
 });
+
+test('a table of any layout is the same object while it stays, although its partitions are listed one by one', async () => {
+  const wire: Wire = {
+    ...recordedWire,
+    ask: async (sql) => {
+      const answer = await recordedWire.ask(sql);
+      return answer.kind === 'rows' && / PARTITION ?\(/.test(sql)
+        ? { ...answer, rows: answer.rows.slice(0, 1) }
+        : answer;
+    },
+  };
+  const reader = new TableReader('dup', 'shop');
+
+  expect(await reader.look(wire, false, true)).toBe(await reader.look(wire, false, true));
+});

@@ -40,6 +40,7 @@ export class TableReader {
   readonly #home: string;
   readonly #partitionRows = createRowReader(partitionsView, neededOfPartitions);
   readonly #replicaRows = createRowReader(replicaStatusView, neededOfReplicas);
+  readonly #partitionReplicaRows = createRowReader(replicaStatusView, neededOfReplicas);
   /** By partition id: the ids of its tablets, in bucket order. */
   #tabletIds: ReadonlyMap<string, readonly string[]> = new Map();
   #properties: TableProperties | undefined;
@@ -139,7 +140,8 @@ export class TableReader {
     const ids = new Map<string, readonly string[]>();
     for (const { PartitionId, PartitionName, Buckets } of partitions) {
       const sql = `${this.#statusStatement()} ${partitionList([PartitionName])}`;
-      const rows = this.#replicaRows(sql, await askStatus(wire, sql));
+      // The reader of the whole table would forget the rows of the other partitions, and take them for changed.
+      const rows = this.#partitionReplicaRows(sql, await askStatus(wire, sql));
       const listed = [...new Set(rows.map((row) => row.TabletId))].sort(compareIds);
       if (listed.length !== Buckets && !isAnyLayout) {
         throw unreadable(sql, `it lists ${listed.length} tablets, expected one for each of the ${Buckets} buckets`);

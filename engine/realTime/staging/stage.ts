@@ -72,9 +72,23 @@ export function stage(cluster: Adapter, scenario: Scenario, judging: Judging, re
     const aftermath = await aftermathOn(player, cluster, judging.profile);
     const run = { ...aftermath, steps, harm: harmOf(aftermath, rehearsal.harm), proof: proofIn(aftermath, rehearsal) };
     const staging = { ...conclusion(failures, run, rehearsal), run };
-    if (staging.failures.length > 0 || isJudged) return staging;
-    return unstaged(`command ${failedAt + 1}: ${rehearsal.failure?.property} could not be checked at that moment`);
+    if (staging.failures.length > 0 || rehearsal.failure === undefined) return staging;
+    if (!isJudged)
+      return unstaged(`command ${failedAt + 1}: ${rehearsal.failure.property} could not be checked at that moment`);
+    const load = unwrittenLoadIn(scenario);
+    return load === undefined
+      ? staging
+      : unstaged(`the simulation writes the rows of ${load} at its beginning, and a real backend only at its end`);
   });
+}
+
+/** A load that stays open while other commands come, and is then prepared or committed. */
+function unwrittenLoadIn({ commands }: Scenario): string | undefined {
+  const writtenAt = (load: string): number =>
+    commands.findIndex((each) => (each.do === 'prepareLoad' || each.do === 'commitLoad') && each.load === load);
+  return commands.flatMap((each, nth) =>
+    each.do === 'beginLoad' && writtenAt(each.load) > nth + 1 ? [each.load] : [],
+  )[0];
 }
 
 /** The core promise that each symptom breaks. */
