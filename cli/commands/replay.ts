@@ -73,7 +73,7 @@ async function replayFiles(paths: readonly string[], options: ReplayOptions, con
   print(
     context,
     options.format,
-    { target, fixtures },
+    { target, fixtures: fixtures.map(({ profile: _, ...result }) => result) },
     () => `${replayText(fixtures)}\n\nreplayed on ${plain(targetText(target))}, checked against ${profiles.join(', ')}`,
   );
   return exitOf(worstOf(fixtures.map(({ verdict }) => verdict)));

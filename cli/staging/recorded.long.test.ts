@@ -37,7 +37,7 @@ test.for(names.filter((name) => !name.endsWith('-control')))(
     const { result, run } = await restaged(name, `examples/found/${name}.json`);
 
     expect(rows.find((row) => row.includes(`/${name}.json`))).toContain(
-      `| ${result}${run ? `, ${run.harm.level} |` : ':'}`,
+      `| ${result}${result === 'reproduced' ? `, ${run?.harm.level} |` : ':'}`,
     );
     const script = run && bugScriptOf(run);
     if (typeof script === 'object') execFileSync('bash', ['-n'], { input: script.text });

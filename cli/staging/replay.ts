@@ -44,10 +44,10 @@ export async function replayStaged(trial: Trial, options: StagingOptions): Promi
   return { ...replayed, script: scriptText(script), saved: [path] };
 }
 
-/** A cluster that is harmed in another way than the simulation has not passed. */
-function verdictOf({ failures, run }: Staging): ReplayResult['verdict'] {
+/** A build passes only if neither its simulation nor its cluster shows anything wrong. */
+function verdictOf({ failures, run, isDisputed }: Staging): ReplayResult['verdict'] {
   if (failures.length > 0) return 'fail';
-  return run?.harm.level === 'healed' ? 'pass' : 'unknown';
+  return run?.harm.level === 'healed' && isDisputed !== true ? 'pass' : 'unknown';
 }
 
 async function triedScript(trial: Trial, run: StagedRun): Promise<Confirmed['script']> {

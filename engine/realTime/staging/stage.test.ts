@@ -67,6 +67,7 @@ test('a system without the bug comes into the situation, and does not reproduce 
 
   expect(await stage(rotated(sound), scenario, judging, rehearsal)).toMatchObject({
     result: 'not reproduced',
+    isDisputed: true,
     run: { harm: { level: 'healed' } },
   });
 });

@@ -15,6 +15,8 @@ export interface Staging {
   readonly reason: string;
   /** Of the fixture's properties, by the places of its commands. */
   readonly failures: readonly Failure[];
+  /** Only the simulation fails. Either it is wrong, or the bug needs a moment that no view shows, and the cluster has missed that. */
+  readonly isDisputed?: true;
   /** Absent unless the scenario has run to its end. */
   readonly run?: StagedRun;
 }
@@ -137,7 +139,8 @@ function conclusion(failures: readonly Failure[], { proof }: StagedRun, { failur
   if (proof === undefined)
     return {
       result: 'not reproduced',
-      reason: `the situation arose, but only the simulation shows ${property} (${kind})`,
+      reason: `the views were as in the simulation, but only that shows ${property} (${kind})`,
+      isDisputed: true,
       failures,
     };
   const shown = { property, kind, index, message: proof.text };
