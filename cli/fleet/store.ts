@@ -163,7 +163,7 @@ export class CampaignStore {
       commands = 0,
       ...exercised
     } = Object.fromEntries(counts.filter(([name]) => !name.includes(SKIPPED)));
-    const { [UNJUDGED]: unjudged = {}, [OVERLAPS]: met, ...skipped } = skippedIn(counts);
+    const { [UNJUDGED]: unjudged = {}, [OVERLAPS]: met, [UNSHOWN]: unshown = {}, ...skipped } = skippedIn(counts);
     const tally = {
       ...nothing,
       runs,
@@ -172,6 +172,7 @@ export class CampaignStore {
       skipped,
       unjudged,
       ...(met && { overlaps: Object.keys(met).sort() }),
+      unshown: Object.keys(unshown).filter((kind) => unshown[kind] === commands),
       ...(await this.#reach()),
     };
     return expectValue(this.#key('counts'), checkTally(tally));
@@ -204,12 +205,21 @@ const SKIPPED = ' skipped: ';
 const UNJUDGED = 'subjects';
 /** The same for the events that have happened during activities. */
 const OVERLAPS = 'overlaps';
+/** The same for the commands of those jobs that have seen no row of some kind. */
+const UNSHOWN = 'unshown';
 
 /** How often each property declined for each reason, as counts that can be added up by their names. */
-function skipCounts({ skipped = {}, unjudged = {}, overlaps = [] }: Tally): Readonly<Record<string, number>> {
+function skipCounts({
+  skipped = {},
+  unjudged = {},
+  overlaps = [],
+  unshown = [],
+  commands,
+}: Tally): Readonly<Record<string, number>> {
   return Object.fromEntries(
     Object.entries({
       ...skipped,
+      [UNSHOWN]: Object.fromEntries(unshown.map((kind) => [kind, commands])),
       [UNJUDGED]: unjudged,
       [OVERLAPS]: Object.fromEntries(overlaps.map((goal) => [goal, 1])),
     }).flatMap(([id, reasons]) =>
