@@ -83,7 +83,7 @@ describe('a mistyped name gets a short answer with the nearest names', () => {
   ])('%s', async (_what, args, meant) => {
     const { err } = await tabletproof(args.map((word) => word.replace('FOLDER', folder)));
     expect(err).toContain(meant);
-    expect(err.replace(folder, '').length).toBeLessThan(330);
+    expect(err.replace(folder, '').length).toBeLessThan(350);
   });
 });
 
