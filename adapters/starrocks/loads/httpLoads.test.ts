@@ -64,7 +64,7 @@ test('a load whose coordinator is away is cancelled at the frontend', async () =
   state.isAway = true;
   expect(await loads.endLoad('l1', 'commitLoad')).toMatchObject({ kind: 'indefinite' });
 
-  expect(state.received).toEqual(['begin', 'load 0,0,l1\n0,1,l1', '_cancel']);
+  expect(state.received).toEqual(['begin', 'load 0,0,l1\n0,1,l1', '_cancel?label=l1']);
 });
 
 test('the password follows no redirection out of the cluster', async () => {

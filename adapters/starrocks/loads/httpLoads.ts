@@ -88,8 +88,9 @@ export class HttpLoads {
     body?: string,
   ): Promise<Outcome> {
     try {
+      // A frontend of 3.4 takes the label in the path of `_cancel` for a table, so the query repeats it.
       const text = await this.#follow({
-        path: operation === 'cancel' ? `/api/${db}/${label}/_cancel` : `/api/transaction/${operation}`,
+        path: operation === 'cancel' ? `/api/${db}/${label}/_cancel?label=${label}` : `/api/transaction/${operation}`,
         headers: { db, table, label, ...more },
         body,
       });
@@ -132,6 +133,8 @@ export function outcomeOfReply(operation: Operation, text: string): Outcome {
   if (status === undefined) throw unreadable(`/api/transaction/${operation}`, `it has no Status: ${text.slice(0, 80)}`);
   if (status === 'OK') return operation === 'commit' ? { kind: 'loaded', status: 'VISIBLE' } : { kind: 'done' };
   const message = `${status}: ${said}`;
+  // The frontend aborts the loads of a dead coordinator by itself.
+  if (operation === 'cancel' && /transaction not found/i.test(message)) return { kind: 'done' };
   if (operation === 'commit' && /publish.timeout/i.test(message)) return { kind: 'loaded', status: 'COMMITTED' };
   return { kind: ['THRIFT_RPC_ERROR', 'TIMEOUT'].includes(status) ? 'indefinite' : 'refused', message };
 }
