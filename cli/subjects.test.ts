@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { type Case, passes } from '../fixtures/expected/cases.ts';
+import { type Case, passes } from '../expectations/cases.ts';
 import fixture from '../fixtures/schemas/fixture.schema.json' with { type: 'json' };
 import scenario from '../fixtures/schemas/scenario.schema.json' with { type: 'json' };
 import { profiles } from '../model/profile.ts';

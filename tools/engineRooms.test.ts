@@ -2,22 +2,29 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { expect, test } from 'vitest';
 
-const engine = join(import.meta.dirname, '..', 'engine');
+const root = join(import.meta.dirname, '..');
 
 /** The core in the order in which data flows, and what drives it. */
 const core = ['scenarios', 'running', 'tolerating', 'shrinking', 'verdict', 'campaign'];
 const beside = ['realTime', 'comparing', 'exploring'];
 const order = [...core, ...beside, 'runCampaign.ts', 'selfCheck', 'index.ts'];
 
+const frontendOrder = [
+  ...['wire', 'backends', 'keeper', 'launching', 'stepping'],
+  ...['replicas', 'sharedData', 'realTime', 'virtualTime', 'frontend.ts'],
+];
+const orders = { 'engine/': order, 'adapters/frontend/': frontendOrder };
+
 const MOST_ROOMS = 12;
 
-const sources = readdirSync(engine, { recursive: true, encoding: 'utf8' })
+const sources = Object.keys(orders)
+  .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => top + path))
   .map((path) => path.replaceAll(sep, '/'))
   .filter((path) => /(?<!\.test)\.ts$/.test(path) && !path.includes('testing/'));
 
-/** The files of the engine that a file imports. */
+/** The sources that a file imports. */
 function importsOf(file: string): readonly string[] {
-  const specifiers = readFileSync(join(engine, file), 'utf8').match(/(?<=(?:from |import\()')\.[^']+/g) ?? [];
+  const specifiers = readFileSync(join(root, file), 'utf8').match(/(?<=(?:from |import\()')\.[^']+/g) ?? [];
   return specifiers.map((each) => posix.join(posix.dirname(file), each)).filter((each) => sources.includes(each));
 }
 
@@ -41,17 +48,19 @@ function unplaced(rooms: ReadonlyMap<string, ReadonlySet<string>>): readonly str
 }
 
 const folders = new Set(
-  sources.flatMap((file) => [...file.matchAll(/^|(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
+  sources
+    .filter((file) => file.startsWith('engine/'))
+    .flatMap((file) => [...file.matchAll(/(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
 );
 
-test.each([...folders])('engine/%s has at most a dozen rooms, and they have an order', (folder) => {
+test.each([...folders, 'adapters/frontend/'])('%s has at most a dozen rooms, and they have an order', (folder) => {
   const rooms = roomsOf(folder);
   expect(rooms.size).toBeLessThanOrEqual(MOST_ROOMS);
   expect(unplaced(rooms)).toEqual([]);
 });
 
-test('no room of the engine imports a later one, so the core imports nothing that stands beside it', () => {
-  const rooms = roomsOf('');
+test.each(Object.entries(orders))('no part of %s imports a later one', (folder, order) => {
+  const rooms = roomsOf(folder);
   expect([...rooms.keys()].sort()).toEqual(order.toSorted());
   const later = [...rooms].flatMap(([room, used]) =>
     [...used].filter((other) => order.indexOf(other) > order.indexOf(room)).map((other) => `${room} -> ${other}`),

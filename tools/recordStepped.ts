@@ -3,9 +3,9 @@ import { releaseOf } from '../adapters/starrocks/live/profileInForce.ts';
 import { newJudge, runAsync } from '../engine/index.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
-import { recordedAdapter } from '../fixtures/runs/record.ts';
 import { profiles } from '../model/profile.ts';
 import { incidentProperties } from '../properties/incidents.ts';
+import { recordedAdapter } from '../recordings/runs/record.ts';
 import { version } from '../reports/version.ts';
 
 /*

@@ -7,6 +7,8 @@ const rooms = [
   'properties',
   'engine',
   'fixtures',
+  'expectations',
+  'recordings',
   'reports',
   'operators',
   'cli',
@@ -56,6 +58,8 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ban('mutants are run, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
   ],
   [['fixtures/**']],
+  [['expectations/**']],
+  [['recordings/**', 'fixtures/**/*.test.ts']],
   [['reports/**']],
   [
     ['operators/**'],

@@ -31,7 +31,7 @@ try {
     type,
     all.map(([, field]) => field).join(' '),
   ]);
-  const file = new URL('../adapters/frontend/replaying/savedFields.json', import.meta.url);
+  const file = new URL('../adapters/frontend/stepping/replaying/savedFields.json', import.meta.url);
   writeFileSync(file, `${JSON.stringify(Object.fromEntries(classes), undefined, 2)}\n`);
 } finally {
   rmSync(scratch, { recursive: true });

@@ -1,7 +1,7 @@
 import { switchKinds } from '../../model/commands/switches.ts';
 import type { DiskSpec } from '../../model/scenario.ts';
 import { GoneError } from '../adapter.ts';
-import { BOOT_MS } from '../frontend/started.ts';
+import { BOOT_MS } from '../frontend/launching/started.ts';
 import { patiently } from '../starrocks/live/patience.ts';
 import type { Machines, Outage, Turn } from '../starrocks/nodes/faults.ts';
 import { backendHost, ports, SUBNET } from './addresses.ts';

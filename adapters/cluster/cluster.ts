@@ -1,6 +1,6 @@
 import type { Topology } from '../../model/scenario.ts';
 import { TargetError } from '../adapter.ts';
-import { BOOT_MS } from '../frontend/started.ts';
+import { BOOT_MS } from '../frontend/launching/started.ts';
 import { joinNodes } from '../starrocks/nodes/registration.ts';
 import { ports } from './addresses.ts';
 import { Backends } from './backends.ts';

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { configurationIn, javaOptionLines } from '../frontend/keeper/variables.ts';
 import {
   ownConfiguration,
   sharedNothingConfiguration,
   steppedConfiguration,
   withoutTimings,
-} from '../frontend/configuration.ts';
-import { configurationIn, javaOptionLines } from '../frontend/keeper/variables.ts';
+} from '../frontend/launching/configuration.ts';
 
 /** How quick a cluster is: as quick as is safe, as the simulation, or as StarRocks is by default. */
 export type Timings = 'short' | 'simulated' | 'default';

@@ -1,6 +1,6 @@
 import { GoneError, TargetError } from '../adapter.ts';
-import { PATIENT_PLANNER } from '../frontend/configuration.ts';
-import { BOOT_MS, changedLines, configOfLeader } from '../frontend/started.ts';
+import { PATIENT_PLANNER } from '../frontend/launching/configuration.ts';
+import { BOOT_MS, changedLines, configOfLeader } from '../frontend/launching/started.ts';
 import { mustDo } from '../starrocks/connection/ask.ts';
 import type { Target } from '../starrocks/connection/target.ts';
 import { openWire, type Wire } from '../starrocks/connection/wire.ts';

@@ -3,11 +3,11 @@ import { constants, existsSync, realpathSync } from 'node:fs';
 import { freemem } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { keeperEnvironment } from '../frontend/environment.ts';
 import { isAllowed } from '../frontend/keeper/home.ts';
 import { GIB, gibText, memoryBytes } from '../frontend/keeper/memory.ts';
-import { firstUsable } from '../frontend/preflight/choice.ts';
-import { javas } from '../frontend/preflight/javas.ts';
+import { keeperEnvironment } from '../frontend/launching/environment.ts';
+import { firstUsable } from '../frontend/launching/preflight/choice.ts';
+import { javas } from '../frontend/launching/preflight/javas.ts';
 
 /** How a supervisor is started on this machine. */
 export interface Launch {

@@ -1,7 +1,7 @@
 import type { AsyncAdapter } from '../adapter.ts';
 import { usableCores } from '../cores.ts';
-import { Logs } from '../frontend/logs.ts';
-import { withSpares } from '../frontend/spares.ts';
+import { Logs } from '../frontend/launching/logs.ts';
+import { withSpares } from '../frontend/launching/spares.ts';
 import { counting } from '../starrocks/live/homes.ts';
 import { adapterOn, type ClusterOptions } from './adapter.ts';
 import { type ClusterPlan, startCluster } from './cluster.ts';

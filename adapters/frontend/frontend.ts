@@ -1,10 +1,10 @@
 import { TargetError } from '../adapter.ts';
-import type { Launch } from './launch.ts';
-import type { FrontendAdapter, FrontendOptions, FrontendSource } from './options.ts';
-import { launchFor } from './preflight/preflight.ts';
-import { inRealTime } from './realTime.ts';
+import type { Launch } from './launching/launch.ts';
+import type { FrontendAdapter, FrontendOptions, FrontendSource } from './launching/options.ts';
+import { launchFor } from './launching/preflight/preflight.ts';
+import { inRealTime } from './realTime/realTime.ts';
 import { SteppingError } from './stepping/line.ts';
-import { onVirtualClock } from './virtualTime.ts';
+import { onVirtualClock } from './virtualTime/virtualTime.ts';
 
 export type { FrontendAdapter, FrontendOptions, FrontendSource };
 

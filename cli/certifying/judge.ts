@@ -163,8 +163,8 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
     // Loaded late, because sessions need the SQL parser, whose hundreds of modules would slow every start.
     judge: async (options) =>
       recording.form === 'campaign'
-        ? (await import('../../fixtures/runs/judge.ts')).judgeRecording(recording, options)
-        : (await import('../../fixtures/runs/judgeSession.ts')).judgeSession(recording, options),
+        ? (await import('../../recordings/runs/judge.ts')).judgeRecording(recording, options)
+        : (await import('../../recordings/sessions/judgeSession.ts')).judgeSession(recording, options),
   };
 }
 

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check, Finding } from '../../adapters/check.ts';
-import { capabilityChecks } from '../../fixtures/trials/checks.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
+import { capabilityChecks } from '../doctor/checks.ts';
 import { exits } from '../exits.ts';
 import { closedOnInterrupt } from '../interrupt.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile, withTarget } from '../options.ts';

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
+import { withExpected } from '../../expectations/cases.ts';
+import { caseText } from '../../expectations/text.ts';
 import { profileNameOf } from '../../fixtures/documents.ts';
 import { MissingInputError } from '../../fixtures/errors.ts';
-import { withExpected } from '../../fixtures/expected/cases.ts';
-import { caseText } from '../../fixtures/expected/text.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { bytesOf } from '../../fixtures/input.ts';
 import { expectProfile, readReplayable } from '../../fixtures/read.ts';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { checkVectors, type VectorsReport } from '../../fixtures/recorded/checkVectors.ts';
-import { decisionsOf } from '../../fixtures/recorded/decisions.ts';
+import { checkVectors, type VectorsReport } from '../../recordings/vectors/checkVectors.ts';
+import { decisionsOf } from '../../recordings/vectors/decisions.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Adapter, TargetError } from '../../adapters/adapter.ts';
 import { usableCores } from '../../adapters/cores.ts';
-import { logsOf } from '../../adapters/frontend/logs.ts';
+import { logsOf } from '../../adapters/frontend/launching/logs.ts';
 import { type Side, withoutRealTime } from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';

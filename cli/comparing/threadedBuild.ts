@@ -1,7 +1,7 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
-import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
-import { sharedDataAbilities } from '../../adapters/frontend/steppedSharedData/abilities.ts';
-import { steppedRefusalOf } from '../../adapters/frontend/stepping/refusals.ts';
+import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
+import { steppedRefusalOf } from '../../adapters/frontend/virtualTime/refusals.ts';
+import { readSeedCorpus } from '../../adapters/frontend/virtualTime/seedCorpus.ts';
 import type { RemoteAdapter } from '../../engine/comparing/index.ts';
 import { UsageError } from '../errors.ts';
 import type { OpenTarget } from '../targets/target.ts';

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Rehearsal, type Staging, stage } from '../../engine/index.ts';
 import { readFixture } from '../../fixtures/read.ts';
-import { replayingAdapter } from '../../fixtures/runs/adapter.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { allProperties } from '../../properties/catalog.ts';
 import { missingFor } from '../../properties/questions/index.ts';
+import { replayingAdapter } from '../../recordings/runs/adapter.ts';
 import { bugScriptOf } from '../../reports/staged/script.ts';
 
 const root = join(import.meta.dirname, '../..');

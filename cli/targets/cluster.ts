@@ -1,4 +1,4 @@
-import { FRONTEND_LOG } from '../../adapters/frontend/logs.ts';
+import { FRONTEND_LOG } from '../../adapters/frontend/launching/logs.ts';
 import { profileOfRelease } from '../../adapters/starrocks/live/profileInForce.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { TargetError } from '../../adapters/adapter.ts';
-import { addedConfiguration } from '../../adapters/frontend/configuration.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
-import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/logs.ts';
+import { addedConfiguration } from '../../adapters/frontend/launching/configuration.ts';
+import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/launching/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import { profileOfRelease, releaseOf, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { vouchBy } from '../../adapters/frontend/owner.ts';
+import { vouchBy } from '../../adapters/frontend/launching/owner.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import type { Owner } from '../../adapters/starrocks/live/owner.ts';
 import { useServer } from '../../adapters/testing/servers.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Adapter, Code, Incident } from '../../adapters/adapter.ts';
-import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
+import { readSeedCorpus } from '../../adapters/frontend/virtualTime/seedCorpus.ts';
 import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { sharedDataAbilities } from '../../adapters/frontend/steppedSharedData/abilities.ts';
-import { capabilities } from '../../adapters/frontend/stepping/adapter.ts';
-import { steppedRefusalOf } from '../../adapters/frontend/stepping/refusals.ts';
+import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
+import { capabilities } from '../../adapters/frontend/virtualTime/adapter.ts';
+import { steppedRefusalOf } from '../../adapters/frontend/virtualTime/refusals.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { profiles } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';

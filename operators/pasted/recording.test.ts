@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { judgeSession } from '../../fixtures/runs/judgeSession.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
+import { judgeSession } from '../../recordings/sessions/judgeSession.ts';
 import { readRecording } from './recording.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { judgeRecording } from '../../fixtures/runs/judge.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { properties } from '../../properties/catalog.ts';
+import { judgeRecording } from '../../recordings/runs/judge.ts';
 import { type Findings, findingsOf } from '../findings.ts';
 import { reportPage } from '../html/page.ts';
 import { bugReports } from './bugReport.ts';

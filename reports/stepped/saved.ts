@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Counterexample } from '../../engine/index.ts';
-import { caseText } from '../../fixtures/expected/text.ts';
+import { caseText } from '../../expectations/text.ts';
 import { caseOf, type Judged } from '../counterexample.ts';
 import { slug } from '../report.ts';
 import { storyOf } from '../story/story.ts';

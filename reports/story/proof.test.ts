@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { unconfirmedIn } from '../../engine/index.ts';
 import { corpus } from '../../fixtures/corpus.ts';
-import { judgeRecording } from '../../fixtures/runs/judge.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { properties } from '../../properties/catalog.ts';
+import { judgeRecording } from '../../recordings/runs/judge.ts';
 import { reportPage } from '../html/page.ts';
 import { withRecordedEvidence } from '../recorded/evidence.ts';
 import { planted, told } from '../testing/planted.ts';

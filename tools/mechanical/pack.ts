@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
-import { type Case, passes } from '../../fixtures/expected/cases.ts';
-import { indexFile } from '../../fixtures/expected/pack.ts';
+import { type Case, passes } from '../../expectations/cases.ts';
+import { indexFile } from '../../expectations/pack.ts';
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
 import { properties } from '../../properties/catalog.ts';

@@ -1,8 +1,8 @@
 import { lawNames } from '../../adapters/adapter.ts';
+import type { QuestionCase, ScenarioCase } from '../../expectations/cases.ts';
+import type { Bounds, Expectation, Match } from '../../expectations/expectation.ts';
+import type { Invariant } from '../../expectations/invariants.ts';
 import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
-import type { QuestionCase, ScenarioCase } from '../../fixtures/expected/cases.ts';
-import type { Bounds, Expectation, Match } from '../../fixtures/expected/expectation.ts';
-import type { Invariant } from '../../fixtures/expected/invariants.ts';
 import {
   anything,
   closed,

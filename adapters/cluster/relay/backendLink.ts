@@ -3,8 +3,15 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { delaysMs } from '../../frontend/backends/agent.ts';
 import { Switches } from '../../frontend/backends/switches.ts';
 import { LATE_REPORT_MS } from '../../frontend/backends/tabletReports.ts';
-import { finishTask, getTabletsInfo, report, type Task, taskType, taskTypes } from '../../frontend/messages/agent.ts';
 import { needed } from '../../frontend/wire/fields.ts';
+import {
+  finishTask,
+  getTabletsInfo,
+  report,
+  type Task,
+  taskType,
+  taskTypes,
+} from '../../frontend/wire/messages/agent.ts';
 import { decode, encode, list, opaque, struct } from '../../frontend/wire/thrift.ts';
 
 /** Makes a call of the relay's own, whose answer nobody waits for. */

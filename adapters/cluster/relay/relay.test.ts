@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { finishTask, submitTasks, type Task, taskTypes } from '../../frontend/messages/agent.ts';
+import { finishTask, submitTasks, type Task, taskTypes } from '../../frontend/wire/messages/agent.ts';
 import { decode, encode } from '../../frontend/wire/thrift.ts';
 import { BackendLink } from './backendLink.ts';
 import { admitDownload } from './downloads.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { plainDisk } from '../../../model/plainCluster.ts';
-import { type Task, taskTypes } from '../messages/agent.ts';
 import { holding, threeMachines } from '../testing/machines.ts';
 import { settled } from '../testing/memoryNetwork.ts';
+import { type Task, taskTypes } from '../wire/messages/agent.ts';
 import { Agent, type Finished } from './agent.ts';
 
 /** The agent of the second of three backends. */

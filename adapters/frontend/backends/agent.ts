@@ -6,8 +6,8 @@ import {
   type Task,
   type TaskResult,
   taskTypes,
-} from '../messages/agent.ts';
-import { ok, type Status, statusCodes } from '../messages/common.ts';
+} from '../wire/messages/agent.ts';
+import { ok, type Status, statusCodes } from '../wire/messages/common.ts';
 import { alter } from './alter.ts';
 import { wait } from './clock.ts';
 import { clone, migrate } from './clone.ts';

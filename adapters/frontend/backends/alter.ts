@@ -1,5 +1,5 @@
 import { blankCopy, cloned } from '../../../model/replication/copies.ts';
-import type { AlterRequest, TaskResult } from '../messages/agent.ts';
+import type { AlterRequest, TaskResult } from '../wire/messages/agent.ts';
 import { wait } from './clock.ts';
 import type { Life } from './machine.ts';
 import { Refusal } from './refusal.ts';

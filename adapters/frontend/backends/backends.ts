@@ -1,7 +1,7 @@
 import type { Command, DiskSpec } from '../../../model/scenario.ts';
-import { Worker } from '../computeNodes/worker.ts';
 import type { Address } from '../wire/network.ts';
 import { Backend } from './backend.ts';
+import { Worker } from './computeNodes/worker.ts';
 import { ById, type Exchange } from './exchange.ts';
 import { type Aim, disturb, injectInto, type UnmodelledFault } from './faults.ts';
 import { callOn, type Machine, type Surroundings } from './machine.ts';

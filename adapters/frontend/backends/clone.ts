@@ -1,7 +1,7 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
 import { blankCopy, cloned, hasSingly, missingVersions } from '../../../model/replication/copies.ts';
 import type { Copy } from '../../../model/replication/state.ts';
-import type { CloneRequest, TaskResult } from '../messages/agent.ts';
+import type { CloneRequest, TaskResult } from '../wire/messages/agent.ts';
 import { wait } from './clock.ts';
 import type { Life, Machine } from './machine.ts';
 import { given, Refusal } from './refusal.ts';

@@ -8,7 +8,7 @@ import {
   type Slot,
   type Term,
   termTypes,
-} from '../messages/plans.ts';
+} from '../wire/messages/plans.ts';
 import type { Life } from './machine.ts';
 import type { Row, Value } from './partitioning.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';

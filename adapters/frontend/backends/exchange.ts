@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
-import type { UniqueId } from '../messages/common.ts';
-import type { Slot } from '../messages/plans.ts';
+import type { UniqueId } from '../wire/messages/common.ts';
+import type { Slot } from '../wire/messages/plans.ts';
 import type { Clock } from './clock.ts';
 import type { Tuple } from './evaluate.ts';
 import { NotOffered, type Refusal } from './refusal.ts';

@@ -1,6 +1,6 @@
-import { ok, type Status, statusCodes } from '../messages/common.ts';
-import * as Plans from '../messages/plans.ts';
 import type { Payload } from '../wire/brpc.ts';
+import { ok, type Status, statusCodes } from '../wire/messages/common.ts';
+import * as Plans from '../wire/messages/plans.ts';
 import { decode, encode } from '../wire/thrift.ts';
 import { evaluate, tuplesOf } from './evaluate.ts';
 import { ById, Exchange, textOf } from './exchange.ts';

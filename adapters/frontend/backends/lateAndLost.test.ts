@@ -1,10 +1,10 @@
 import { setImmediate as otherWork } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Order } from '../../adapter.ts';
-import { taskTypes } from '../messages/agent.ts';
-import { statusCodes } from '../messages/common.ts';
 import { VirtualClock } from '../stepping/virtualClock.ts';
 import { holding, threeMachines } from '../testing/machines.ts';
+import { taskTypes } from '../wire/messages/agent.ts';
+import { statusCodes } from '../wire/messages/common.ts';
 import { Agent, type Finished } from './agent.ts';
 import { TabletReports } from './tabletReports.ts';
 

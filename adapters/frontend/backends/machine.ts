@@ -1,9 +1,9 @@
 import type { Order } from '../../adapter.ts';
-import type { Protocols, Worker } from '../computeNodes/worker.ts';
-import type { Replicas } from '../messages/common.ts';
+import type { Replicas } from '../wire/messages/common.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Clock } from './clock.ts';
+import type { Protocols, Worker } from './computeNodes/worker.ts';
 import type { Storage } from './storage.ts';
 import type { Switches } from './switches.ts';
 import type { Witness } from './witness.ts';

@@ -1,6 +1,6 @@
 import type { Order } from '../../adapter.ts';
-import { media, type Task, taskTypes } from '../messages/agent.ts';
-import { quorums, type TableSink } from '../messages/plans.ts';
+import { media, type Task, taskTypes } from '../wire/messages/agent.ts';
+import { quorums, type TableSink } from '../wire/messages/plans.ts';
 
 /** A task as a comparison sees it. The ends of a clone show in the scheduler's views. */
 export function orderOf(task: Task, backendId: number | undefined): Order {

@@ -1,7 +1,7 @@
 import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
-import { statusCodes } from '../messages/common.ts';
-import { createPartition, type NewPartitions, updateImmutablePartition } from '../messages/frontendService.ts';
-import type { SinkPartition, TableSink, Term } from '../messages/plans.ts';
+import { statusCodes } from '../wire/messages/common.ts';
+import { createPartition, type NewPartitions, updateImmutablePartition } from '../wire/messages/frontendService.ts';
+import type { SinkPartition, TableSink, Term } from '../wire/messages/plans.ts';
 import type { Life, Surroundings } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 

@@ -1,6 +1,6 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
-import type { PublishRequest, TaskResult } from '../messages/agent.ts';
-import { type Status, statusCodes } from '../messages/common.ts';
+import type { PublishRequest, TaskResult } from '../wire/messages/agent.ts';
+import { type Status, statusCodes } from '../wire/messages/common.ts';
 import type { Life } from './machine.ts';
 
 /** What switches do to publications. */

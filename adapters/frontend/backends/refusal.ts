@@ -1,4 +1,4 @@
-import { type Status, statusCodes } from '../messages/common.ts';
+import { type Status, statusCodes } from '../wire/messages/common.ts';
 
 /** What a real backend fails at as well. */
 export class Refusal extends Error {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { quorums, type TableSink } from '../messages/plans.ts';
 import { holding, type TestMachine, threeMachines } from '../testing/machines.ts';
+import { quorums, type TableSink } from '../wire/messages/plans.ts';
 import { withNewPartitions } from './partitioning.ts';
 import { write } from './sink.ts';
 

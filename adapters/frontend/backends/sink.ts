@@ -1,10 +1,10 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { storeRows } from '../computeNodes/load.ts';
-import type { Worker } from '../computeNodes/worker.ts';
-import { type Replicas, statusCodes } from '../messages/common.ts';
-import { quorums, type TableSink } from '../messages/plans.ts';
+import { type Replicas, statusCodes } from '../wire/messages/common.ts';
+import { quorums, type TableSink } from '../wire/messages/plans.ts';
+import { storeRows } from './computeNodes/load.ts';
+import type { Worker } from './computeNodes/worker.ts';
 import type { Machine, Surroundings } from './machine.ts';
 import { ordersIn } from './orders.ts';
 import { type SortedRows, sortedRows, type Value } from './partitioning.ts';

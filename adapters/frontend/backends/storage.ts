@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { DiskSpec } from '../../../model/scenario.ts';
-import { type DiskInfo, media, type TabletInfo } from '../messages/agent.ts';
+import { type DiskInfo, media, type TabletInfo } from '../wire/messages/agent.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
 

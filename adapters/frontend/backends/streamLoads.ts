@@ -1,15 +1,15 @@
 import type { Outcome } from '../../../model/scenario.ts';
 import { turns } from '../../starrocks/connection/inTurn.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
-import { type Status, statusCodes } from '../messages/common.ts';
+import { type Status, statusCodes } from '../wire/messages/common.ts';
 import {
   loadTxnBegin,
   loadTxnCommit,
   loadTxnPrepare,
   loadTxnRollback,
   streamLoadPut,
-} from '../messages/frontendService.ts';
-import type { TableSink } from '../messages/plans.ts';
+} from '../wire/messages/frontendService.ts';
+import type { TableSink } from '../wire/messages/plans.ts';
 import type { Life, Surroundings } from './machine.ts';
 import { withNewPartitions } from './partitioning.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';

@@ -1,8 +1,8 @@
 import { compacted, loadsAt, missingVersions, withRowset } from '../../../model/replication/copies.ts';
 import type { Copy } from '../../../model/replication/state.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
-import { media, type TabletInfo } from '../messages/agent.ts';
-import { statusCodes } from '../messages/common.ts';
+import { media, type TabletInfo } from '../wire/messages/agent.ts';
+import { statusCodes } from '../wire/messages/common.ts';
 import { Refusal } from './refusal.ts';
 
 /** A storage path. */

@@ -1,5 +1,5 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
-import type { TabletInfo } from '../messages/agent.ts';
+import type { TabletInfo } from '../wire/messages/agent.ts';
 import { wait } from './clock.ts';
 import type { Life } from './machine.ts';
 

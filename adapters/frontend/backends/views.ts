@@ -1,6 +1,6 @@
-import { getPartitionsMeta } from '../messages/frontendService.ts';
-import type { PlanNode } from '../messages/plans.ts';
-import * as Views from '../messages/views.ts';
+import { getPartitionsMeta } from '../wire/messages/frontendService.ts';
+import type { PlanNode } from '../wire/messages/plans.ts';
+import * as Views from '../wire/messages/views.ts';
 import { RemoteFailure } from '../wire/thriftCalls.ts';
 import type { Life } from './machine.ts';
 import type { Row, Value } from './partitioning.ts';

@@ -47,9 +47,9 @@ function isJarOf(library: string, file: string): boolean {
   return new RegExp(`^${library}-9[.\\d]*\\.jar$`).test(file);
 }
 
-/** The Java files of the agent. */
+/** The Java files of the agent. Its folders are one package, so that only what rewritten code calls has to be public. */
 export function agentSources(): readonly string[] {
-  return readdirSync(sourceFolder)
+  return readdirSync(sourceFolder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.java'))
     .sort()
     .map((name) => join(sourceFolder, name));

@@ -6,7 +6,7 @@ import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import type { Locations } from '../../starrocks/sharedData/locations.ts';
 import type { SharedNames } from '../../starrocks/sharedData/names.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster } from './realTime/cluster.ts';
 
 /** What an operator, or an accident, does to the objects of a cluster. */
 

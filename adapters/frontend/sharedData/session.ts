@@ -10,13 +10,13 @@ import { quoted } from '../../starrocks/statements/quoting.ts';
 import { sharedPlainStatement } from '../../starrocks/statements/script.ts';
 import { sharedDataStatement } from '../../starrocks/statements/sharedData.ts';
 import { withoutTablets } from '../../withoutTablets.ts';
-import { vouchBy } from '../owner.ts';
+import { vouchBy } from '../launching/owner.ts';
 import { capabilities, expectAble, refusalOf } from './abilities.ts';
-import type { Cluster } from './cluster.ts';
-import { Onlooker } from './onlooker.ts';
 import { copy, damage, restoreFile, type Stock } from './operator.ts';
-import { withStore } from './store.ts';
-import { Waiter } from './waiter.ts';
+import type { Cluster } from './realTime/cluster.ts';
+import { Onlooker } from './realTime/onlooker.ts';
+import { withStore } from './realTime/store.ts';
+import { Waiter } from './realTime/waiter.ts';
 
 const done: Outcome = { kind: 'done' };
 

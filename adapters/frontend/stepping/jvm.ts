@@ -12,11 +12,11 @@ import type { Target } from '../../starrocks/connection/target.ts';
 import { openWire, overheard, type Wire } from '../../starrocks/connection/wire.ts';
 import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { type Boot, socketsIn } from '../keeper/orders.ts';
-import type { Keeper } from '../keeper.ts';
-import { tellSavedFields } from '../replaying/savedFields.ts';
-import { BOOT_MS } from '../started.ts';
+import type { Keeper } from '../launching/keeper.ts';
+import { BOOT_MS } from '../launching/started.ts';
 import { Clients } from './clients.ts';
 import { greeted, Line, SteppingError } from './line.ts';
+import { tellSavedFields } from './replaying/savedFields.ts';
 import { Simulation } from './simulation.ts';
 
 const HOUR_MS = 3_600_000;

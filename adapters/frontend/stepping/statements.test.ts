@@ -3,10 +3,10 @@ import { subjects } from '../../../model/grammar/grammar.ts';
 import { values } from '../../../model/grammar/names.ts';
 import type { Answer } from '../../starrocks/connection/wire.ts';
 import { hosts } from '../backends/backends.ts';
-import { sharedDataAbilities } from '../steppedSharedData/abilities.ts';
-import { properties } from '../steppedSharedData/store.ts';
+import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
+import { properties } from '../sharedData/stepped/store.ts';
+import { steppedRefusalOf } from '../virtualTime/refusals.ts';
 import { monitor } from './monitoring.ts';
-import { steppedRefusalOf } from './refusals.ts';
 import { runStatement, withoutGrammarObjects } from './statements.ts';
 
 const refusal: Answer = { kind: 'error', errno: 1064, message: 'no' };

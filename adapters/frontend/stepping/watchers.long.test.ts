@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Pause } from '../../../model/commands/pause.ts';
 import { play, START_MS, toyBench } from '../testing/toy.ts';
-import { blockedThreads } from './blockage.ts';
+import { blockedThreads } from '../virtualTime/blockage.ts';
 import { Listing } from './listing.ts';
 import { carryOutPause } from './pause.ts';
 import type { Simulation } from './simulation.ts';

@@ -1,15 +1,15 @@
 import { onTestFinished } from 'vitest';
 import type { Order } from '../../adapter.ts';
 import { startObjectEndpoint } from '../../objects/endpoint/endpoint.ts';
-import { s3Bucket } from '../computeNodes/bucket.ts';
-import { LakeService } from '../computeNodes/lakeService.ts';
-import { storeRows } from '../computeNodes/load.ts';
-import { PublicationQueue } from '../computeNodes/publicationQueue.ts';
-import { Worker } from '../computeNodes/worker.ts';
-import * as Lake from '../messages/lake.ts';
-import * as Star from '../messages/starManager.ts';
+import { s3Bucket } from '../backends/computeNodes/bucket.ts';
+import { LakeService } from '../backends/computeNodes/lakeService.ts';
+import { storeRows } from '../backends/computeNodes/load.ts';
+import { PublicationQueue } from '../backends/computeNodes/publicationQueue.ts';
+import { Worker } from '../backends/computeNodes/worker.ts';
 import { VirtualClock } from '../stepping/virtualClock.ts';
 import { callGrpc, type GrpcHandler, grpcServer } from '../wire/grpc.ts';
+import * as Lake from '../wire/messages/lake.ts';
+import * as Star from '../wire/messages/starManager.ts';
 import { tcp } from '../wire/network.ts';
 
 const HOST = '127.0.0.1';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ChangedMethod } from '../../../adapters/adapter.ts';
-import { readSeedCorpus } from '../../../adapters/frontend/seedCorpus.ts';
+import { readSeedCorpus } from '../../../adapters/frontend/virtualTime/seedCorpus.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { longIntervalsIn, switchesIn } from '../../../adapters/frontend/stepping/switches.ts';
+import { longIntervalsIn, switchesIn } from '../../../adapters/frontend/virtualTime/switches.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { withFlips, withShortIntervals } from './switches.ts';

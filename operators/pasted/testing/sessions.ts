@@ -1,12 +1,12 @@
 import { type Behaviour, memoryAdapter } from '../../../adapters/memory.ts';
 import type { CampaignResult } from '../../../engine/index.ts';
-import { judgeSession } from '../../../fixtures/runs/judgeSession.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../../model/views/snapshot.ts';
 import { columnsIn, encodeRow } from '../../../model/views/view.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { suites } from '../../../properties/questions/index.ts';
+import { judgeSession } from '../../../recordings/sessions/judgeSession.ts';
 import { readPasted } from '../read.ts';
 import type { Exchange } from './printing.ts';
 

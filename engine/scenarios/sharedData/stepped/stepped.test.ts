@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { carriesOut } from '../../../../adapters/adapter.ts';
-import { sharedDataAbilities } from '../../../../adapters/frontend/steppedSharedData/abilities.ts';
+import { sharedDataAbilities } from '../../../../adapters/frontend/sharedData/stepped/abilities.ts';
 import { profiles } from '../../../../model/profile.ts';
 import { seededFor } from '../../seeded.ts';
 import { sourcesFor, turnOf } from '../../sources.ts';

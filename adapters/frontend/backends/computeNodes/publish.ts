@@ -1,0 +1,64 @@
+import { statusCodes } from '../../wire/messages/common.ts';
+import type { PublishRequest, Transaction } from '../../wire/messages/lake.ts';
+import { NotOffered, Refusal } from '../refusal.ts';
+import { logName, SHARED, versionName } from './names.ts';
+import { type Bundle, globalIdOf, type LakeTablet, type Metadata } from './tablet.ts';
+
+/** The new version of a tablet, which is not stored yet. */
+export interface Unstored {
+  readonly tablet: LakeTablet;
+  readonly version: number;
+  readonly metadata: Metadata;
+}
+
+/**
+ * Applies the logs of transactions to a version, and makes the last of the new ones. It may be asked again when the logs or the base
+ * are gone (storage/lake/transactions.cpp, publish_version).
+ * @returns the new version if the request leaves it to another node to store it
+ * @throws Refusal when the base or a log is missing
+ */
+export async function publish(tablet: LakeTablet, request: PublishRequest): Promise<Unstored | undefined> {
+  const { newVersion: version, transactions, isAggregated } = request;
+  const last = lastOf(request);
+  const metadata = await applied(tablet, request, last).catch(async (error: unknown) => {
+    const isMissing = error instanceof Refusal && error.code === statusCodes.notFound;
+    return (isMissing ? await tablet.find(version, last) : undefined) ?? Promise.reject(error);
+  });
+  if (isAggregated === true) return { tablet, version, metadata };
+  await tablet.folder.write(versionName(tablet.id, version), metadata);
+  // Other logs stay until the frontend has them deleted or vacuumed.
+  if (transactions.length === 1 && last.hasCombinedLog !== true) await tablet.folder.remove([logName(tablet.id, last)]);
+  return undefined;
+}
+
+/** Stores the new version of several tablets as one object. @throws Refusal when there is none */
+export async function storeBundle(all: readonly Unstored[]): Promise<void> {
+  const [first] = all.toSorted((one, other) => one.tablet.id - other.tablet.id);
+  if (first === undefined) throw new Refusal('no node has handed over metadata to bundle');
+  const bundle: Bundle = Object.fromEntries(all.map(({ tablet, metadata }) => [tablet.id, metadata]));
+  await first.tablet.folder.write(versionName(SHARED, first.version), bundle);
+}
+
+function lastOf({ baseVersion, newVersion, transactions }: PublishRequest): Transaction {
+  const [last, count] = [transactions.at(-1), transactions.length];
+  if (transactions.some(({ loadIds }) => loadIds !== undefined))
+    throw new NotOffered('a transaction of several statements');
+  if (last !== undefined && (count > 1 ? newVersion === baseVersion + count : newVersion >= baseVersion)) return last;
+  throw new Refusal(`${count} transactions do not lead from version ${baseVersion} to ${newVersion}`);
+}
+
+async function applied(tablet: LakeTablet, request: PublishRequest, last: Transaction): Promise<Metadata> {
+  const { baseVersion, newVersion, transactions } = request;
+  const base = await tablet.get(baseVersion);
+  if (newVersion === baseVersion) return base;
+  let { segments } = base;
+  for (const [nth, transaction] of transactions.entries()) {
+    const written = await tablet.writtenBy(transaction);
+    // The first may have been published alone, before the frontend made a batch.
+    const published = written === undefined && nth === 0 ? await tablet.find(baseVersion + 1, transaction) : undefined;
+    if (written === undefined && published === undefined && transaction.isForced !== true)
+      tablet.folder.missing(logName(tablet.id, transaction));
+    segments = published?.segments ?? [...segments, ...(written ?? [])];
+  }
+  return { globalId: globalIdOf(last), commitSeconds: last.commitSeconds ?? 0, segments };
+}

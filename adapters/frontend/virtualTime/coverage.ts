@@ -1,0 +1,42 @@
+import type { AsyncSession, Code } from '../../adapter.ts';
+import { Listing } from '../stepping/listing.ts';
+import type { Instance } from './instance.ts';
+import type { Pool } from './pool.ts';
+
+/** Reads the probes of the JVMs of one build. Its code is listed once, and only if somebody asks. */
+export class Coverage {
+  #listing: Promise<Listing> | undefined;
+  #hasRun = false;
+  #code: Code | undefined;
+
+  /** The code of the build. */
+  async code(pool: Pool<Instance>): Promise<Code> {
+    if (this.#listing !== undefined) return this.#code ?? (await this.#listing).code;
+    const instance = await pool.take();
+    try {
+      const listing = await this.#listedBy(instance);
+      if (this.#hasRun) return listing.code;
+      this.#code = { ...listing.code, atStart: [...(await listing.hitsIn(instance.jvm.simulation, [0])).keys()] };
+      return this.#code;
+    } finally {
+      pool.give(instance);
+    }
+  }
+
+  /** A session that has just been opened on this instance, with `hits`. */
+  measured(instance: Instance, session: AsyncSession): AsyncSession {
+    const { simulation } = instance.jvm;
+    this.#hasRun = true;
+    const ends = [simulation.turns];
+    return {
+      ...session,
+      apply: (command, choices) => session.apply(command, choices).finally(() => ends.push(simulation.turns)),
+      hits: async () => (await this.#listedBy(instance)).hitsIn(simulation, ends, await instance.otherHits()),
+    };
+  }
+
+  #listedBy({ jvm }: Instance): Promise<Listing> {
+    this.#listing ??= Listing.of(jvm.simulation);
+    return this.#listing;
+  }
+}
