@@ -11,6 +11,13 @@ export async function blockedBackends(wire: Wire): Promise<readonly string[]> {
   return answer.kind === 'rows' ? answer.rows.map(([id]) => id ?? '') : [];
 }
 
+/** Takes a backend that runs again off that list. The frontend does so itself, but never for one that is being decommissioned. */
+export async function unblock(wire: Wire, backendId: string): Promise<void> {
+  const answer = await wire.ask('SHOW BACKEND BLACKLIST');
+  if (answer.kind === 'rows' && answer.rows.some(([id, by]) => id === backendId && by === 'AUTO'))
+    await wire.ask(`DELETE BACKEND BLACKLIST ${Number(backendId)}`);
+}
+
 /**
  * The outcome, or that it is open when backends were refused that a blocked one was needed for: their replicas are sound, and the documents
  * promise nothing about the time until the frontend tries them again.

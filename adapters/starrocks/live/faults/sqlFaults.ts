@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { type Pool, withWire } from '../../connection/pool.ts';
 import type { Wire } from '../../connection/wire.ts';
+import { unblock } from '../blocklist.ts';
 import { type FaultInjector, FaultRefused, type FaultyBackend } from '../faultInjector.ts';
 import { eventually, patiently } from '../patience.ts';
 import { COLLECTS, MAX_VERSIONS, REPORT_SECONDS, REPORTS } from '../safeSettings.ts';
@@ -108,7 +109,7 @@ export class SqlFaults implements FaultInjector {
   async #failWrites(id: string, on: boolean): Promise<void> {
     if (on) this.#failing.add(id);
     else this.#failing.delete(id);
-    if (!this.#crashed.has(id)) await this.#change((wire) => turnWrites(wire, this.#settings, id, on));
+    if (!this.#crashed.has(id)) await this.#change(id, (wire) => turnWrites(wire, this.#settings, id, on));
   }
 
   async #onReplica(fault: ReplicaFault, { id, name, tabletId }: FaultyBackend): Promise<void> {
@@ -133,7 +134,7 @@ export class SqlFaults implements FaultInjector {
 
   /** Gives a backend all that it should have now: a restart has made it forget. One that was dropped cannot be told. */
   #configure(id: string): Promise<void> {
-    return this.#change(async (wire) => {
+    return this.#change(id, async (wire) => {
       if (!(await faultyBackends(wire)).some((each) => each.id === id)) return;
       await turnWrites(wire, this.#settings, id, this.#failing.has(id));
       await this.#reportOften(wire, id);
@@ -149,9 +150,16 @@ export class SqlFaults implements FaultInjector {
     return item.backendId === undefined ? 0 : seconds;
   }
 
-  /** Such statements run on backends, and fail while the frontend still counts on one that has crashed. */
-  #change(change: (wire: Wire) => Promise<void>): Promise<void> {
-    return patiently(() => withWire(this.#pool, change));
+  /** Such statements run on backends, and fail while the frontend still counts on one that has crashed, or passes this one by. */
+  #change(id: string, change: (wire: Wire) => Promise<void>): Promise<void> {
+    return patiently(() =>
+      withWire(this.#pool, (wire) =>
+        change(wire).catch(async (error: unknown) => {
+          await unblock(wire, id);
+          throw error;
+        }),
+      ),
+    );
   }
 }
 
