@@ -42,7 +42,7 @@ export async function build() {
     if (status !== 0) return status;
     await (await import('./link.js')).link(root, fresh);
     // The user's JDK compiles the Java.
-    for (const path of sourceFiles()) if (/\.(java|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
+    for (const path of sourceFiles()) if (/\.(java|groovy|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
     // npm makes programs executable for installed packages only.
     chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
     rmSync(stamp, { force: true });
@@ -119,7 +119,7 @@ function fingerprint() {
 function filesIn(place) {
   if (/\.ts$/.test(place)) return [place];
   return readdirSync(join(root, place), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(?:ts|json|java)$|seedCorpus\.json\.gz$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name))
+    .filter((name) => /\.(?:ts|json|java|groovy)$|seedCorpus\.json\.gz$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name))
     .map((name) => join(place, name))
     .sort();
 }

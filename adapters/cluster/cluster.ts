@@ -62,11 +62,6 @@ export async function startCluster(plan: ClusterPlan): Promise<Cluster> {
   }
 }
 
-/** @throws TargetError with the cause when this cluster could not be started here */
-export function expectRoomFor(plan: ClusterPlan): void {
-  launchOf(plan);
-}
-
 async function startNodes({ supervisor, frontends, backends }: Cluster, topology: Topology): Promise<void> {
   const [, ...started] = await Promise.all([
     frontends.startLeader(),
@@ -84,7 +79,17 @@ async function startNodes({ supervisor, frontends, backends }: Cluster, topology
   await frontends.startFollowers();
 }
 
-function launchOf({ folder, frontends, topology, logFiles, tell = () => {} }: ClusterPlan): Launch {
+/**
+ * How the processes of this cluster are started.
+ * @throws TargetError with the cause when they cannot run here
+ */
+export function launchOf({
+  folder,
+  frontends,
+  topology,
+  logFiles,
+  tell = () => {},
+}: Omit<ClusterPlan, 'timings' | 'cloneMs'>): Launch {
   try {
     return launchFor(folder, { frontends, backends: topology.backends.length }, logFiles ?? [], tell);
   } catch (error) {

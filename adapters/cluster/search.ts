@@ -4,7 +4,8 @@ import { Logs } from '../frontend/launching/logs.ts';
 import { withSpares } from '../frontend/launching/spares.ts';
 import { counting } from '../starrocks/live/homes.ts';
 import { adapterOn, type ClusterOptions } from './adapter.ts';
-import { type ClusterPlan, startCluster } from './cluster.ts';
+import { type ClusterPlan, launchOf, startCluster } from './cluster.ts';
+import { startLaws, withLaws } from './laws/laws.ts';
 import { hasMemoryFor } from './preflight.ts';
 
 /** A cluster that is ready for many scenarios. */
@@ -33,12 +34,16 @@ export async function startForSearch(plan: SearchPlan, given: SearchOptions): Pr
   const options = { ...given, numbers: counting() };
   const both = { frontends: plan.frontends + 1, backends: 2 * plan.topology.backends.length };
   const count = Number(usableCores() >= 2 && hasMemoryFor(both));
-  const first = await startOne(plan, options, 1);
+  const laws = startLaws(launchOf({ ...plan, tell: undefined }), plan.tell);
+  const first = await startOne(plan, options, 1).catch(async (error: unknown) => {
+    await (await laws)?.close();
+    throw error;
+  });
   // A recording has room for the statements of one cluster.
   const { onAnswer: _, tell: __, ...quiet } = { ...options, proven: first.capabilities };
   const spare = (nth: number, signal: AbortSignal) =>
     startOne({ ...plan, frontends: 1, tell: undefined }, quiet, nth + 1, signal);
-  return withSpares(first, count, spare);
+  return withSpares(withLaws(first, await laws), count, spare);
 }
 
 async function startOne(

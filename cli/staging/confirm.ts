@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type AsyncAdapter, GoneError, TargetError } from '../../adapters/adapter.ts';
 import { adapterOn } from '../../adapters/cluster/adapter.ts';
-import { type ClusterPlan, expectRoomFor, startCluster } from '../../adapters/cluster/cluster.ts';
+import { type ClusterPlan, launchOf, startCluster } from '../../adapters/cluster/cluster.ts';
 import { obstacleIn } from '../../adapters/cluster/obstacles.ts';
 import {
   type Rehearsal,
@@ -59,7 +59,7 @@ export function planFor({ fixture, cluster }: Trial): ClusterPlan {
 export async function confirm(trial: Trial): Promise<Confirmation> {
   const obstacle = obstacleIn(trial.fixture.scenario);
   if (obstacle !== undefined) return unstaged(obstacle);
-  expectRoomFor(planFor(trial));
+  launchOf(planFor(trial));
   if (trial.properties.length === 0 || hasPartition(trial.fixture.scenario)) return attempt(trial, undefined);
   trial.tell('running it in the simulation, to learn its situations');
   const rehearsal = await rehearsed(trial);

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type ClusterPlan, expectRoomFor, startCluster } from '../../adapters/cluster/cluster.ts';
+import { type ClusterPlan, launchOf, startCluster } from '../../adapters/cluster/cluster.ts';
 import { askRows } from '../../adapters/starrocks/connection/ask.ts';
 import { openWire } from '../../adapters/starrocks/connection/wire.ts';
 import { cell, rowsIn } from '../../adapters/starrocks/sharedData/catalog.ts';
@@ -23,7 +23,7 @@ function planOf(name: string, changed = {}): ClusterPlan {
 
 function canStart(): boolean {
   try {
-    expectRoomFor(planOf('trial'));
+    launchOf(planOf('trial'));
     return true;
   } catch {
     return false;

@@ -135,7 +135,8 @@ describe('what a target is unable to do', () => {
 
   test('excuses nothing that is unknown for another reason', () => {
     const broken = property('WQ-2', { verdict: 'unknown', reason: 'the target broke off' });
-    expect(judged(campaign([], [passing, broken]), because('laws'))).toEqual(['unknown']);
+    const interrupted = { fault: 'disconnected', message: 'the target broke off' };
+    expect(judged({ ...campaign([], [passing, broken]), interrupted }, because('laws'))).toEqual(['unknown']);
   });
 
   test('excuses nothing where the target can do it', () => {
@@ -170,4 +171,12 @@ test('no habit is expected to show on a running cluster, however long the run', 
   const verdictOn = (able: Capability) =>
     judgedWithList(campaign([]), list, { ...circumstances, capabilities: new Set([able]) }).verdict;
   expect([verdictOn('advance'), verdictOn('virtualTime')]).toEqual(['conforms', 'unknown']);
+});
+
+test('a law that the target does not answer is excused only by a listed inability, which excuses no other property', () => {
+  const unanswered = (id: string) => campaign([], [property(id, { verdict: 'unknown', reason: 'no such function' })]);
+  const listed = known([], [{ capabilities: ['laws'], reason: 'it answers only some' }]);
+  expect(judged(unanswered('WQ-4'), listed)).toEqual(['conforms']);
+  expect(judged(unanswered('WQ-4'), known([]))).toEqual(['unknown']);
+  expect(judged(unanswered('WQ-3'), listed)).toEqual(['unknown']);
 });

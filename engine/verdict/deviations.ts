@@ -1,4 +1,5 @@
 import type { Capability } from '../../adapters/adapter.ts';
+import { properties as catalog } from '../../properties/catalog.ts';
 import type { Counterexample } from '../running/findings.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
@@ -43,7 +44,9 @@ export function judgedWithList(
   const { today, capabilities } = circumstances;
   const known = holding(deviations, capabilities, today);
   const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, known));
-  const properties = result.properties.map((each) => tolerated(each, counterexamples, deviations.unable));
+  const properties = withUnansweredLaws(result, deviations).map((each) =>
+    tolerated(each, counterexamples, deviations.unable),
+  );
   const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
   return {
     ...result,
@@ -52,6 +55,17 @@ export function judgedWithList(
     counterexamples,
     deviations: judged,
   };
+}
+
+/** An inability to answer laws also covers those that a target leaves out, while it answers others. */
+function withUnansweredLaws(
+  { properties, interrupted }: CampaignResult,
+  { unable }: Deviations,
+): readonly PropertyResult[] {
+  if (interrupted !== undefined || !unable.some(({ capabilities }) => capabilities.includes('laws'))) return properties;
+  const isUnanswered = ({ id, verdict }: PropertyResult): boolean =>
+    verdict === 'unknown' && catalog.some((each) => each.id === id && each.form === 'law');
+  return properties.map((each) => (isUnanswered(each) ? { unable: ['laws'], ...each } : each));
 }
 
 function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {

@@ -108,10 +108,18 @@ function aboutDiagnosis(
       tabletFacts.filter((facts) => concerns(facts, profile)).map((facts) => asked(facts, profile)),
     judge: (calls, [answer], profile) => {
       const facts = factsIn(calls);
-      const wrong = facts === undefined ? 'no facts' : judge(facts, statusIn(answer), profile);
+      if (facts === undefined) return 'no facts';
+      const own = countsBackends(answer) ? { ...profile, forceRedundantBy: 'count' as const } : profile;
+      if (own !== profile && !concerns(facts, own)) return undefined;
+      const wrong = judge(facts, statusIn(answer), own);
       return wrong === undefined ? undefined : `${wrong}: ${JSON.stringify(facts)}`;
     },
   };
+}
+
+/** The documents give no table of statuses, so a target may say that it has that of the releases, whichever it was asked for. */
+function countsBackends(answer: unknown): boolean {
+  return typeof answer === 'object' && answer !== null && Reflect.get(answer, 'forceRedundantBy') === 'count';
 }
 
 function factsIn(calls: readonly LawCall[]): TabletFacts | undefined {
