@@ -58,6 +58,7 @@ function ownerOf({ backends, frontends, partitions }: Cluster, { endMs }: Cluste
       cutOff.clear();
       await frontends.recover();
     },
-    holdAlters: (tabletIds, isOn) => backends.holdAlters(tabletIds, isOn),
+    holdAlters: (tabletIds, isOn) => backends.turnEverywhere('holdAlters', tabletIds, isOn),
+    delayDrops: (tabletIds) => backends.turnEverywhere('delayDrops', tabletIds, true),
   };
 }

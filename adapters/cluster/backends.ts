@@ -69,10 +69,9 @@ export class Backends implements Machines {
     await this.#supervisor.order('turn', { ...turn, tabletIds: tabletIds?.map(Number) });
   }
 
-  /** Keeps all backends from converting these tablets, or lets them go on. */
-  async holdAlters(tabletIds: readonly number[], on: boolean): Promise<void> {
-    for (const host of this.#nodes.keys())
-      await this.#supervisor.order('turn', { host, name: 'holdAlters', on, tabletIds });
+  /** Turns a switch for these tablets on all backends. `heal` leaves it as it is. */
+  async turnEverywhere(name: 'holdAlters' | 'delayDrops', tabletIds: readonly number[], on: boolean): Promise<void> {
+    for (const host of this.#nodes.keys()) await this.#supervisor.order('turn', { host, name, on, tabletIds });
   }
 
   async expectRunning(): Promise<void> {

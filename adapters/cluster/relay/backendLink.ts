@@ -22,6 +22,8 @@ const SUBMIT = 'submit_tasks';
 const batch = struct({ tasks: needed(1, list(opaque)) });
 /** A backend repeats an answer after this time (agent/finish_task.cpp). */
 const REPEAT_MS = 1_000;
+/** Clones that nothing holds up end within this time. */
+const LATE_DROP_MS = 4_000;
 
 /** What the switches of one backend do to its messages. The simulated backends obey the same switches. */
 export class BackendLink {
@@ -76,13 +78,15 @@ export class BackendLink {
   }
 
   /** Undefined for a task that goes on at once. */
-  #whenDue({ publish, alter }: Task): Promise<void> | undefined {
+  #whenDue({ type, signature, publish, alter }: Task): Promise<void> | undefined {
     const { switches, killed: signal } = this;
     const published = publish?.partitions.map(({ partitionId }) => this.#tabletsByPartition.get(partitionId) ?? 0);
     if (published !== undefined && switches.has('publish stalls', ...published))
       return switches.outwait('publish stalls', published, signal);
     if (alter !== undefined && switches.has('alters stall', alter.baseTabletId))
       return switches.outwait('alters stall', [alter.baseTabletId], signal);
+    if (type === taskTypes.drop && switches.has('drops late', signature))
+      return wait(LATE_DROP_MS, undefined, { signal });
     return switches.has('tasks late') ? this.#delay() : undefined;
   }
 

@@ -82,3 +82,11 @@ test('a download hangs by its destination, and fails by its source too', async (
   expect(await admitted).toBe('fails');
   await expect(admitDownload(request.replace('10019', '10020'), destination, source, 0)).resolves.toBeUndefined();
 });
+
+test('only the drops of the named tablets are delayed', async () => {
+  const { link, submit } = linked();
+  link.switches.turn('delayDrops', true, [11]);
+  const drop = (signature: number) => ({ ...creation(signature, 10), type: taskTypes.drop });
+  expect([await submit(creation(11, 10)), await submit(drop(11), drop(12))]).toEqual([[11], [12]]);
+  link.forget();
+});

@@ -6,6 +6,8 @@ import type { Belongings, NodeSpec } from './orders.ts';
 
 /** So much of the end of a log goes into a message. */
 const told = { lines: 20, characters: 200 };
+/** In the stack of a backend that has crashed, these would push out the frames that say where. */
+const libraryFrame = /^\s+@\s+0x[0-9a-f]+ (?!starrocks::)/;
 
 /** What the nodes print. */
 export class NodeLogs {
@@ -24,6 +26,7 @@ export class NodeLogs {
     for (const output of outputs)
       createInterface(output).on('line', (line) => {
         this.#files[kind === 'fe' ? 0 : 1]?.write(`${line} [${host}]\n`);
+        if (libraryFrame.test(line)) return;
         if (last.push(line.slice(0, told.characters)) > told.lines) last.shift();
       });
   }

@@ -9,6 +9,7 @@ const unmodelled = {
   failPublications: 'publish fails',
   stallAlters: 'alters stall',
   holdAlters: 'alters stall',
+  delayDrops: 'drops late',
   delayTasks: 'tasks late',
   slowTasks: 'tasks slow',
   delayAnswers: 'answers late',

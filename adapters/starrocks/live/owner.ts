@@ -38,6 +38,8 @@ export interface Owner extends Partial<Simulated> {
   reconnect?(): Promise<void>;
   /** Keeps the backends from converting these tablets, or lets them go on. */
   holdAlters?(tabletIds: readonly number[], isOn: boolean): Promise<void>;
+  /** Lets the clones of these tablets end before their drops arrive. A backend of 3.4 can crash when both happen at once. */
+  delayDrops?(tabletIds: readonly number[]): Promise<void>;
 }
 
 /** Whoever makes loads in several steps. */
