@@ -113,7 +113,9 @@ async function judged(name: string): Promise<Record<'found' | 'violations' | 'pr
 
 test('there is an expectation for each recording', () => {
   expect(readdirSync(folder).filter((name) => name.endsWith('.gz'))).toEqual(
-    [...Object.keys({ ...deviations, ...regressions }), ...onceAccused].map((name) => `${name}.jsonl.gz`).sort(),
+    [...Object.keys({ ...deviations, ...regressions }), ...onceAccused, '3.4.3-laws']
+      .map((name) => `${name}.jsonl.gz`)
+      .sort(),
   );
 });
 
@@ -145,4 +147,16 @@ test('the order of repairs and their choice of a source are judged on real backe
   const properties = propertiesOf(head.suites).filter(({ id }) => ['SC-2', 'SC-3', 'SL-12'].includes(id));
   const result = await judgeRecording(recording, { profile, suites: head.suites, properties });
   expect(result.properties.map(({ verdict }) => verdict)).toEqual(['pass', 'pass', 'pass']);
+});
+
+test('the classes of a real frontend keep all laws that they can be asked about', { tags: 'long' }, async () => {
+  const recording = readRecordedLines(new URL('3.4.3-laws.jsonl.gz', folder).pathname);
+  if (recording.form !== 'campaign') throw new Error('it holds no laws');
+  const { profile, head } = recording;
+  const properties = propertiesOf(head.suites).filter(({ form }) => form === 'law');
+  const result = await judgeRecording(recording, { profile, suites: head.suites, properties });
+  const others = result.properties.filter(({ verdict, notes }) => verdict !== 'pass' || notes !== undefined);
+  expect(others.map(({ id, verdict }) => [id, verdict])).toEqual(
+    ['WQ-4', 'SL-10', 'LB-7'].map((id) => [id, 'unknown']),
+  );
 });
