@@ -15,7 +15,7 @@ describe('generated pages say what the code says', () => {
 describe('generated pages', () => {
   test.each([
     ['docs/reference/internals/mutants.md', ['Conforming implementations', 'https://github.com/']],
-    ['docs/reference/knownDeviations.md', ['hint-lasts-seconds', 'starrocks-3.4']],
+    ['docs/reference/releases.md', ['hint-lasts-seconds', 'starrocks-3.4']],
     ['docs/reference/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
     ['docs/reference/properties.md', ['WQ-1', 'SL-4', 'in part convention', '#write-quorum', 'R03', 'S16']],
     ['docs/reference/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],

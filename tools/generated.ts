@@ -1,10 +1,11 @@
 import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks.ts';
+import { renderBugs } from './bugs/render.ts';
 import { renderAction } from './renderAction.ts';
 import { renderContainers } from './renderContainers.ts';
-import { renderHabits } from './renderHabits.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
+import { renderReleases } from './renderReleases.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
@@ -32,7 +33,8 @@ export interface GeneratedPage {
 /** Every generated page. A new one is one more line here; `npm run docs` writes them and a test finds stale ones. */
 export const generatedPages: readonly GeneratedPage[] = [
   { path: 'docs/reference/action.md', render: renderAction },
-  { path: 'docs/reference/knownDeviations.md', render: renderHabits },
+  { path: 'docs/reference/bugs.md', render: renderBugs },
+  { path: 'docs/reference/releases.md', render: renderReleases },
   { path: 'docs/reference/internals/mutants.md', render: renderMutants },
   { path: 'docs/reference/internals/profiles.md', render: renderProfiles },
   { path: 'docs/reference/properties.md', render: renderProperties },

@@ -18,7 +18,7 @@ documentation says.
 
 [internals/profiles.md](internals/profiles.md) has every value of every profile.`;
 
-const introOfFields = `These are the values of each [profile](../knownDeviations.md#profiles). Those that differ from the first column are bold. Each field is explained
+const introOfFields = `These are the values of each [profile](../releases.md#profiles). Those that differ from the first column are bold. Each field is explained
 beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. The unit stands at the end of its name.`;
 
 /** What releases do that no field says: what it is, where it is described, and why there is no field. */
@@ -55,7 +55,7 @@ const unexpressed: readonly (readonly [release: string, does: string, reason: st
   ],
 ];
 
-/** The section of `docs/reference/knownDeviations.md` that says which profiles there are. */
+/** The section of `docs/reference/releases.md` that says which profiles there are. */
 export const profilesSection: readonly string[] = ['## Profiles', intro];
 
 /** `docs/reference/internals/profiles.md`: every field of every profile. */

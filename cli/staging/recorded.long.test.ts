@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Rehearsal, type Staging, stage } from '../../engine/index.ts';
+import { knownBugs } from '../../fixtures/bugs.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { allProperties } from '../../properties/catalog.ts';
@@ -13,7 +14,7 @@ import { bugScriptOf } from '../../reports/staged/script.ts';
 const root = join(import.meta.dirname, '../..');
 const folder = join(root, 'fixtures/staged');
 const names = readdirSync(folder).filter((name) => !name.includes('.'));
-const rows = readFileSync(join(root, 'docs/reference/confirmed.md'), 'utf8').split('\n');
+const listed = knownBugs().flatMap(({ fixtures }) => fixtures);
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -36,8 +37,8 @@ test.for(names.filter((name) => !name.endsWith('-control')))(
   async (name) => {
     const { result, run } = await restaged(name, `examples/found/${name}.json`);
 
-    expect(rows.find((row) => row.includes(`/${name}.json`))).toContain(
-      `| ${result}${result === 'reproduced' ? `, ${run?.harm.level} |` : ':'}`,
+    expect(result === 'reproduced' ? run?.harm.level : result).toBe(
+      listed.find((each) => each.name === name)?.onCluster,
     );
     const script = run && bugScriptOf(run);
     if (typeof script === 'object') execFileSync('bash', ['-n'], { input: script.text });
