@@ -5,7 +5,7 @@ export interface Unchecked {
   readonly reason: string;
 }
 
-const colocate = 'the documentation says nothing of colocate tables, and no scenario can make one';
+const colocate = 'the documentation says nothing of colocate tables, and the reference does not model them';
 
 /** What is not judged although systems could get it wrong. */
 export const unchecked: readonly Unchecked[] = [
@@ -36,6 +36,6 @@ export const unchecked: readonly Unchecked[] = [
   {
     id: 'BS-4',
     clauses: ['R32', 'R34'],
-    reason: 'no scenario has colocate groups or labels, whose balance the edition 4.0 shows as well',
+    reason: 'the reference has no colocate groups or labels, whose balance the edition 4.0 shows as well',
   },
 ];

@@ -17,7 +17,7 @@ describe('generated pages', () => {
     ['docs/reference/internals/mutants.md', ['Conforming implementations', 'https://github.com/']],
     ['docs/reference/releases.md', ['hint-lasts-seconds', 'starrocks-3.4']],
     ['docs/reference/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
-    ['docs/reference/properties.md', ['WQ-1', 'SL-4', 'in part convention', '#write-quorum', 'R03', 'S16']],
+    ['docs/reference/properties.md', ['WQ-1', 'SL-4', '(convention)', '#write-quorum', 'R03', 'S16']],
     ['docs/reference/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
   ])('%s holds something of each kind', (path, words) => {
     const page = generatedPages.find((candidate) => candidate.path === path)?.render() ?? '';

@@ -4,7 +4,7 @@ import { markdown, markdownTable } from '../reports/text.ts';
 
 const intro = `A clause is one thing that the StarRocks documentation promises, in our own words: R01 to R31 are about replicated
 tablets, S01 to S16 about cluster snapshots. The edition 4.0 adds R32 to R34 and S17 to S21, which only the profile
-\`documented-4.0\` checks. \`npx tabletproof spec R05\` prints its rules in the reference, its mutants and its cases.
+\`documented-4.0\` checks. \`npx tabletproof spec R05\` prints a clause's rules in the reference, its mutants and its cases.
 
 A clause counts as covered when it has a rule in the reference, a property that checks it, a [mutant](internals/mutants.md) that this
 property catches, a recorded case, and a run over the MySQL protocol. \`npx tabletproof spec --coverage\` counts them.`;
@@ -14,7 +14,7 @@ export function coverageSection(): readonly string[] {
   const { clauses } = coverage();
   const gaps = clauses.filter((clause) => !isCovered(clause)).map(({ id }) => id);
   const summary = `Covered: ${clauses.length - gaps.length} of ${clauses.length} clauses${gaps.length === 0 ? '' : `, not ${gaps.join(', ')}`}.`;
-  const head = ['clause', 'promise', 'made under', 'properties'];
+  const head = ['clause', 'promise', 'properties'];
   return ['## By clause', intro, summary, markdownTable(head, clauses.map(row))];
 }
 
@@ -23,6 +23,6 @@ function isCovered({ rules, properties, mutants, fixtures, wire }: ClauseCoverag
 }
 
 function row({ id, promise, properties }: ClauseCoverage): readonly string[] {
-  const places = citationsOf([id]).map(({ heading, url }) => `[${heading}](${url})`);
-  return [id, markdown(promise), places.join(', '), properties.join(' ') || '-'];
+  const [citation] = citationsOf([id]);
+  return [citation === undefined ? id : `[${id}](${citation.url})`, markdown(promise), properties.join(' ') || '-'];
 }

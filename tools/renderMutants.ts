@@ -1,6 +1,5 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { soundVariants } from '../adapters/variants/catalog.ts';
-import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 
 const faults = `A mutant is the reference with one decision replaced by a wrong one. There are ${mutants.length}, and each names the
@@ -18,7 +17,7 @@ A conforming implementation, or variant, is the opposite: the reference with som
 No property may reject any of them, alone or together. \`npx tabletproof mutants --sound\` checks them all, and random combinations.
 
 With \`--list\` it says what each does. One that departs from a convention of StarRocks may get notes, but only from the properties that \`--format json\` names under \`differs\`.
-A variant may declare its numbers, [as a program can](../protocol.md#numbers-of-your-own). The properties know nothing else about it.`;
+A variant may declare its intervals and limits, [as a program can](../protocol.md#numbers-of-your-own). The properties know nothing else about it.`;
 
 /** `docs/reference/internals/mutants.md`: what planted faults and sound variants are, and the faults that real systems had. */
 export function renderMutants(): string {
@@ -27,11 +26,11 @@ export function renderMutants(): string {
     faults,
     sound,
     '## Bugs that real systems had',
-    'Each links to where it was discussed.',
-    markdownTable(['mutant', 'caught by', 'what goes wrong'], mutants.flatMap(rowIfPublic)),
+    'These mutants imitate bugs of StarRocks, Doris and other systems. Each links to the public issue or fix.',
+    mutants.flatMap(linkIfPublic).join(',\n'),
   );
 }
 
-function rowIfPublic({ name, expected, story, source }: Mutant): readonly (readonly string[])[] {
-  return source?.startsWith('https://') ? [[`[${name}](${source})`, expected.join(', '), markdown(story)]] : [];
+function linkIfPublic({ name, source }: Mutant): readonly string[] {
+  return source?.startsWith('https://') ? [`[${name}](${source})`] : [];
 }

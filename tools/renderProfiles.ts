@@ -1,4 +1,4 @@
-import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
+import { type Profile, profiles } from '../model/profile.ts';
 import { markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 
@@ -18,8 +18,8 @@ documentation says.
 
 [internals/profiles.md](internals/profiles.md) has every value of every profile.`;
 
-const introOfFields = `These are the values of each [profile](../releases.md#profiles). Those that differ from the first column are bold. Each field is explained
-beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. The unit stands at the end of its name.`;
+const introOfFields = `These are the values of each [profile](../releases.md#profiles). Unless the last column says otherwise, \`documented-4.0\` is like \`documented-3.4\`, and each release is like main. Each field is explained
+beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. Values in which main departs from the documentation are bold.`;
 
 /** What releases do that no field says: what it is, where it is described, and why there is no field. */
 const unexpressed: readonly (readonly [release: string, does: string, reason: string])[] = [
@@ -60,25 +60,24 @@ export const profilesSection: readonly string[] = ['## Profiles', intro];
 
 /** `docs/reference/internals/profiles.md`: every field of every profile. */
 export function renderProfiles(): string {
-  const profiles = profileNames.map(profileNamed).filter((profile) => profile !== undefined);
-  const fields = [...new Set(profiles.flatMap(Object.keys))].filter((field) => field !== 'name');
-  const head = ['field', ...profiles.map(({ name }) => `\`${name}\``)];
+  const fields = [...new Set(Object.values(profiles).flatMap(Object.keys))].filter((field) => field !== 'name');
   return page(
     'The fields of profiles',
     introOfFields,
-    markdownTable(
-      head,
-      fields.map((field) => [`\`${field}\``, ...valuesOf(field, profiles)]),
-    ),
+    markdownTable(['field', '`documented-3.4`', '`starrocks-main`', 'exceptions'], fields.map(rowOf)),
     '## Differences without a field',
     markdownTable(['release', 'what it does', 'why there is no field'], unexpressed),
   );
 }
 
-/** What differs from the documents is bold. */
-function valuesOf(field: string, profiles: readonly Profile[]): readonly string[] {
-  const values = profiles.map((profile) => shown(Object.entries(profile).find(([name]) => name === field)?.[1]));
-  return values.map((value) => (value === values[0] ? value : `**${value}**`));
+function rowOf(field: string): readonly string[] {
+  const valueIn = (profile: Profile): string => shown(Object.entries(profile).find(([name]) => name === field)?.[1]);
+  const documented = valueIn(profiles['documented-3.4']);
+  const main = valueIn(profiles['starrocks-main']);
+  const exceptions = Object.values(profiles)
+    .filter((profile) => valueIn(profile) !== (profile.name.startsWith('documented') ? documented : main))
+    .map((profile) => `\`${profile.name}\`: ${valueIn(profile)}`);
+  return [`\`${field}\``, documented, main === documented ? main : `**${main}**`, exceptions.join('; ')];
 }
 
 function shown(value: unknown): string {

@@ -7,8 +7,7 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { coverageSection } from './renderCoverage.ts';
 
-const intro = `A property is one thing that must hold of a target. A failure of any is a violation. A MUST also has to be exercised for a
-certificate, and a SHOULD does not. What a target cannot be asked is **unknown**, never a pass.
+const intro = `Any property can fail a run. For a certificate, each MUST also has to be exercised. A property that a target lacks the commands for is **unknown**, never a pass.
 
 Each property has a basis:
 
@@ -18,9 +17,8 @@ Each property has a basis:
 | implied | no system can keep the promises of the documentation without it | violates |
 | convention | StarRocks does it so, by its source or by another page | gets a note, "differs from StarRocks" |
 
-Conventions are enforced with \`--conventions\`, and where StarRocks itself is checked: as it runs, in a recording of that, by the
-profile of a release, or with the list of one. Elsewhere a MUST that is only a convention counts as a SHOULD. "In part" means that some kinds of
-failure have that basis.
+Conventions are enforced with \`--conventions\`, on StarRocks and its recordings, and with a release's profile or list of deviations.
+Elsewhere a MUST that is only a convention counts as a SHOULD. A basis in parentheses applies to some kinds of failure only.
 
 \`npx tabletproof spec WQ-3\` prints all about a property: the reasons for each basis, what a target must be able to do for it, and its [clauses](#by-clause).`;
 
@@ -42,7 +40,7 @@ export function renderProperties(): string {
     ),
     ...coverageSection(),
     '## Not checked',
-    'What systems could get wrong, too, but what cannot be checked on any target.',
+    'These ids stand for properties that the kit checks on no target.',
     markdownTable(
       ['id', 'clauses', 'why not'],
       unchecked.map(({ id, clauses: own, reason }) => [id, own.join(', ') || '-', markdown(reason)]),
@@ -52,13 +50,9 @@ export function renderProperties(): string {
 
 function row({ id, level, title, basis, basisOfKinds = {} }: Property): readonly string[] {
   const others = Object.values(basisOfKinds).filter(({ is }) => is !== basis?.is);
-  const parts = new Map(others.map((each) => [each.is, `in part ${basisCell(each)}`]));
-  return [
-    id,
-    level,
-    markdown(title),
-    [...(basis === undefined ? [] : [basisCell(basis)]), ...parts.values()].join(', '),
-  ];
+  const parts = new Map(others.map((each) => [each.is, basisCell(each)]));
+  const inPart = parts.size === 0 ? '' : ` (${[...parts.values()].join(', ')})`;
+  return [id, level, markdown(title), (basis === undefined ? '' : basisCell(basis)) + inPart];
 }
 
 function basisCell({ is, source, sentences = [] }: Basis): string {

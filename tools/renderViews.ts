@@ -1,7 +1,7 @@
 import * as catalog from '../model/views/catalog.ts';
 import * as replication from '../model/views/replication.ts';
 import * as snapshot from '../model/views/snapshot.ts';
-import { markdown, markdownTable } from '../reports/text.ts';
+import { markdown } from '../reports/text.ts';
 import { codes, page } from './page.ts';
 
 interface DocumentedColumn {
@@ -15,11 +15,20 @@ interface DocumentedView {
   readonly columns: Readonly<Record<string, DocumentedColumn>>;
 }
 
-const intro = `The columns that a target must show, for each statement. Columns are found by name, so a target may have more of them,
-anywhere. Columns that are marked "releases" are missing in \`documented-3.4\`.
+const intro = `A target must show these columns, and may have others between them. Columns marked "releases" are absent in \`documented-3.4\`.
 
-A moment that has not come yet is \`N/A\` with \`documented-3.4\`, and NULL with the profiles of releases. \`Timeout\`
-in the task lists is in seconds with the former and in milliseconds with the latter.`;
+A text may be NULL. A type with a question mark may be NULL or \`N/A\`: \`documented-3.4\` shows a missing time as \`N/A\`, and releases show NULL.
+Times have the form \`yyyy-MM-dd HH:mm:ss\`. A task's \`Timeout\` is in seconds in \`documented-3.4\`, and in milliseconds in releases.`;
+
+/** The types that the introduction explains, by the words that error messages use for them. */
+const typeNames: Readonly<Record<string, string>> = {
+  'a text or NULL': 'text',
+  'a number': 'number',
+  'a whole number': 'integer',
+  'a whole number, NULL or N/A': 'integer?',
+  'true or false': 'boolean',
+  'yyyy-MM-dd HH:mm:ss, NULL or N/A': 'time?',
+};
 
 /** `docs/reference/views.md`: the columns of every view. */
 export function renderViews(): string {
@@ -40,7 +49,7 @@ function isView(value: unknown): value is DocumentedView {
   return typeof value === 'object' && value !== null && 'name' in value && 'columns' in value;
 }
 
-/** Neighbouring columns that hold the same share a row, so that their order still shows. */
+/** Neighbouring columns of one type are listed together, so that their order still shows. */
 function section({ name, columns }: DocumentedView): readonly string[] {
   const rows: { names: string[]; holds: string }[] = [];
   for (const [heading, column] of Object.entries(columns)) {
@@ -48,10 +57,10 @@ function section({ name, columns }: DocumentedView): readonly string[] {
     if (last?.holds === holdsOf(column)) last.names.push(heading);
     else rows.push({ names: [heading], holds: holdsOf(column) });
   }
-  const cells = rows.map(({ names, holds }) => [codes(names), holds]);
-  return [`## \`${name}\``, markdownTable(['columns', 'a cell holds'], cells)];
+  return [`## \`${name}\``, rows.map(({ names, holds }) => `${codes(names)} (${holds})`).join(', ')];
 }
 
 function holdsOf({ expected, mainOnly, isInEdition }: DocumentedColumn): string {
-  return markdown(expected) + (mainOnly ? ` (releases${isInEdition ? ', `documented-4.0`' : ''})` : '');
+  const type = typeNames[expected] ?? markdown(expected);
+  return mainOnly ? `${type}; releases${isInEdition ? ', `documented-4.0`' : ''}` : type;
 }

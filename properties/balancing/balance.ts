@@ -81,7 +81,7 @@ export const balanceProperties: readonly Property[] = [
   {
     ...common,
     id: 'LB-11',
-    title: 'a move that no disk asks for starts on a backend with at least two replicas more',
+    title: 'a move that is not due to disk usage starts on a backend with at least two replicas more',
     clauses: ['R23'],
     basis: convention('DiskAndTabletLoadReBalancer', 'counts are evened out only where they differ by more than one'),
     level: 'should',

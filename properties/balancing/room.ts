@@ -22,7 +22,7 @@ import { mediums } from './moves.ts';
 export const roomProperties: readonly Property[] = [
   {
     id: 'LB-23',
-    title: 'the statistics leave each backend as much room as its disks have',
+    title: 'the free space in the load statistics agrees with the disks',
     clauses: ['R25', 'R26'],
     basis: implied('BE load', 'the score goes by the actual use of disks, so what is not free cannot count as free'),
     basisOfKinds: {

@@ -44,7 +44,7 @@ export const loadStatistics: readonly Property[] = [
   {
     ...common,
     id: 'LB-24',
-    title: 'each score is what the bytes and replicas beside it come to, and a higher one is in no lower class',
+    title: 'each score follows from the bytes and replicas in its row, and a higher score never has a lower class',
     clauses: ['R25'],
     basis: convention('BackendLoadStatistic', 'the score adds up use and replicas, each as a part of its average'),
     conclusive: true,

@@ -24,7 +24,7 @@ export const agingProperties: readonly Property[] = [
     form: 'law',
     needs: ['laws'],
     id: 'PR-1',
-    title: 'waiting raises a priority by one, and one born LOW never above HIGH',
+    title: 'waiting raises a priority by one level, but never from LOW to above HIGH',
     clauses: ['R21'],
     basis: convention(
       'TabletSchedCtx',
@@ -47,7 +47,7 @@ export const agingProperties: readonly Property[] = [
   },
   {
     id: 'SC-5',
-    title: 'a task that has waited too long rises by one priority, and one born LOW never above HIGH',
+    title: 'a task that waits too long rises by one priority, but never from LOW to above HIGH',
     clauses: ['R21'],
     basis: declarable(
       convention('TabletSchedCtx', 'the priority of a waiting task rises at a fixed interval'),

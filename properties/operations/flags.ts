@@ -18,7 +18,7 @@ import { replicaKey } from './results.ts';
 export const flagProperties: readonly Property[] = [
   {
     id: 'SQL-13',
-    title: 'a replica that is set bad is bad, and is what it was when it is set ok again',
+    title: 'setting a replica bad takes effect, and setting it ok undoes that',
     clauses: ['R17'],
     basis: convention('the page ADMIN SET REPLICA STATUS', 'a replica can be set bad or ok by hand'),
     level: 'must',

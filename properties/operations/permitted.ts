@@ -122,7 +122,7 @@ export const permissionProperties: readonly Property[] = [
   {
     ...described,
     id: 'RF-4',
-    title: 'whoever is refused something is told why',
+    title: 'every refusal gives a reason',
     clauses: ['R03', 'R04'],
     basis: convention('ErrorReport', 'every error has a message'),
     level: 'should',

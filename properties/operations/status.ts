@@ -69,7 +69,7 @@ export const statusProperties: readonly TabletProperty[] = [
   {
     ...common,
     id: 'SQL-6',
-    title: 'a statement about partitions is about all of them and no others, and about the whole table without any',
+    title: 'a statement covers exactly the partitions that it names, or the whole table if it names none',
     clauses: ['R17', 'R18'],
     basis: stated(
       'Check replica status',

@@ -29,7 +29,7 @@ export const urgencyProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-5',
-    title: 'what a hint is about is queued in the next round of the checker, and with VERY_HIGH',
+    title: 'a hinted repair is queued with VERY_HIGH in the next round of the checker',
     clauses: ['R21'],
     basis: stated(
       'Set replica priority level',
@@ -50,7 +50,7 @@ export const urgencyProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-10',
-    title: 'a full queue does not keep out what a hint is about',
+    title: 'a full queue does not keep out hinted repairs',
     clauses: ['R21'],
     basis: convention('TabletChecker', 'hinted tablets are queued whatever the limit of the queue'),
     level: 'should',
@@ -61,7 +61,7 @@ export const urgencyProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-11',
-    title: 'no more repairs wait than the queue may hold, and one',
+    title: 'waiting repairs exceed the queue limit by at most one',
     clauses: ['R21', 'R09'],
     basis: convention('the page FE Configuration', 'tablet_sched_max_scheduling_tablets limits the queue'),
     level: 'should',

@@ -169,7 +169,7 @@ export const healthLaws: readonly Property[] = [
   }),
   law({
     id: 'TH-5',
-    title: 'neither the names of the backends nor an idle one more make a healthy tablet unhealthy',
+    title: 'renaming backends, or adding an idle one, leaves a healthy tablet healthy',
     clauses: ['R01', 'R06'],
     basis: implied(
       'Automatic replica repair',

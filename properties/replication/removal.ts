@@ -44,7 +44,7 @@ export const removalProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-18',
-    title: 'a redundant replica stays until the loads have ended that wrote to it before it had to go',
+    title: 'the removal of a redundant replica waits for the loads that had already written to it',
     clauses: ['R11'],
     basis: convention(
       'TabletScheduler',

@@ -71,7 +71,7 @@ export const schedulerProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-9',
-    title: 'a clone without a report ends when its timeout is over, not before and not never',
+    title: 'a clone that never reports ends at its timeout, and not before',
     clauses: ['R11', 'R14'],
     basis: declarable(
       implied(

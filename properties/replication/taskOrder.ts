@@ -72,7 +72,7 @@ export const taskOrderLaws: readonly Property[] = [
     form: 'law',
     needs: ['laws'],
     id: 'SC-4',
-    title: 'the order of waiting tasks is one: the more urgent first, then the one visited longest ago',
+    title: 'waiting tasks are ordered by priority, then by the time of their last visit',
     clauses: ['R09'],
     basis: convention('TabletSchedCtx', 'of equally urgent tasks the one visited longest ago comes first'),
     basisOfKinds: {

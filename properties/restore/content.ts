@@ -76,7 +76,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-17',
-    title: 'what a snapshot does not hold is missed by its users only, not by the restore',
+    title: 'a restore succeeds without the local files that a snapshot does not hold',
     clauses: ['S10'],
     basis: implied('Cluster Snapshot', 'external objects are not in a snapshot, and it can be restored all the same'),
     needs: ['localFiles'],

@@ -83,7 +83,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-4',
-    title: 'once a newer snapshot is finished the older one does not stay so',
+    title: 'the older snapshot expires once a newer one is finished',
     clauses: ['S06', 'S08'],
     basis: stated('Cluster Snapshot', 'a new snapshot replaces the older ones at once', 'S06'),
     basisOfKinds: { 'superseded job not marked': jobsAreMarked },

@@ -51,7 +51,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-17',
-    title: 'both images of a snapshot are of one moment: what the one knows the other knows too',
+    title: 'both images of a snapshot capture the same moment',
     clauses: ['S03', 'S10'],
     losesRows: ['needed data deleted'],
     basis: stated('Cluster Snapshot', 'all that a snapshot holds belongs to a single moment', 'S10'),

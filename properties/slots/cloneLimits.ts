@@ -23,7 +23,7 @@ export const cloneLimitLaws: readonly Property[] = [
     ...described,
     form: 'law',
     id: 'SC-10',
-    title: 'the time that a clone gets grows with its size, between a least and a greatest',
+    title: 'the timeout of a clone grows with its size, between a minimum and a maximum',
     clauses: ['R28'],
     basis: convention('TabletSchedCtx', 'a clone gets a second for every 5 MiB, within two limits'),
     questions: ({ cloneTimeoutMinMs, cloneTimeoutMaxMs }) =>

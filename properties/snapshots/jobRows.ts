@@ -33,7 +33,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-1',
-    title: 'a job moves along the documented states, and nothing becomes of one that is deleted or has failed',
+    title: 'a job follows the documented states, of which DELETED and ERROR are final',
     clauses: ['S09'],
     basis: implied(
       'View cluster snapshot job',

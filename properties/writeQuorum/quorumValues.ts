@@ -22,7 +22,7 @@ export const quorumValueProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-15',
-    title: 'a write_quorum in other letters means the same, wherever it is taken',
+    title: 'write_quorum is case-insensitive in all statements or in none',
     clauses: ['R04'],
     basis: convention('WriteQuorum', 'the letter case of a write_quorum is ignored in every statement'),
     form: 'eventually',
