@@ -18,6 +18,10 @@ inputs:
     default: 'true'
   deviations:
     description: For `certify`, a file of known deviations, or the name of a shipped list.
+  baseline:
+    description: For `certify`, the folder of a frontend that you ship. Only the failures count that it does not have.
+  old-bugs:
+    description: With `baseline`, the folder that keeps the other failures. Cache it between runs.
   time:
     description: The time limit, such as `90s` or `2h`. It is `5m`, unless `runs` is given or `certify` runs its fixed list.
   runs:
@@ -30,6 +34,9 @@ inputs:
     description: Parameters for each frontend, such as `release=3.5&confined`. The clock is virtual unless you add `clock=real`.
   report:
     description: The name of the report's folder and artifact. By default `tabletproof-comparison`, or `tabletproof-report` for `certify`.
+  upload:
+    description: Whether the report is uploaded as an artifact, `true` or `false`.
+    default: 'true'
 
 outputs:
   exit-code:
@@ -58,11 +65,15 @@ runs:
       shell: bash
       env:
         INPUTS: ${{ toJSON(inputs) }}
-      run: node "$GITHUB_ACTION_PATH/tools/action/main.js" run
+        MATRIX_SUFFIX: ${{ strategy.job-total > 1 && format('-{0}', strategy.job-index) || '' }}
+      # The runner cancels a step by signalling its shell alone.
+      run: exec node "$GITHUB_ACTION_PATH/tools/action/main.js" run
     - name: Keep the report
-      if: always() && steps.run.outputs.report != ''
+      if: always() && steps.run.outputs.artifact != ''
+      # A failed upload must not change the verdict.
+      continue-on-error: true
       uses: actions/upload-artifact@v7
       with:
-        name: ${{ steps.run.outputs.report }}
+        name: ${{ steps.run.outputs.artifact }}
         path: ${{ steps.run.outputs.report }}
         if-no-files-found: ignore

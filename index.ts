@@ -5,6 +5,7 @@
  * Every function, class and list here is used in one of the short programs of `examples/library/`, which run as they are:
  *
  * - `judge.ts`: a campaign against a system, and its report
+ * - `baseline.ts`: a campaign in which only the failures count that an earlier build lacks
  * - `scenario.ts`: a scenario of your own, and decisions that are taken otherwise
  * - `replay.ts`: recorded cases in a test
  * - `fastCheck.ts`: generated scenarios, clusters and commands in a property of your own
@@ -68,11 +69,13 @@ export {
   type ModelCommands,
   modelCommands,
   type Note,
+  type OldBugResult,
   type Progress,
   type PropertyResult,
   runCampaign,
   ScenarioArbitrary,
   type ScenarioOptions,
+  type StoredBug,
   type SubjectResult,
   subjectResults,
   TopologyArbitrary,
@@ -126,3 +129,4 @@ export { subjectNames, suites } from './properties/questions/index.ts';
 export { writeComparison } from './reports/comparison/folder.ts';
 export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';
 export { writeReport } from './reports/folder.ts';
+export { readOldBugs, writeOldBugs } from './reports/oldBugs/folder.ts';

@@ -12,6 +12,10 @@ export interface Config {
   readonly customProperties?: string;
   readonly clauses?: readonly string[];
   readonly deviations?: string;
+  /** An earlier build, named like `target`. Only the failures count that it lacks. */
+  readonly baseline?: string;
+  /** The folder that keeps the failures which the baseline has too. */
+  readonly oldBugs?: string;
   readonly conventions?: boolean;
   readonly reporters?: readonly ReporterName[];
   readonly profile?: ProfileName;

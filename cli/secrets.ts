@@ -45,10 +45,11 @@ function formsOf(secret: string): readonly string[] {
 
 /** A result in which nothing that the target said holds a secret: a system may repeat what it was told. */
 export function withoutSecrets(result: CampaignResult, redact: Redact): CampaignResult {
-  const { interrupted, setAside, remarks } = result;
+  const { interrupted, setAside, remarks, baseline } = result;
   return {
     ...result,
     target: redact(result.target),
+    ...(baseline && { baseline: baselineWithout(baseline, redact) }),
     ...(remarks === undefined ? {} : { remarks: remarks.map(redact) }),
     properties: result.properties.map((property) => propertyWithout(property, redact)),
     ...(setAside === undefined ? {} : { setAside: setAside.map((each) => counterexampleWithout(each, redact)) }),
@@ -70,6 +71,17 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
     counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
     ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
   };
+}
+
+function baselineWithout({ target, oldBugs }: NonNullable<CampaignResult['baseline']>, redact: Redact) {
+  return {
+    target: redact(target),
+    ...(oldBugs && { oldBugs: oldBugs.map((bug) => ({ ...bug, ...harmWithout(bug, redact) })) }),
+  };
+}
+
+function harmWithout({ harm }: Pick<Counterexample, 'harm'>, redact: Redact): Pick<Counterexample, 'harm'> {
+  return harm === undefined ? {} : { harm: { ...harm, symptoms: harm.symptoms.map(redact) } };
 }
 
 function propertyWithout(property: PropertyResult, redact: Redact): PropertyResult {
@@ -121,9 +133,7 @@ export function counterexampleWithout(given: Counterexample, redact: Redact): Co
     return { ...counterexample, evidence: { form: 'law', calls } };
   }
   const worst = counterexample.worst === undefined ? {} : { worst: witnessWithout(counterexample.worst, redact) };
-  const harm = counterexample.harm && {
-    harm: { ...counterexample.harm, symptoms: counterexample.harm.symptoms.map(redact) },
-  };
+  const harm = harmWithout(counterexample, redact);
   const transcript = given.transcript && { transcript: transcriptWithout(given.transcript, redact) };
   return { ...counterexample, evidence: witnessWithout(evidence, redact), ...worst, ...harm, ...transcript };
 }

@@ -2,6 +2,7 @@
 
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
+export { fits } from './campaign/earlier.ts';
 export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
 export {
   type AsyncModelCommands,
@@ -10,7 +11,16 @@ export {
   type ModelCommands,
   modelCommands,
 } from './campaign/modelRun/commands.ts';
-export type { CampaignOptions, Checkpoint, EarlierCase, Job, Pool, Progress, Shard } from './campaign/options.ts';
+export type {
+  CampaignOptions,
+  Checkpoint,
+  EarlierCase,
+  Job,
+  Pool,
+  Progress,
+  Shard,
+  StoredBug,
+} from './campaign/options.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/underway.ts';
@@ -90,6 +100,7 @@ export { minimize } from './shrinking/minimize.ts';
 export { triedWithDefaultTimings } from './shrinking/recovery/defaultTimings.ts';
 export { harmRank, measureHarm } from './shrinking/recovery/measure.ts';
 export { checked, failsOnSoundSystem } from './tolerating/accusations.ts';
+export { causeNames } from './tolerating/causes/causes.ts';
 export {
   type Deviations,
   holding,
@@ -113,5 +124,14 @@ export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/re
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
 export { type SubjectResult, subjectResults, subjectVerdicts } from './verdict/subjects.ts';
 export { addSkipped, addUnjudged, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
-export type { CampaignResult, Note, PropertyResult, SituationResult, Tally } from './verdict/types.ts';
-export { isUnfinished, situationsLacking } from './verdict/verdict.ts';
+export type {
+  CampaignResult,
+  Note,
+  OldBug,
+  OldBugResult,
+  PropertyResult,
+  SituationResult,
+  Tally,
+} from './verdict/types.ts';
+export { oldBugStatuses } from './verdict/types.ts';
+export { isPassing, isUnfinished, situationsLacking } from './verdict/verdict.ts';

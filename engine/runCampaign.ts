@@ -9,6 +9,7 @@ import { keep, shrinkFindings } from './campaign/shrinkFindings.ts';
 import { confirmAfresh, withSteppedJobs } from './campaign/stepped.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './campaign/underway.ts';
 import { work } from './campaign/work.ts';
+import { Baseline } from './comparing/index.ts';
 import { LiveSearch } from './realTime/liveScenarios.ts';
 import { interruption } from './running/execute.ts';
 import { isInDoubt } from './running/findings.ts';
@@ -24,10 +25,13 @@ import type { CampaignResult, Tally } from './verdict/types.ts';
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
   const gathered = nothingGathered();
-  const options = withSteppedJobs(bailing(tellingAccusations(fittedToTarget(given)), gathered), gathered);
+  const endMs = endAfter(given.timeLimitMs);
+  const fitted = bailing(tellingAccusations(fittedToTarget(given)), gathered);
+  const baseline = given.baseline && new Baseline(fitted, given.baseline, endMs);
+  const options = withSteppedJobs(baseline?.options ?? fitted, gathered);
   const { reference, resumed } = options;
   const tried = new Set<string>();
-  const underway = { options, judged: judgedOf(options), gathered, tried, endMs: endAfter(options.timeLimitMs) };
+  const underway = { options, judged: judgedOf(options), gathered, tried, endMs };
   if (resumed !== undefined) receive(underway, resumed.tally);
   const earlier = await tryEarlier(options, underway.endMs, gathered);
   const jobs = jobsOf(options);
@@ -39,11 +43,12 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
     addEarlier(gathered, earlier);
+    await baseline?.conclude(gathered, tried);
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
   await confirmAfresh(underway);
   await examineConfirmed(underway);
-  return resultOf(options, gathered, search?.account);
+  return baseline?.resultOf(gathered) ?? resultOf(options, gathered, search?.account);
 }
 
 /** Repeats what is in doubt, and shrinks what counts. Shrinking meets further failures, which are followed up in their turn. */

@@ -3,10 +3,9 @@ import type { CampaignResult, Counterexample } from '../engine/index.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
 import { isCustomId } from '../properties/custom/index.ts';
 import { checkOf } from '../properties/incidents.ts';
-import { type NamedTarget, needsPermission, replayCommand } from './namedTarget.ts';
+import { kitCommand, type NamedTarget, needsPermission, replayCommand } from './namedTarget.ts';
 import type { Session } from './recorded/sessions.ts';
 import { foldersOf, replayFileOf } from './report.ts';
-import { shellWord } from './shellWord.ts';
 import { type Cause, causesOf } from './story/causes.ts';
 import { type Story, storyOf } from './story/story.ts';
 
@@ -116,7 +115,7 @@ function commandsFor(
             line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
           },
         ]),
-    { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
+    { purpose: 'Keep it as a regression test', line: kitCommand(['promote', path]) },
   ];
 }
 

@@ -26,6 +26,7 @@ export function interimResult(options: CampaignOptions, standing: Standing): Cam
     commands,
     properties: listedOf(options, counterexamples).map((property) => interimProperty(property, counterexamples)),
     counterexamples,
+    ...(options.baseline && { baseline: { target: options.baseline.target } }),
   };
 }
 

@@ -4,6 +4,7 @@ import { cycleBlocks, cyclesIn } from './cycles.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
+import { oldBugBlocks, oldBugSections } from './oldBugs/sections.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
@@ -38,6 +39,7 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...interruption(result),
     ...sessionLines(result).map((line) => markdown(line)),
     ...newCauses(findings).flatMap(causeBlocks),
+    ...oldBugBlocks(oldBugSections(result), '##'),
     ...listBlocks('Unconfirmed', unconfirmedLines(result)),
     ...listBlocks('Notes', noteLines(result)),
     ...cycleBlocks(cyclesIn(result)),

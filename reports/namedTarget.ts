@@ -40,11 +40,20 @@ export function needsPermission({ target }: NamedTarget): boolean {
 export function replayCommand(path: string, named: NamedTarget): string {
   const { tune, faults, profile, customProperties } = named;
   const words = [
-    ...['npx', 'tabletproof', 'replay', path, '--target', named.target],
+    ...['replay', path, '--target', named.target],
     ...(tune === undefined ? [] : ['--tune']),
     ...(faults === undefined ? [] : ['--faults', faults]),
     ...(customProperties === undefined ? [] : ['--custom-properties', customProperties]),
     ...['--profile', profile],
   ];
-  return words.map(shellWord).join(' ');
+  return kitCommand(words);
 }
+
+/** A line for a shell that runs the kit. Reports are also read where it is not installed, and the name on npm is not ours. */
+export function kitCommand(words: readonly string[]): string {
+  return ['npx', '--no-install', 'tabletproof', ...words].map(shellWord).join(' ');
+}
+
+/** For the reader of a job's summary, in Markdown. */
+export const HOW_TO_REPLAY =
+  'The kit is not on npm. To run these commands, clone it, run `npm ci` there, and put the report and your build at the paths that they name.';

@@ -55,7 +55,7 @@ export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'mes
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes.
  */
-export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
+export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log' | 'baseline'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
   readonly verdict: CampaignResult['verdict'];
@@ -123,6 +123,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(result.reach === undefined ? {} : { reach: result.reach }),
     ...(result.overlaps && { overlaps: result.overlaps }),
     ...(result.branches === undefined ? {} : { branches: result.branches }),
+    ...(result.baseline && { baseline: result.baseline }),
     ...(result.list && { list: result.list }),
     ...(bailed === undefined ? {} : { bailed }),
     ...(leftOut === undefined ? {} : { leftOut }),

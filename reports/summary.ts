@@ -6,14 +6,20 @@ import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
 import { version } from './version.ts';
 
+const besideBaseline: Partial<Record<CampaignResult['verdict'], string>> = {
+  'no worse': 'no worse than the baseline',
+  violates: 'worse than the baseline',
+};
+
 /**
  * The verdict and what it rests on in one sentence, for example `conforms: 40 pass, 1 vacuous` or
  * `conforms with 2 known deviations: 39 pass, 2 known`.
  */
 export function verdictLine(
-  result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations' | 'setAside'>,
+  result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations' | 'setAside' | 'baseline'>,
 ): string {
   const { verdict, properties, deviations } = result;
+  if (result.baseline !== undefined) return `${besideBaseline[verdict] ?? verdict}: ${tally(properties)}`;
   const seen = (deviations?.known ?? []).filter((known) => known.seen).length;
   const notes = properties.flatMap((each) => each.notes ?? []).length;
   const unconfirmed = unconfirmedIn(result).length;
@@ -45,7 +51,8 @@ export function targetText(target: string): string {
 /** Who has judged what, and on which day in UTC, for example `2026-01-31: tabletproof 1.2.0 checked my scheduler`. */
 export function issueLine({ result, date }: Pick<Findings, 'result' | 'date'>): string {
   const day = date === undefined ? '' : `${date.toISOString().slice(0, 'YYYY-MM-DD'.length)}: `;
-  return `${day}tabletproof ${version} checked ${targetText(result.target)}`;
+  const against = result.baseline === undefined ? '' : ` against the baseline ${result.baseline.target}`;
+  return `${day}tabletproof ${version} checked ${targetText(result.target)}${against}`;
 }
 
 /** What was judged in one sentence: target, profile, seed and how much was run. */
@@ -77,7 +84,10 @@ function tally(properties: readonly PropertyResult[]): string {
 
 /** What went wrong with the run itself, and what it could not confirm, in sentences that may quote the target. */
 export function warningsOf(
-  result: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations'>,
+  result: Pick<
+    CampaignResult,
+    'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations' | 'baseline'
+  >,
 ): readonly string[] {
   const { verdict, bailed, interrupted, deviations } = result;
   const lacking =
@@ -85,7 +95,9 @@ export function warningsOf(
   const withdrawn = 'the finding that ended the search was withdrawn: for a verdict, run again without --bail';
   return [
     ...(bailed && verdict === 'unknown' ? [withdrawn] : []),
-    ...(interrupted === undefined ? [] : [`the target broke off: ${interrupted.message}`]),
+    ...(interrupted === undefined
+      ? []
+      : [`${result.baseline ? 'a build' : 'the target'} broke off: ${interrupted.message}`]),
     ...(lacking === 0
       ? []
       : [

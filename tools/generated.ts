@@ -17,7 +17,7 @@ import { fixtureSchema, lawSchema } from './schemas/fixtures.ts';
 import { lawTypesSchema } from './schemas/lawTypes.ts';
 import { partSchema } from './schemas/part.ts';
 import { recordingSchema } from './schemas/recording.ts';
-import { reportSchema } from './schemas/report.ts';
+import { oldBugSchema, reportSchema } from './schemas/report.ts';
 import { scenarioSchema } from './schemas/scenario.ts';
 import { stdioAnswerSchema } from './schemas/stdioAnswer.ts';
 import { stdioRequestSchema } from './schemas/stdioRequest.ts';
@@ -55,6 +55,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   fixtureSchema,
   lawSchema,
   lawTypesSchema,
+  oldBugSchema,
   partSchema,
   recordingSchema,
   reportSchema,

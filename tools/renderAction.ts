@@ -6,10 +6,16 @@ const steps = `1. It installs Node.js 22, which stays on the \`PATH\` for the re
 2. It checks the inputs, and names each one that is missing or wrong. The contents of files are checked in step 4, before a frontend starts.
 3. It installs and builds the kit in the action's own folder. Your repository needs no \`package.json\`.
 4. It runs the kit, which writes the job summary and annotations. The step fails unless the [exit code](commands.md#exit-codes) is 0, or 3 with \`fail-on-change: false\`.
-5. It uploads the report, also after a failure. If a workflow uses the action more than once, give each use its own \`report\`.`;
+5. It uploads the report, also after a failure or a cancellation. A failed upload does not fail the job.
+
+In a matrix, the default name of the artifact ends with the index of the job. If a workflow uses the action in several places, give each its own \`report\`.
+GitHub Enterprise Server does not support this version of \`upload-artifact\`: set \`upload: false\`, and upload the folder yourself.`;
 
 const runner = `The runner needs Linux, and [a JDK, memory and disk](machine.md) for the frontend. The action needs no permissions and no secrets of yours.
 It changes no setting of the system, so on Ubuntu 24.04 the frontend is [confined](frontendTarget.md#what-runs-on-your-machine) only if an earlier step allows namespaces.
+
+Build in StarRocks' development image, but run the action outside it. Node.js 22 cannot start in \`dev-env-centos7\`, whose glibc is too old.
+\`dev-env-ubuntu\` lacks \`ip\` and the right to make namespaces, so a frontend would run unconfined there. Both facts are from the images' Dockerfiles.
 
 Artifacts lose their files' permissions. To pass a frontend from one job to another, pack it with \`tar\`.`;
 

@@ -7,6 +7,7 @@ import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
 import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
+import { changedStatuses, oldBugSections } from '../../reports/oldBugs/sections.ts';
 import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
@@ -49,7 +50,9 @@ export interface Printing extends Verbosity {
 export function certificateText(findings: Findings, printing: Printing): string {
   const { result } = findings;
   const { colors, verbose, quiet } = printing;
-  const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[result.verdict];
+  const paint = { conforms: colors.green, 'no worse': colors.green, violates: colors.red, unknown: colors.yellow }[
+    result.verdict
+  ];
   if (quiet && !verbose)
     return inert(paint(colors.bold(plain(`${verdictLine(result)} on ${targetText(result.target)}`))));
   const notes = [
@@ -62,6 +65,9 @@ export function certificateText(findings: Findings, printing: Printing): string 
     paragraph(sessionLines(result, verbose)),
     ...newCauses(findings).map((cause, nth) =>
       failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors),
+    ),
+    ...oldBugSections(result, verbose ? undefined : changedStatuses).map(({ title, lines }) =>
+      [colors.bold(title), ...lines.map((line) => `  ${wrapped(line, 4)}`)].join('\n'),
     ),
     verbose ? alignedTable(columns, result.properties.map(cells)) : '',
     ...notes.map(paragraph),

@@ -27,6 +27,8 @@ export const ofItsTarget: ReadonlySet<string> = new Set([
   'tune',
   'without',
   'deviations',
+  'baseline',
+  'oldBugs',
 ]);
 
 /** Often a variable that was not set. To take the default would certify the reference in the place of the user's system. */

@@ -7,10 +7,12 @@ import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.
 import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
+import { replayedDeviations } from '../../fixtures/deviations/replayed.ts';
 import { shippedDeviations, shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
-import { profiles } from '../../model/profile.ts';
+import { profileNamed, profiles } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import { isRelease } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
@@ -54,8 +56,53 @@ export function givenDeviations({ deviations: name }: DeviationOptions): Deviati
   return name === undefined ? undefined : readDeviations(fileOf(name));
 }
 
+/** What holds for a target once it is open. */
+export interface Listing extends Pick<DeviationOptions, 'conventions'> {
+  readonly deviations: Deviations | undefined;
+  /** What the user must know of how the list was made. */
+  readonly remarks: readonly string[];
+}
+
+/**
+ * The list by which a target is judged. Beside a baseline it only says what the target cannot do, and whether the conventions of StarRocks bind it.
+ *
+ * @param given what `--deviations` names; nothing is added to that.
+ * @throws TargetError when a frontend breaks off while known bugs are replayed on it.
+ */
+export async function listingFor(
+  target: OpenTarget,
+  given: Deviations | undefined,
+  options: DeviationOptions & ProfileOptions,
+): Promise<Listing> {
+  const list = given ?? pickedDeviations(target, options);
+  if (list === undefined) return { deviations: undefined, remarks: [] };
+  if (target.baseline !== undefined) {
+    const isOfRelease = list.deviations.some(({ habit }) => habit !== undefined);
+    return { deviations: { ...list, deviations: [] }, remarks: [], ...(isOfRelease && { conventions: true }) };
+  }
+  const more = given === undefined ? await replayedOn(target, list, options) : [];
+  const remarks = [...new Set(more.map(({ habit }) => habit))].map(
+    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${target.release}`,
+  );
+  return {
+    deviations: listFor(target.adapter.target, { ...list, deviations: [...list.deviations, ...more] }),
+    remarks,
+  };
+}
+
+async function replayedOn(
+  target: OpenTarget,
+  { deviations: listed }: Deviations,
+  { profile }: ProfileOptions,
+): Promise<readonly KnownDeviation[]> {
+  const { adapter, configItemsOfMain: configItems = new Set<string>() } = target;
+  const release = profileNamed(target.release ?? '');
+  if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return [];
+  return replayedDeviations({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed });
+}
+
 /** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */
-export function pickedDeviations(
+function pickedDeviations(
   { release, configItemsOfMain = new Set() }: OpenTarget,
   options: DeviationOptions & ProfileOptions,
 ): Deviations | undefined {
@@ -117,13 +164,18 @@ export function knowledgeOf(
   now: Date,
 ): Knowledge {
   if (deviations === undefined) return { isKnown: () => false, judge: (result) => result };
-  const today = now.toISOString().slice(0, 'YYYY-MM-DD'.length);
+  const today = dayOf(now);
   const known = holding(deviations, capabilities, today);
   return {
     known,
     isKnown: (property, kind) => isTolerated(known, { property, kind }),
     judge: (result, complete) => judgedWithList(result, deviations, { today, complete, capabilities }),
   };
+}
+
+/** The day in UTC, as `YYYY-MM-DD`. */
+export function dayOf(now: Date): string {
+  return now.toISOString().slice(0, 'YYYY-MM-DD'.length);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isAmong } from '../../engine/comparing/index.ts';
 import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { fixedBugs } from '../../fixtures/fixedBugs.ts';
@@ -17,7 +18,7 @@ import { judgedIn, type Only } from '../selecting.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type Watching, watchCampaign } from './campaign.ts';
 import type { Verbosity } from './certificate.ts';
-import { type DeviationOptions, draftingFor, type Knowledge, knownToDraft, writeFound } from './deviations.ts';
+import { type DeviationOptions, dayOf, draftingFor, type Knowledge, knownToDraft, writeFound } from './deviations.ts';
 import { printSoFar } from './publish.ts';
 import type { Recorder } from './recorder.ts';
 import { sightingsOn } from './sightings.ts';
@@ -45,6 +46,8 @@ export interface Circumstances {
   readonly knowledge: Knowledge;
   readonly recorder: Recorder | undefined;
   readonly named: NamedTarget;
+  readonly remarks?: readonly string[];
+  readonly oldBugs?: CampaignOptions['oldBugs'];
   /** When the command began, as `performance.now()` counts. */
   readonly startMs: number;
 }
@@ -53,7 +56,7 @@ export interface Circumstances {
 export async function judge(
   opened: OpenTarget,
   options: JudgeOptions,
-  { division, knowledge, recorder, named, startMs }: Circumstances,
+  { division, knowledge, recorder, named, startMs, oldBugs, remarks = [] }: Circumstances,
   io: Context,
 ): Promise<CampaignResult> {
   const { stderr } = io;
@@ -65,7 +68,12 @@ export async function judge(
   });
   const untried: string[] = [];
   const showable = (result: CampaignResult): CampaignResult =>
-    sightings.withLog(withoutSecrets(withRemarks(result, [...untried, ...(target.remarks?.() ?? [])]), target.redact));
+    sightings.withLog(
+      withoutSecrets(
+        withRemarks(result, [...remarks, ...(result.remarks ?? []), ...untried, ...(target.remarks?.() ?? [])]),
+        target.redact,
+      ),
+    );
   let soFar: CampaignResult | undefined;
   let saved: CampaignResult | undefined;
   const save = (result: CampaignResult): void => {
@@ -97,14 +105,24 @@ export async function judge(
     const { isKnown } = knowledge;
     const drafting = draftingFor(target);
     const known = knowledge.known ?? knownToDraft(options, drafting);
-    const campaign = { ...campaignOptions(options, target, startMs), isKnown, known };
+    const { baseline } = target;
+    const today = dayOf(io.now?.() ?? new Date());
+    const campaign = {
+      ...campaignOptions(options, target, startMs),
+      ...(baseline === undefined ? { isKnown, known } : { baseline, oldBugs, today }),
+    };
     // A draft of deviations says after how many drawn runs each one shows.
     const remembers = options.history !== false && options.writeDeviations === undefined;
-    const judged = { target: target.redact(target.adapter.target), profile: campaign.profile.name, isKnown };
-    const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
-    earlier.push(...fixedBugsFor(target, options));
     // The first finding replaces the report.
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
+    const wasOld = (property: string, kind: string): boolean => isAmong(last?.tolerated ?? [], { property, kind });
+    const judged = {
+      target: target.redact(target.adapter.target),
+      profile: campaign.profile.name,
+      isKnown: baseline ? wasOld : isKnown,
+    };
+    const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
+    earlier.push(...fixedBugsFor(target, options));
     const result = await watchCampaign(
       {
         ...campaign,

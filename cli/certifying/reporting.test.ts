@@ -148,7 +148,7 @@ describe('the terminal', () => {
     });
     expect(status).toBe(78);
     expect(stdout).toContain('DU-1: acknowledged load is gone');
-    expect(stdout).not.toContain('npx tabletproof replay');
+    expect(stdout).not.toContain('tabletproof replay');
   });
 
   test('--list says why something would not be judged, and leaves the report alone', async () => {

@@ -33,7 +33,8 @@ describe('certify', () => {
     const mutant = ['--target', 'memory:checker-skips-tablets', ...drawn];
     const certified = await tabletproof(['certify', ...mutant, '--out', out]);
     expect(certified.code).toBe(1);
-    const line = /^ {2}npx tabletproof (replay .*)$/m.exec(certified.out.replaceAll('\\\n', ''))?.[1] ?? '';
+    const line =
+      /^ {2}npx --no-install tabletproof (replay .*)$/m.exec(certified.out.replaceAll('\\\n', ''))?.[1] ?? '';
     const words = [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '');
     expect(await tabletproof([...words])).toMatchObject({ code: 1, out: expect.stringMatching(/^fail /m) });
     expect(await tabletproof(['replay', words[1] ?? ''])).toMatchObject({

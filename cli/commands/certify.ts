@@ -1,18 +1,19 @@
 import type { Command } from 'commander';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
-import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
+import { writeOldBugs } from '../../reports/oldBugs/folder.ts';
+import { type BaselineOptions, givenOldBugs, openWithBaseline, withBaseline } from '../certifying/baseline.ts';
 import { withConfigFile } from '../certifying/configFile.ts';
 import {
   expectWritable,
   givenDeviations,
   knowledgeOf,
   leavingOut,
-  pickedDeviations,
+  listingFor,
   promisedBy,
   withDeviations,
 } from '../certifying/deviations.ts';
@@ -44,6 +45,7 @@ import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
 type CertifyOptions = ReportingOptions &
   TargetOptions &
+  BaselineOptions &
   JudgeOptions &
   DivisionOptions &
   CustomOptions &
@@ -66,7 +68,7 @@ export function defineCertify(command: Command, context: Context): void {
 /** Adds the options of `certify`, which are also the keys of the configuration file. */
 export function withCertifyOptions(command: Command): Command {
   withDeviations(withDivision(withTime(withSelection(withDrawing(withProfile(withTarget(command)))))));
-  withConfigFile(withCustomProperties(command))
+  withConfigFile(withCustomProperties(withBaseline(command)))
     .option('--list', 'say what would be checked on this target, and why the rest would not; run no scenario')
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first')
@@ -80,6 +82,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   expectReportFolder(given.out);
   expectWritable(given);
   expectWholeSearch(given);
+  const oldBugs = givenOldBugs(given);
   const listed = givenDeviations(given);
   const promised = promisedBy(listed, given, isGiven('profile'));
   const listener = spec.isRecorded ? startRecorder(given.out) : undefined;
@@ -99,7 +102,9 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   };
   const wishes = { ...(await wishesOf(given, context.env)), ...known };
   try {
-    const target = await openTarget(spec, promised.profile, given.allowDestructive === true, wishes);
+    const target = await (given.baseline === undefined
+      ? openTarget(spec, promised.profile, given.allowDestructive === true, wishes)
+      : openWithBaseline(given.baseline, promised, wishes, context.env));
     try {
       // What a stepped target has shown can be had again.
       const recorder = target.adapter.stepping === undefined ? listener : undefined;
@@ -116,8 +121,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         return exits.conforms;
       }
       if (!given.quiet) forecastLines(target, inSuites(judgedIn(suite, options), suite)).forEach(note);
-      const list = listed ?? pickedDeviations(target, options);
-      const deviations = list && listFor(target.adapter.target, list);
+      const { deviations, remarks, ...binding } = await listingFor(target, listed, options);
+      if (!given.quiet) remarks.forEach(note);
       const knowledge = knowledgeOf(
         leavingOut(deviations, options),
         target.adapter.capabilities,
@@ -125,14 +130,21 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       );
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
-      const judged = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
+      const judged = await judge(
+        target,
+        { ...options, ...binding },
+        { division, knowledge, recorder, named, startMs, oldBugs, remarks },
+        context,
+      );
       const result = { ...judged, ...left, ...fromList };
       const told = {
         custom: options.custom,
         evidence: await evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,
       };
-      return division.finish(await publish({ result, named, recording: recorder?.path, ...told }, options, context));
+      const code = await publish({ result, named, recording: recorder?.path, ...told }, options, context);
+      if (given.oldBugs !== undefined) writeOldBugs(given.oldBugs, result);
+      return division.finish(code);
     } finally {
       await target.close();
     }

@@ -35,6 +35,11 @@ export function isFrontend({ name }: TargetSpec): boolean {
   return name.startsWith('frontend:');
 }
 
+/** Whether it is a frontend that waits for no person, and so can run in another thread. */
+export function fitsThread({ name }: TargetSpec): boolean {
+  return /^frontend:(?!.*[?&](debug|keep)\b)/.test(name);
+}
+
 /** The builds that a command has started. */
 export class Builds {
   readonly #profile: Profile;
@@ -60,7 +65,7 @@ export class Builds {
 
   /** Starts two. Of two frontends, the base gets another thread if there is a core for it. */
   openBoth(base: TargetSpec, target: TargetSpec, env: Io['env']): Promise<[Adapter, Adapter]> {
-    if (usableCores() < 2 || ![base, target].every(({ name }) => /^frontend:(?!.*[?&](debug|keep)\b)/.test(name)))
+    if (usableCores() < 2 || ![base, target].every(fitsThread))
       return Promise.all([this.open(base, 'base'), this.open(target, 'target')]);
     const { terminal: _, ...wishes } = this.#wishesFor(base, 'base');
     this.#cores = coresForTwo();

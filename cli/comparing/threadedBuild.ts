@@ -2,7 +2,7 @@ import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
 import { steppedRefusalOf } from '../../adapters/frontend/virtualTime/refusals.ts';
 import { readSeedCorpus } from '../../adapters/frontend/virtualTime/seedCorpus.ts';
-import type { RemoteAdapter } from '../../engine/comparing/index.ts';
+import type { RemoteAdapter, ReplaysElsewhere } from '../../engine/comparing/index.ts';
 import { UsageError } from '../errors.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import type { BuildOrder, Reply } from '../threads/buildOrders.ts';
@@ -29,7 +29,7 @@ export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
   };
 }
 
-async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter> {
+async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter & ReplaysElsewhere> {
   const beganMs = performance.now();
   const { switches, ...described } = valueIn(await thread.run('openBuild', order));
   const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
@@ -45,6 +45,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
       switches,
       seeds: readSeedCorpus,
     },
+    replay: async (replay) => valueIn(await thread.run('replayOnBuild', replay)),
     execute: async (execution) => valueIn(await thread.run('executeOnBuild', execution)),
   };
 }

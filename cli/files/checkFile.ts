@@ -14,6 +14,7 @@ import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
 import { readRecording } from '../../operators/pasted/recording.ts';
 import { readRecordedBase } from '../../reports/comparison/recordedBase.ts';
+import { oldBugFile } from '../../reports/oldBugs/folder.ts';
 import { plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
@@ -65,6 +66,7 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
   if (kind === 'tabletproof-accepted') return checkYaml(path, text, options);
+  if (kind === 'tabletproof-old-bug') return checkedAs(oldBugFile, text, 'old bug');
   if (kind === 'tabletproof-comparison')
     return checkedAs({ parse: parseJson, check: checkComparisonForm }, text, 'comparison');
   if (kind === 'tabletproof-explanation')

@@ -50,14 +50,17 @@ export interface Division {
   finish(code: number): number;
 }
 
+const undivided: Division = { isPart: false, run: runCampaign, finish: (code) => code };
+
 /** @throws UsageError when the options ask for something that the target does not allow. */
 export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Options, io: Io): Division {
+  if (target.baseline !== undefined) return undivided;
   if (options.shard !== undefined) expectDivisible('--shard', target);
   const threads = threadsFor(spec, target, options, io);
   if (target.recording === undefined) return divided(spec, target, threads, options, io);
   if (options.resume === true)
     throw new UsageError('--resume has no use with a recording, which is always checked as a whole');
-  return { isPart: false, run: runCampaign, finish: (code) => code };
+  return undivided;
 }
 
 /** Code of the user's own is started several times only on request: two copies might want the same port or file. */

@@ -12,6 +12,8 @@ import type { Terminal } from '../progress.ts';
 /** A target that is ready to be judged. */
 export interface OpenTarget {
   readonly adapter: Adapter;
+  /** The build on which its failures are replayed. */
+  readonly baseline?: Adapter;
   /** Takes the secrets of the connection out of whatever the target said. */
   readonly redact: Redact;
   /** The value of `--target` for a replay, where that must say more than the user has written. */

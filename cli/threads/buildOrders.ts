@@ -5,7 +5,14 @@ import {
   TargetError,
   UnreliableError,
 } from '../../adapters/adapter.ts';
-import { type Execution, type ExecutionOrder, execute } from '../../engine/comparing/index.ts';
+import {
+  type Execution,
+  type ExecutionOrder,
+  execute,
+  type Replayed,
+  type ReplayOrder,
+  replayAsOrdered,
+} from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -49,6 +56,11 @@ export function openBuild({ target, env, profile, wishes, cores }: BuildOrder): 
 /** Runs a scenario on it. */
 export function executeOnBuild(order: ExecutionOrder): Promise<Reply<Execution>> {
   return replyOf(({ adapter }) => execute(adapter, order));
+}
+
+/** Runs a scenario on it, and gives only the failures. */
+export function replayOnBuild(order: ReplayOrder): Promise<Reply<Replayed>> {
+  return replyOf(({ adapter }) => replayAsOrdered(adapter, order));
 }
 
 /** Lists its code. */

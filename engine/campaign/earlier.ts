@@ -1,9 +1,8 @@
-import * as fc from 'fast-check';
 import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import { type Answered, untriedRemarks } from '../running/checker/pauses.ts';
 import { interruption, runAsync, runSync } from '../running/execute.ts';
-import { judgeLaw } from '../running/laws.ts';
+import { askAgain } from '../running/laws.ts';
 import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import { identityOf } from '../scenarios/edits.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
@@ -22,7 +21,7 @@ export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaig
   const untilMs = fairEnd(endMs, 3);
   again.interrupted = await interruption(async () => {
     for (const each of options.earlier ?? [])
-      if ('calls' in each) await askAgain(options, each.property, each.calls, again);
+      if ('calls' in each) await tryLaw(options, each.property, each.calls, again);
     for (const scenario of scenariosOf(options))
       if (!isOver(untilMs) && !campaign.bailed) await runAgain(options, scenario, again, untilMs);
   });
@@ -37,7 +36,7 @@ export function addEarlier(gathered: Gathered, again: Gathered): void {
   gathered.interrupted ??= again.interrupted;
 }
 
-async function askAgain(
+async function tryLaw(
   options: CampaignOptions,
   id: string,
   calls: readonly LawCall[],
@@ -45,7 +44,7 @@ async function askAgain(
 ): Promise<void> {
   const law = lawsOf(options).find((each) => each.id === id);
   if (law === undefined || counterexamples.some(({ property }) => property === id)) return;
-  const asked = judgeLaw({ ...law, questions: () => fc.constant(calls) }, options.adapter, options.profile, 0, 1);
+  const asked = askAgain(law, calls, options.adapter, options.profile, options.triage);
   // Questions from a file may make no sense any more, which says nothing about the target.
   const counterexample = (await asked.catch(() => undefined))?.counterexample;
   if (counterexample === undefined) return;
@@ -63,7 +62,8 @@ function scenariosOf(options: CampaignOptions): readonly Scenario[] {
   return adapter.capabilities.has('virtualTime') ? distinct : distinct.slice(0, MOST_IN_REAL_TIME);
 }
 
-function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
+/** Whether the target can run a stored scenario. */
+export function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
   // A stepped system can have a neighbour in its bucket, or none.
   const free = adapter.stepping && { neighbour: undefined };
   const shape = ({ backends, sharedData }: Topology): string =>
@@ -75,17 +75,18 @@ function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
 
 async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gathered, untilMs: EndMs): Promise<void> {
   const { adapter } = options;
-  const judge = judgeOf(options, judgedOf(options));
   const [source] = (options.earlier ?? []).flatMap((each) =>
     'scenario' in each && each.scenario === scenario ? (each.source ?? []) : [],
   );
+  const played = { scenario, run: 0, ...(source !== undefined && { source }) };
+  const followed = options.triage?.follow(played);
+  const judge = followed?.judge ?? judgeOf(options, judgedOf(options));
   const steps: Answered[] = [];
   if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
   else await runAsync(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
   for (const remark of untriedRemarks(source ?? 'an earlier counterexample', steps)) options.onUntried?.(remark);
-  for (const failure of judge.failures) {
-    const found = { failure, scenario, run: 0, ...(source !== undefined && { source }) };
-    const hasComeAgain = options.earlier?.some(({ property }) => property === failure.property) === true;
+  for (const found of (await followed?.newFailures()) ?? judge.failures.map((failure) => ({ failure, ...played }))) {
+    const hasComeAgain = options.earlier?.some(({ property }) => property === found.failure.property) === true;
     keep(options, again, hasComeAgain ? found : asDoubted(options, found));
   }
 }

@@ -1,9 +1,11 @@
 import type * as fc from 'fast-check';
 import type { Adapter, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
 import type { OwnCommand, Scenario } from '../../model/scenario.ts';
+import type { Judge } from '../running/checker/judge.ts';
 import type { Counterexample, Finding, Found } from '../running/findings.ts';
+import type { Excusing } from '../running/laws.ts';
 import type { Campaign } from '../tolerating/terms.ts';
-import type { Tally } from '../verdict/types.ts';
+import type { OldBug, Tally } from '../verdict/types.ts';
 
 /** What a campaign is told to do. */
 export interface CampaignOptions extends Campaign {
@@ -29,6 +31,14 @@ export interface CampaignOptions extends Campaign {
   readonly reference?: SyncAdapter;
   /** Whether a property is known to fail in this way; what is known is not shrunk. */
   readonly isKnown?: (property: string, kind: string) => boolean;
+  /** An earlier build whose runs repeat. Each failure is replayed on it, and counts only if it does not fail alike there. */
+  readonly baseline?: Adapter | undefined;
+  /** With a baseline: the old bugs of earlier runs, from `readOldBugs`. Old failures are shrunk and measured only if this is given. */
+  readonly oldBugs?: readonly StoredBug[] | undefined;
+  /** The day on which those are seen, as `YYYY-MM-DD`; today in UTC when absent. */
+  readonly today?: string;
+  /** Made by the campaign itself, from `baseline`. */
+  readonly triage?: Triage;
   /** What earlier runs have found; it is tried before anything is drawn. */
   readonly earlier?: readonly EarlierCase[];
   /** Told of each of those that has proved nothing, and why. */
@@ -107,3 +117,14 @@ export type EarlierCase = { readonly property: string } & (
   | { readonly scenario: Scenario; readonly source?: string }
   | { readonly calls: readonly LawCall[] }
 );
+
+/** An old bug, with what shows it. */
+export interface StoredBug extends OldBug {
+  readonly evidence: { readonly scenario: Scenario } | { readonly calls: readonly LawCall[] };
+}
+
+/** Keeps the failures that a baseline has too away from a campaign. */
+export interface Triage extends Excusing {
+  /** Called before a scenario runs. Once its judge has seen the run, `newFailures` gives those that are not old, already shrunk. */
+  follow(played: Omit<Found, 'failure'>): { readonly judge: Judge; newFailures(): Promise<readonly Found[]> };
+}

@@ -88,14 +88,14 @@ export function scenariosEnd(underway: Underway): EndMs {
   return underway.gathered.bailed ? 0 : endByTime(underway);
 }
 
-/** What has failed needs time to be run again and shortened, unless it is known or in doubt. */
+/** What has failed needs time to be run again and shortened, unless it is known, in doubt, or was shrunk against a baseline. */
 function endByTime(underway: Underway): EndMs {
   const { options, gathered, tried } = underway;
   const endMs = shrinkingEnd(underway);
   const { adapter, reference, timeLimitMs = 0 } = options;
   const isWaiting = (found: Found): boolean =>
     isWorthShrinking(options, found) && tried?.has(findingKey(found.failure)) !== true;
-  if ([...gathered.found.values()].some(isWaiting)) {
+  if (options.triage === undefined && [...gathered.found.values()].some(isWaiting)) {
     const clock = reference === undefined ? 'virtualTime' : 'realTime';
     const share = SHARE_FOR_SHRINKING[adapter.stepping ? 'stepped' : clock];
     return endMs - Math.min(MOST_FOR_SHRINKING_MS[adapter.mode], share * timeLimitMs);
@@ -217,7 +217,8 @@ export async function play(
 ): Promise<Judge> {
   const { scenario } = played;
   underway.options.onScenario?.();
-  const judge = judgeOf(underway.options, underway.judged);
+  const followed = underway.options.triage?.follow(played);
+  const judge = followed?.judge ?? judgeOf(underway.options, underway.judged);
   const steps: Answered[] = [];
   const note = notingIn(steps);
   const weigh = weighing(underway.options, underway.gathered);
@@ -232,7 +233,7 @@ export async function play(
   };
   const end = (): void => {
     underway.gathered.runs += isFurther ? 0 : 1;
-    gather(underway, played, judge, steps, weigh);
+    gather(underway, played, followed === undefined ? judge : { ...judge, failures: [] }, steps, weigh);
   };
   try {
     if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
@@ -242,6 +243,8 @@ export async function play(
     throw error;
   }
   end();
+  if (followed !== undefined)
+    for (const found of await followed.newFailures()) keep(underway.options, underway.gathered, found);
   return judge;
 }
 

@@ -50,11 +50,14 @@ async function askAbout({ options, gathered, endMs }: Underway, id: string, samp
   const laws = lawsOf(options);
   const law = laws.find((each) => each.id === id);
   if (law === undefined) throw new RangeError(`the campaign has no law ${id}`);
-  const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samples, endMs);
+  const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samples, endMs, options.triage);
   gathered.exercised.set(id, result.exercised);
   const results = [result];
-  for (const essence of result.counterexample === undefined ? [] : essenceOf(law))
-    results.push(await judgeLaw(essence, options.adapter, options.profile, options.seed, samples, endMs));
+  const mayBeBroken = result.counterexample !== undefined || options.triage !== undefined;
+  for (const essence of mayBeBroken ? essenceOf(law) : [])
+    results.push(
+      await judgeLaw(essence, options.adapter, options.profile, options.seed, samples, endMs, options.triage),
+    );
   for (const broken of results.flatMap(({ counterexample }) => counterexample ?? [])) {
     const counterexample = checked(options, broken);
     gathered.counterexamples.push(counterexample);

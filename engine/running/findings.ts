@@ -94,6 +94,7 @@ export const tolerationRules = [
   'unconfirmed',
   'known deviation',
   'subject not judged',
+  'baseline',
 ] as const;
 
 /** The rule that has applied to a failure. */

@@ -15,6 +15,11 @@ export interface LawResult {
   readonly unanswered?: string;
 }
 
+/** Lets the search for a wrong answer go on past those that an earlier build gives too. */
+export interface Excusing {
+  isOldAnswer(law: LawProperty, calls: readonly LawCall[], broken: Counterexample): Promise<boolean>;
+}
+
 interface Asked {
   readonly calls: readonly LawCall[];
   readonly answers: readonly unknown[];
@@ -29,6 +34,7 @@ export async function judgeLaw(
   seed: number,
   most: number,
   endMs: EndMs = never,
+  excusing?: Excusing,
 ): Promise<LawResult> {
   const samples = Math.min(most, property.samples ?? most);
   let exercised = 0;
@@ -41,8 +47,10 @@ export async function judgeLaw(
       try {
         const asked = await ask(property, adapter, profile, calls);
         exercised += 1;
-        if (asked !== undefined) wrong = asked;
-        return asked === undefined;
+        if (asked === undefined || (await excusing?.isOldAnswer(property, calls, counterexampleOf(property, asked))))
+          return true;
+        wrong = asked;
+        return false;
       } catch (error) {
         broken = error;
         return true;
@@ -58,6 +66,17 @@ export async function judgeLaw(
     ...(interrupted === undefined ? {} : { interrupted }),
     ...(unanswered === undefined ? {} : { unanswered }),
   };
+}
+
+/** Asks exactly these questions. */
+export function askAgain(
+  law: LawProperty,
+  calls: readonly LawCall[],
+  adapter: Adapter,
+  profile: Profile,
+  excusing?: Excusing,
+): Promise<LawResult> {
+  return judgeLaw({ ...law, questions: () => fc.constant(calls) }, adapter, profile, 0, 1, never, excusing);
 }
 
 async function ask(

@@ -1,6 +1,6 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import { properties as catalog } from '../../properties/catalog.ts';
-import type { Counterexample } from '../running/findings.ts';
+import { type Counterexample, type Finding, findingKey } from '../running/findings.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import type {
@@ -66,6 +66,17 @@ function withUnansweredLaws(
   const isUnanswered = ({ id, verdict }: PropertyResult): boolean =>
     verdict === 'unknown' && catalog.some((each) => each.id === id && each.form === 'law');
   return properties.map((each) => (isUnanswered(each) ? { unable: ['laws'], ...each } : each));
+}
+
+/** Judges a campaign again, without the failures that its baseline has too. */
+export function judgedWithBaseline(result: CampaignResult, old: readonly Finding[]): CampaignResult {
+  const keys = new Set(old.map(findingKey));
+  const counterexamples = result.counterexamples.map(
+    (each): Counterexample =>
+      keys.has(findingKey(each)) ? { ...each, tolerated: true, toleratedBy: { rule: 'baseline' } } : each,
+  );
+  const properties = result.properties.map((each) => tolerated(each, counterexamples, []));
+  return { ...result, verdict: overallVerdict({ ...result, properties }), properties, counterexamples };
 }
 
 function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {

@@ -1,14 +1,15 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { RowKind } from '../../properties/rowKinds.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, Finding, Found, LastingHarm } from '../running/findings.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { OverlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
 export interface CampaignResult {
-  readonly verdict: 'conforms' | 'violates' | 'unknown';
+  /** With a baseline, and only then, `no worse` takes the place of `conforms`. */
+  readonly verdict: 'conforms' | 'no worse' | 'violates' | 'unknown';
   readonly target: string;
   readonly profile: string;
   readonly seed: number;
@@ -34,6 +35,8 @@ export interface CampaignResult {
   readonly branches?: { readonly reached: number; readonly total: number };
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
+  /** The build on which failures were replayed, and what became of the stored old bugs, if any were kept. */
+  readonly baseline?: { readonly target: string; readonly oldBugs?: readonly OldBugResult[] };
   /** How much of a recorded session was read and judged; absent for other targets. */
   readonly session?: SessionAccount;
   /** A finding has ended the search, as `bail` asks. Such a run never conforms. */
@@ -44,6 +47,25 @@ export interface CampaignResult {
   readonly remarks?: readonly string[];
   /** The file beside the report that has the log of the system. */
   readonly log?: string;
+}
+
+/** The failures of one property and kind that a target shares with its baseline. Days are written as `YYYY-MM-DD`. */
+export interface OldBug extends Finding {
+  readonly firstSeen: string;
+  readonly lastSeen: string;
+  /** The day since which its fixture passes. */
+  readonly goneSince?: string;
+  readonly harm?: LastingHarm;
+  /** Shrinking its fixture has come to an end. */
+  readonly isShrunk?: true;
+}
+
+/** What a run can show of an old bug, in the order of reports. One that is `back` had been gone. */
+export const oldBugStatuses = ['first seen', 'back', 'gone', 'seen', 'not tried'] as const;
+
+/** An old bug after a run. */
+export interface OldBugResult extends OldBug {
+  readonly status: (typeof oldBugStatuses)[number];
 }
 
 export interface PropertyResult {

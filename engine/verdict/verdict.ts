@@ -1,20 +1,28 @@
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import type { CampaignResult, SituationResult } from './types.ts';
 
-type Grounds = Pick<CampaignResult, 'properties' | 'bailed' | 'setAside' | 'situations' | 'deviations'>;
+type Grounds = Pick<
+  CampaignResult,
+  'properties' | 'bailed' | 'setAside' | 'situations' | 'deviations' | 'baseline' | 'interrupted'
+>;
 
 /**
  * The verdict of a campaign, with or without known deviations. A certificate needs every MUST that is not tolerated to pass, and a list
- * that excuses everything is none: one MUST has to pass, or one SHOULD where only those were chosen.
+ * that excuses everything is none: one MUST has to pass, or one SHOULD where only those were chosen. Beside a baseline, one
+ * whose failures are all old will do.
  */
 export function overallVerdict(result: Grounds): CampaignResult['verdict'] {
   const { properties, deviations } = result;
   if (properties.some(({ verdict, tolerated }) => verdict === 'fail' && tolerated !== true)) return 'violates';
   const musts = properties.filter(({ level }) => level === 'must');
   const isOpen = musts.some(({ verdict, tolerated }) => verdict !== 'pass' && tolerated !== true);
-  const hasPassed = (musts.length > 0 ? musts : properties).some(({ verdict }) => verdict === 'pass');
+  const isCompared = result.baseline !== undefined && result.interrupted === undefined;
+  const hasPassed = (musts.length > 0 ? musts : properties).some(
+    ({ verdict }) => verdict === 'pass' || (isCompared && verdict === 'fail'),
+  );
   const isOutdated = deviations !== undefined && deviations.outdated.length > 0;
-  return isOpen || !hasPassed || isOutdated || isUnfinished(result) ? 'unknown' : 'conforms';
+  if (isOpen || !hasPassed || isOutdated || isUnfinished(result)) return 'unknown';
+  return result.baseline === undefined ? 'conforms' : 'no worse';
 }
 
 /** Whether a campaign has left work undone that a certificate needs, whatever its properties say. */
@@ -30,4 +38,9 @@ export function situationsLacking(situations: readonly SituationResult[] = []): 
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const missed = situations.filter((each) => each.missed).length;
   return Math.max(0, Math.ceil(LEAST_SHARE * (reached + missed)) - reached);
+}
+
+/** Whether the verdict lets a gate pass. */
+export function isPassing({ verdict }: Pick<CampaignResult, 'verdict'>): boolean {
+  return verdict === 'conforms' || verdict === 'no worse';
 }

@@ -14,9 +14,8 @@ import {
 } from '../../engine/comparing/index.ts';
 import { allProperties } from '../../properties/catalog.ts';
 import type { ShellCommand } from '../findings.ts';
-import { namedByAdapter, replayCommand } from '../namedTarget.ts';
+import { kitCommand, namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';
-import { shellWord } from '../shellWord.ts';
 import { counted } from '../text.ts';
 import { briefOf, valueTexts } from './sentences.ts';
 import { labels, named, partedStates, summaryOf, titleOf } from './titles.ts';
@@ -160,7 +159,7 @@ function commandsFor(
     ...(incident === undefined || breaks.length === 0
       ? []
       : [{ purpose: 'Measure its harm, and write a bug report', line: `${line} --save ${incident.property}` }]),
-    { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
+    { purpose: 'Keep it as a regression test', line: kitCommand(['promote', path]) },
   ];
 }
 

@@ -1,4 +1,5 @@
 import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { HOW_TO_REPLAY } from '../namedTarget.ts';
 import { stackBlocks } from '../stacks.ts';
 import { codeBlock, counted, markdown, markdownTable, plain } from '../text.ts';
 import { type Entry, LONGEST_MESSAGE, OTHERS, otherLines } from './entries.ts';
@@ -13,7 +14,7 @@ export function comparisonMarkdown(result: ComparisonResult, entries: readonly E
   const shown = all.filter((_, nth) => all.slice(0, nth + 1).join('').length <= ROOM_FOR_ENTRIES);
   const rest =
     shown.length < all.length ? [`See comparison.html for ${counted(all.length - shown.length, 'more change')}.`] : [];
-  const scope = [...(all.length > 0 ? [`### ${SCOPE}`] : []), list(scopeLines(result))];
+  const scope = [...(all.length > 0 ? [HOW_TO_REPLAY, `### ${SCOPE}`] : []), list(scopeLines(result))];
   return `${[`## tabletproof: ${markdown(verdictLine(result))}`, ...shown, ...rest, ...scope].join('\n\n')}\n`;
 }
 

@@ -1,5 +1,8 @@
+import { isPassing } from '../../engine/index.ts';
 import { extentLines } from '../extent.ts';
 import { type Findings, newCauses } from '../findings.ts';
+import { HOW_TO_REPLAY } from '../namedTarget.ts';
+import { changedStatuses, oldBugBlocks, oldBugSections } from '../oldBugs/sections.ts';
 import { causeHeading, representativeOf } from '../story/causes.ts';
 import { commandBlocks, headingOf, storyBlocks } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
@@ -22,7 +25,7 @@ export interface JobReport {
 export function annotations(findings: Findings, root: string): readonly string[] {
   const { result } = findings;
   const causes = newCauses(findings).slice(0, MOST_CAUSES);
-  if (causes.length === 0 && result.verdict !== 'conforms') {
+  if (causes.length === 0 && !isPassing(result)) {
     return [
       annotation(
         'error',
@@ -71,7 +74,9 @@ export function jobSummary(findings: Findings): string {
     subjectsMarkdown(result),
     ...[...extentLines(result), ...warningsOf(result)].map(markdown),
     ...told,
+    ...(causes.length > 0 ? [HOW_TO_REPLAY] : []),
     ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
+    ...oldBugBlocks(oldBugSections(result, changedStatuses), '###'),
     '',
   ].join('\n\n');
 }

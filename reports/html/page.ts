@@ -4,6 +4,7 @@ import { newNoteLines, noteLines } from '../basis.ts';
 import { cycleMarkup, cyclesIn } from '../cycles.ts';
 import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
+import { oldBugSections } from '../oldBugs/sections.ts';
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
 import { type Cause, causeHeading, causeText } from '../story/causes.ts';
@@ -29,7 +30,7 @@ import { styleSheet } from './styleSheet.ts';
 const OPEN = 10;
 const UNPACKED = 25;
 
-const verdictTones = { conforms: 'good', violates: 'bad', unknown: 'warn' } as const;
+const verdictTones = { conforms: 'good', 'no worse': 'good', violates: 'bad', unknown: 'warn' } as const;
 
 /** One file that loads nothing, and runs no script but its own. */
 export function pageOf(title: string, body: Markup): string {
@@ -45,13 +46,14 @@ export function pageOf(title: string, body: Markup): string {
 /** `report.html`. */
 export function reportPage(findings: Findings): string {
   const { result } = findings;
+  const oldBugs = oldBugSections(result).map(({ title, lines }) => listOverview(title, lines));
   return pageOf(
     `${result.verdict}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
-    <main>${subjectOverview(result)}${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
+    <main>${subjectOverview(result)}${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
-    ${toleratedOverview(result)}${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
+    ${toleratedOverview(result)}${deviationOverview(result)}${findingList(result.baseline ? 'Old failures' : 'Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
   );
 }

@@ -83,7 +83,7 @@ describe('conformance()', () => {
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
       expect(message).toMatch(/\nsteps .*\d\. .*\ndiffers +Step \d/s);
-      const [, path = ''] = /npx tabletproof replay (\S+)/.exec(message) ?? [];
+      const [, path = ''] = /npx --no-install tabletproof replay (\S+)/.exec(message) ?? [];
       expect((await executeFixture(join(folder, path))).verdict).toBe('pass');
     }
   });

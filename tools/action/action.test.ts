@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parseTarget } from '../../cli/targets/registry.ts';
 import { profileNames } from '../../model/profile.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
-import { argumentsOf, type Inputs, inputChecks, mistakesIn, releases, suites } from './inputs.js';
+import { argumentsOf, artifactOf, type Inputs, inputChecks, mistakesIn, releases, suites } from './inputs.js';
 import { manifest } from './manifest.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -21,15 +22,22 @@ function frontendFolder(name: string): string {
 
 const [base, target] = [frontendFolder('base'), frontendFolder('target')];
 
-/** Runs a step of `action.yml` as the runner does. */
-function runStep(name: string, given: Inputs, actionPath = root) {
+/** A step of `action.yml`, as the runner prepares it. */
+function stepOf(name: string, given: Inputs, actionPath = root) {
   const defaults = Object.entries(manifest.inputs).map(([input, field]) => [input, field.default ?? '']);
   const files = { GITHUB_OUTPUT: join(workspace, 'output'), GITHUB_STEP_SUMMARY: join(workspace, 'summary') };
   for (const file of Object.values(files)) writeFileSync(file, '');
   const INPUTS = JSON.stringify({ ...Object.fromEntries(defaults), ...given });
   const env = { PATH: process.env.PATH, GITHUB_ACTIONS: 'true', GITHUB_ACTION_PATH: actionPath, INPUTS, ...files };
   const script = manifest.runs.steps.find((step) => step.name === name)?.run ?? expect.unreachable(name);
-  const { status, stderr } = spawnSync('bash', ['-ec', script], { cwd: workspace, env, encoding: 'utf8' });
+  // With -c, bash would replace itself with the last command, which it does not do for the runner's file.
+  writeFileSync(join(workspace, 'step.sh'), script);
+  return { words: ['-e', 'step.sh'], env, files };
+}
+
+function runStep(name: string, given: Inputs, actionPath = root) {
+  const { words, env, files } = stepOf(name, given, actionPath);
+  const { status, stderr } = spawnSync('bash', words, { cwd: workspace, env, encoding: 'utf8' });
   return {
     status,
     annotations: stderr.split('\n').filter((line) => line.startsWith('::')),
@@ -53,6 +61,8 @@ describe('the inputs', () => {
     ['compare or certify', { command: 'certfy' }],
     ['only compare', { command: 'certify' }],
     ['only certify', { deviations: 'starrocks-main' }],
+    ['only certify', { baseline: base }],
+    ['needs a baseline', { 'old-bugs': 'old' }],
     ['no such file', { accept: workspace }],
     ['true or false', { 'fail-on-change': 'no' }],
     ['a time such as', { time: '5 min' }],
@@ -81,6 +91,23 @@ describe('the inputs', () => {
   test('limit the time of a search, but not of the fixed list', () => {
     expect(argumentsOf({ command: 'certify', target })).not.toContain('--time=5m');
     expect(argumentsOf({ command: 'certify', target, seed: '2' })).toContain('--time=5m');
+  });
+
+  test('of a night name a baseline that is not the target', () => {
+    const night = { command: 'certify', target, baseline: base, 'old-bugs': 'old' };
+    expect(mistakesIn(night)).toEqual([]);
+    expect(argumentsOf(night)).toEqual(
+      expect.arrayContaining([`--baseline=frontend:${base}?clock=virtual`, '--old-bugs=old']),
+    );
+    expect(mistakesIn({ ...night, baseline: target })).toEqual([expect.stringContaining('folder of the target')]);
+  });
+
+  test.each<[Inputs, string]>([
+    [{}, 'tabletproof-comparison-1'],
+    [{ report: 'ours' }, 'ours'],
+    [{ upload: 'false' }, ''],
+  ])('%j give a job of a matrix the artifact "%s"', (inputs, name) => {
+    expect(artifactOf(inputs, '-1')).toBe(name);
   });
 
   test('need only two folders', () => {
@@ -113,7 +140,10 @@ describe('a run', { tags: 'long' }, () => {
 
   test('fails on a change, until that is accepted', () => {
     const first = run(changed);
-    expect(first).toMatchObject({ status: 3, outputs: 'report=tabletproof-comparison\nexit-code=3\n' });
+    expect(first).toMatchObject({
+      status: 3,
+      outputs: 'report=tabletproof-comparison\nartifact=tabletproof-comparison\nexit-code=3\n',
+    });
     expect(first.annotations[0]).toMatch(/^::warning title=Change 1/);
     expect(first.summary).toBe(readFileSync(join(workspace, 'tabletproof-comparison/comparison.md'), 'utf8'));
     cpSync(join(workspace, 'tabletproof-comparison/accept.yaml'), join(workspace, 'our changes.yaml'));
@@ -131,6 +161,20 @@ describe('a run', { tags: 'long' }, () => {
     const { status, summary } = run({ command: 'certify', target: 'memory', report: 'night' });
     expect([status, summary]).toEqual([2, expect.stringContaining('## tabletproof: unknown')]);
     expect(existsSync(join(workspace, 'night/report.html'))).toBe(true);
+  });
+
+  test('ends when the runner cancels its step, and keeps what it has found', async () => {
+    const { words, env, files } = stepOf('Run the kit', {
+      ...changed,
+      suite: 'replication',
+      runs: '300',
+      report: 'cancelled',
+    });
+    const step = spawn('bash', words, { cwd: workspace, env, stdio: ['ignore', 'ignore', 'pipe'] });
+    step.stderr.on('data', (text) => String(text).includes('found after') && !step.killed && step.kill('SIGINT'));
+    await once(step, 'close');
+    expect(readFileSync(files.GITHUB_OUTPUT, 'utf8')).toContain('exit-code=130');
+    expect(readFileSync(join(workspace, 'cancelled/comparison.md'), 'utf8')).toContain('Change 1');
   });
 
   test('says why the kit could not start', () => {

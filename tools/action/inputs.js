@@ -27,7 +27,8 @@ export const releases = ['3.4', '3.5', '4.0', '4.1', 'main'];
  * @type {Readonly<Record<string, Check>>}
  */
 const parameterChecks = {
-  clock: (value, inputs) => oneOf(inputs.command === 'certify' ? ['virtual', 'real'] : ['virtual'])(value, inputs),
+  clock: (value, inputs) =>
+    oneOf(inputs.command === 'certify' && !inputs.baseline ? ['virtual', 'real'] : ['virtual'])(value, inputs),
   conf: checkFile,
   confined: matching(/^$/, 'given without a value'),
   frontends: oneOf(['1', '2', '3']),
@@ -42,13 +43,15 @@ const parameterChecks = {
  */
 export const inputChecks = {
   target: checkBuild,
-  base: onlyFor('compare', checkBase),
+  base: onlyFor('compare', (value, inputs) => (isFile(value) ? undefined : checkOtherBuild(value, inputs))),
   command: oneOf(['compare', 'certify']),
   accept: onlyFor('compare', checkFile),
   'fail-on-change': oneOf(['true', 'false']),
   deviations: onlyFor('certify', (value) =>
     releases.some((release) => value === `starrocks-${release}`) ? undefined : checkFile(value),
   ),
+  baseline: onlyFor('certify', checkOtherBuild),
+  'old-bugs': (_, { baseline }) => (baseline === undefined ? 'it needs a baseline' : undefined),
   time: matching(/^(?=.*[1-9])\d{1,9}(\.\d{1,3})?[smh]?$/, 'a time such as 90s, 5m or 2h'),
   runs: (value, { time }) =>
     value === 'unlimited' && time !== undefined ? undefined : checkInteger(value, 1, 10_000_000),
@@ -57,6 +60,7 @@ export const inputChecks = {
     value.split(',').every((name) => suites.includes(name.trim())) ? undefined : `must be among ${suites.join(', ')}`,
   parameters: checkParameters,
   report: matching(/^\w[\w.-]*$/, 'a name of letters, digits, dots and dashes'),
+  upload: oneOf(['true', 'false']),
 };
 
 /**
@@ -91,6 +95,15 @@ export function reportOf({ report, command }) {
 
 /**
  * @param {Inputs} inputs without mistakes.
+ * @param {string} matrixSuffix tells the jobs of a matrix apart, since two artifacts of a run cannot have one name.
+ * @returns {string} the name of the report's artifact; empty if there is none.
+ */
+export function artifactOf(inputs, matrixSuffix = '') {
+  return inputs.upload === 'false' ? '' : (inputs.report ?? reportOf(inputs) + matrixSuffix);
+}
+
+/**
+ * @param {Inputs} inputs without mistakes.
  * @returns {string[]} the command line of the kit.
  */
 export function argumentsOf(inputs) {
@@ -98,6 +111,8 @@ export function argumentsOf(inputs) {
   const options = {
     base: base && (isFile(base) ? `recording:${base}` : targetOf(base, parameters)),
     target: target && targetOf(target, parameters),
+    baseline: inputs.baseline && targetOf(inputs.baseline, parameters),
+    'old-bugs': inputs['old-bugs'],
     time: inputs.time ?? (runs === undefined && !runsTheList(inputs) ? '5m' : undefined),
     ...{ accept, deviations, runs, seed, suite, out: reportOf(inputs) },
   };
@@ -142,8 +157,7 @@ function checkParameters(value, inputs) {
 }
 
 /** @type {Check} */
-function checkBase(base, { target = '' }) {
-  if (isFile(base)) return undefined;
+function checkOtherBuild(base, { target = '' }) {
   const isSame = existsSync(base) && existsSync(target) && realpathSync(base) === realpathSync(target);
   return isSame ? 'that is the folder of the target, so no change could show' : checkBuild(base);
 }

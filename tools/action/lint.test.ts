@@ -47,7 +47,7 @@ describe.skipIf(spawnSync('actionlint', ['-version']).status !== 0)('actionlint,
     expect(complaints(workflow.replace('base:', 'before:'))).toContain('"before" is not defined');
   });
 
-  test('accepts the example of shards', () => {
-    expect(complaints(readFileSync(join(root, 'examples/shards/github.yml'), 'utf8'))).toBe('');
+  test.each(['shards/github.yml', 'github/pull-request.yml', 'github/nightly.yml'])('accepts examples/%s', (name) => {
+    expect(complaints(readFileSync(join(root, 'examples', name), 'utf8').replaceAll(IN_THE_MANUAL, './'))).toBe('');
   });
 });

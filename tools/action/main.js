@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { argumentsOf, mistakesIn, parseInputs, reportOf } from './inputs.js';
+import { argumentsOf, artifactOf, mistakesIn, parseInputs, reportOf } from './inputs.js';
 
 // The logic of `action.yml`. With `check` it only checks the inputs, which needs no installation; with `run` it also runs the kit.
 
@@ -24,6 +24,7 @@ async function main() {
   if (process.argv[2] === 'check') return 0;
   // Set first, so that a run which is cancelled keeps its logs too.
   append('GITHUB_OUTPUT', `report=${reportOf(inputs)}`);
+  append('GITHUB_OUTPUT', `artifact=${artifactOf(inputs, process.env.MATRIX_SUFFIX)}`);
   const { code, reason } = await runKit(argumentsOf(inputs));
   append('GITHUB_OUTPUT', `exit-code=${code}`);
   // For a verdict, the kit has written the summary and the annotations itself.

@@ -17,7 +17,7 @@ import {
   text,
 } from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
-import { schemaLink } from './words.ts';
+import { day, schemaLink } from './words.ts';
 
 const reason = named('reason', 'Why it is so and tolerated, in words.', matching('\\S', 2_000));
 
@@ -54,10 +54,7 @@ const deviation = named(
     ),
     reason,
     link: optional('Where it is described: a ticket, or a section of a document.', matching('\\S', 2_048)),
-    until: optional(
-      'The last day on which it is tolerated, in UTC; for ever when absent.',
-      matching('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$'),
-    ),
+    until: optional('The last day on which it is tolerated, in UTC; for ever when absent.', day),
     ...conditions,
   }),
 );

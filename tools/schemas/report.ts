@@ -2,12 +2,15 @@ import type {
   JudgedDeviation,
   JudgedDeviations,
   Note,
+  OldBug,
+  OldBugResult,
   PropertyResult,
   SessionAccount,
   SituationResult,
 } from '../../engine/index.ts';
 import {
   harmLevels,
+  oldBugStatuses,
   type SubjectResult,
   startingPoints,
   subjectVerdicts,
@@ -36,13 +39,14 @@ import {
 import type { Basis } from '../../properties/questions/index.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
+import type { OldBugDocument } from '../../reports/oldBugs/folder.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';
 import { incidentDetails, stacks } from './incidents.ts';
 import { subjectMembers } from './subject.ts';
-import { clause, property, schemaLink } from './words.ts';
+import { clause, day, property, schemaLink } from './words.ts';
 
 const word = text(64);
 const kind = text(200, 1);
@@ -103,6 +107,27 @@ const subjectResult = definition<SubjectResult>('subjectResult', 'One of the fiv
   unchecked: described('Its main promises that have neither passed nor failed.', listOf(property)),
 });
 
+const harm = optional(
+  'What is left of it long after the faults have ended. Only a target with a virtual clock is asked.',
+  closed({
+    level: oneOf(harmLevels),
+    waitedSeconds: count,
+    startedFrom: optional('What the frontend has started from before that wait.', oneOf(startingPoints)),
+    symptoms: described('The first few things that are still wrong.', listOf(message, 100)),
+    hasUnavoidable: optional('Further things are wrong that no system could have avoided.', exactly(true)),
+  }),
+);
+
+const oldBug = {
+  property,
+  kind,
+  firstSeen: day,
+  lastSeen: day,
+  goneSince: optional('The day since which its fixture passes.', day),
+  harm,
+  isShrunk: optional('Shrinking its fixture has come to an end.', exactly(true)),
+};
+
 const foundSource = optional('The source that has made the scenario of that run.', text(200));
 
 const counterexample = definition<ReportedCounterexample>(
@@ -129,22 +154,13 @@ const counterexample = definition<ReportedCounterexample>(
       "What the system's log had of exceptions when it first showed, a few lines each.",
       listOf(message, 100),
     ),
-    harm: optional(
-      'What is left of it long after the faults have ended. Only a target with a virtual clock is asked.',
-      closed({
-        level: oneOf(harmLevels),
-        waitedSeconds: count,
-        startedFrom: optional('What the frontend has started from before that wait.', oneOf(startingPoints)),
-        symptoms: described('The first few things that are still wrong.', listOf(message, 100)),
-        hasUnavoidable: optional('Further things are wrong that no system could have avoided.', exactly(true)),
-      }),
-    ),
+    harm,
     showsWithDefaultTimings: optional("Whether it shows on a frontend with StarRocks' default timings.", flag),
     path: described(
       'Where it can be replayed from, within the report.',
       matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),
     ),
-    tolerated: optional('It is a known deviation.', exactly(true)),
+    tolerated: optional('It is a known deviation, or the baseline has it too.', exactly(true)),
   },
 );
 
@@ -242,7 +258,10 @@ const report = described(
     $schema: schemaLink,
     kind: exactly('tabletproof-report'),
     version: exactly(1),
-    verdict: oneOf(['conforms', 'violates', 'unknown']),
+    verdict: described(
+      "With a baseline, 'no worse' takes the place of 'conforms'.",
+      oneOf(['conforms', 'no worse', 'violates', 'unknown']),
+    ),
     complete: described('False while the run goes on, and for ever when it was killed.', flag),
     target: described('The checked system, without secrets.', text(2_048)),
     profile: word,
@@ -277,6 +296,13 @@ const report = described(
     tolerated: optional('Each kind of failure that is not held against the target, and why.', listOf(toleratedFailure)),
     interrupted: optional(interrupted),
     deviations: optional(deviations),
+    baseline: optional(
+      'The build on which failures were replayed, and what became of the bugs in the folder of --old-bugs.',
+      closed<NonNullable<Report['baseline']>>({
+        target: text(2_048),
+        oldBugs: optional(listOf(closed<OldBugResult>({ ...oldBug, status: oneOf(oldBugStatuses) }), 10_000)),
+      }),
+    ),
     bailed: optional('A finding has ended the search, as --bail asks.', exactly(true)),
     list: optional(
       'The fixed list that the scenarios came from, with its whole length.',
@@ -292,3 +318,17 @@ const report = described(
 );
 
 export const reportSchema = schemaFile('report', 'Report', report);
+
+export const oldBugSchema = schemaFile(
+  'old-bug',
+  'Old bug',
+  described(
+    'A kind of failure that a target shares with its baseline. The fixture.json beside this file shows it.',
+    closed<OldBugDocument & { readonly $schema?: string }>({
+      $schema: schemaLink,
+      kind: exactly('tabletproof-old-bug'),
+      version: exactly(1),
+      bug: closed<OldBug>(oldBug),
+    }),
+  ),
+);

@@ -12,3 +12,6 @@ export const schemaLink = optional('Where this schema lies; for editors.', text(
 export const scenario = ref<Scenario>('urn:tabletproof:schema:scenario:1');
 export const topology = ref<Topology>('urn:tabletproof:schema:scenario:1#/$defs/topology');
 export const command = ref<Command>('urn:tabletproof:schema:scenario:1#/$defs/command');
+
+/** As `YYYY-MM-DD`. */
+export const day = matching('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$');

@@ -6,7 +6,7 @@ import { isFixed } from '../recovery/fixes.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import { aspectOf } from '../traces/differences.ts';
 import { isPaused } from '../traces/divergence.ts';
-import { holdingEach, likelyMethods, movedPauses, pausesOnTheWay, refusedPauses } from '../traces/otherPauses.ts';
+import { otherHolds, refusedPauses } from '../traces/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
@@ -19,7 +19,7 @@ import { type Budget, shrunk } from './shrink.ts';
 const schedules = { first: 2, last: 20, paused: 7 };
 
 /** If both builds have a bug, less than one in a hundred examinations sees it so often on one of them and never on the other. */
-const RECURRENCES = 7;
+export const RECURRENCES = 7;
 
 /** An incident that only one build shows in a scenario. */
 export interface Suspicion {
@@ -108,12 +108,8 @@ async function otherChances(pair: Pair, { side, incident, scenario, traces }: Su
   const other = pair[opposite[side]];
   const patient = pair.settled(scenario);
   const refused = refusedPauses(traces[opposite[side]]);
-  const moved =
-    refused.length === 0 ? [] : movedPauses(patient, refused, await likelyMethods(incident, pair[side], other));
-  if (refused.length > 0)
-    moved.push(...pausesOnTheWay(patient, refused, incident, (await other.adapter.stepping?.code?.())?.methods));
   const chances: Trace[] = [];
-  for (const each of [patient, ...(isPaused(scenario) ? [holdingEach(patient)] : []), ...moved])
+  for (const each of [patient, ...(await otherHolds(patient, refused, incident, pair[side], other))])
     chances.push(await other.inspect(each));
   return chances;
 }

@@ -96,7 +96,8 @@ async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execu
   };
 }
 
-function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {
+/** The properties of the kit that have these ids. */
+export function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {
   return ids.size === 0 ? [] : propertiesWithSafety(suites).filter(({ id }) => ids.has(id));
 }
 
@@ -109,14 +110,15 @@ function withMarkedSettings(scenario: Scenario): Scenario {
 }
 
 /** A message must say which of the two builds it is about. */
-function blaming({ target }: Adapter): (error: unknown) => never {
+export function blaming({ target }: Adapter): (error: unknown) => never {
   return (error) => {
     if (error instanceof TargetError && !error.message.includes(target)) error.message = `${target}: ${error.message}`;
     throw error;
   };
 }
 
-function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scenario {
+/** The scenario with the decisions of a schedule. */
+export function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scenario {
   const random = seeded(number);
   const drawn = () => Array.from({ length: decisions.count }, () => random.below(decisions.below));
   return {
@@ -125,7 +127,8 @@ function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scena
   };
 }
 
-function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): AsyncAdapter {
+/** The adapter under a schedule, if it is stepped. */
+export function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): AsyncAdapter {
   if (schedule === undefined || adapter.stepping === undefined) return adapter;
   const open: AsyncAdapter['open'] = async (...given) => {
     const session = await adapter.open(...given);

@@ -2,6 +2,7 @@ import { changedMethods, type Incident, type Method } from '../../../adapters/ad
 import type { Pause } from '../../../model/commands/pause.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Build } from './build.ts';
+import { isPaused } from './divergence.ts';
 import type { Trace } from './trace.ts';
 
 /** So many changed methods, and so many callers in each stack, are tried in the place of one that a build lacks. */
@@ -17,6 +18,25 @@ export function refusedPauses({ looks }: Trace): readonly number[] {
   return looks.flatMap(({ after }, step) =>
     after?.command.do === 'pause' && after.outcome.kind === 'refused' ? [step - 1] : [],
   );
+}
+
+/**
+ * The scenario with other pauses, which may bring another build into the race that one has shown. None if it has no pause.
+ * @param refused the indices of the pauses whose points the other build lacks
+ */
+export async function otherHolds(
+  scenario: Scenario,
+  refused: readonly number[],
+  shown: Pick<Incident, 'stacks'>,
+  own: Build,
+  other: Build,
+): Promise<readonly Scenario[]> {
+  if (refused.length === 0) return isPaused(scenario) ? [holdingEach(scenario)] : [];
+  return [
+    holdingEach(scenario),
+    ...movedPauses(scenario, refused, await likelyMethods(shown, own, other)),
+    ...pausesOnTheWay(scenario, refused, shown, (await other.adapter.stepping?.code?.())?.methods),
+  ];
 }
 
 /** The scenario with pauses that hold each thread that comes, since another build may come to a point more or less often. */
@@ -36,7 +56,11 @@ export function movedPauses(scenario: Scenario, refused: readonly number[], meth
 }
 
 /** Where the code of an incident may stand in the other build: in a method that differs, or in a caller. */
-export async function likelyMethods({ stacks = [] }: Incident, own: Build, other: Build): Promise<readonly string[]> {
+async function likelyMethods(
+  { stacks = [] }: Pick<Incident, 'stacks'>,
+  own: Build,
+  other: Build,
+): Promise<readonly string[]> {
   const [ofOwn, ofOther] = [await own.adapter.stepping?.code?.(), await other.adapter.stepping?.code?.()];
   const changed = ofOwn && ofOther ? changedMethods(ofOther, ofOwn).map(({ method }) => method.name) : [];
   const callers = stacks.flatMap(({ frames }) =>

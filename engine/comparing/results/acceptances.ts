@@ -1,9 +1,9 @@
-import { carriesOut } from '../../adapters/adapter.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import type { Sides } from './bases.ts';
-import type { Build } from './traces/build.ts';
-import { digestOf } from './traces/state.ts';
-import type { Acceptance, Symptom } from './types.ts';
+import { carriesOut } from '../../../adapters/adapter.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import type { Sides } from '../bases.ts';
+import type { Build } from '../traces/build.ts';
+import { digestOf } from '../traces/state.ts';
+import type { Acceptance, Symptom } from '../types.ts';
 
 /** What accepts this symptom. */
 export function acceptanceOf({ kind, example }: Symptom): Acceptance {

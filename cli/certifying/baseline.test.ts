@@ -1,0 +1,61 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readOldBugs } from '../../reports/oldBugs/folder.ts';
+import { tabletproof } from '../testing/judging.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'tabletproof-baseline-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const FAULTY = 'memory:lagging-replica-read';
+const at = (...parts: string[]): string => join(root, ...parts);
+const search = ['--suite', 'replication', '--property', 'DU-1', '--runs', '20', '--length', '60', '--shrink', '60'];
+const certify = (...more: string[]) => tabletproof(['certify', ...search, '--out', at('report'), ...more]);
+
+test('an old bug is stored, goes with its fix, and is new when it returns after a release', async () => {
+  const night = (target: string, baseline: string, ...more: string[]) =>
+    certify('--target', target, '--baseline', baseline, '--old-bugs', at('old'), ...more);
+
+  const first = await night(FAULTY, FAULTY, '--reporter', 'html,github,badge');
+  expect([first.code, first.err]).toEqual([0, expect.not.stringContaining('::error')]);
+  const pages = ['report.md', 'report.html', 'summary.md'].map((name) => readFileSync(at('report', name), 'utf8'));
+  for (const text of [first.out, ...pages]) {
+    expect(text).toContain('no worse than the baseline');
+    expect(text).toContain('Old bugs seen for the first time');
+    expect(text).not.toContain('conforms');
+  }
+  const entry = at('old', readdirSync(at('old'))[0] ?? '');
+  expect((await tabletproof(['validate', join(entry, 'bug.json'), at('report/report.json')])).code).toBe(0);
+  expect((await tabletproof(['replay', join(entry, 'fixture.json'), '--target', FAULTY])).code).toBe(1);
+  expect(readOldBugs(at('old'))[0]).toMatchObject({
+    property: 'DU-1',
+    isShrunk: true,
+    harm: { level: expect.any(String) },
+  });
+
+  expect((await night(FAULTY, FAULTY, '--runs', '2')).out).not.toContain('Old bugs');
+  expect((await night('memory', FAULTY, '--runs', '2')).out).toMatch(/Old bugs that are gone\s+DU-1/);
+  const last = await night(FAULTY, 'memory', '--runs', '2');
+  expect([last.code, last.out]).toEqual([1, expect.stringMatching(/FAIL.*DU-1.*\nworse than the baseline/s)]);
+});
+
+test.each([
+  [['--old-bugs', at('old')], 'needs --baseline'],
+  [['--baseline', 'memory', '--old-bugs', at('report/old')], 'outside the report'],
+  [['--baseline', 'memory', '--shard', '1/2'], 'with --shard'],
+  [['--baseline', 'frontend:fe?clock=real'], 'does not repeat its runs'],
+  [['--baseline', ''], 'unknown target'],
+])('wrong options %# are refused', async (words, message) => {
+  const { code, err } = await certify(...words);
+  expect([code, err]).toEqual([64, expect.stringContaining(message)]);
+});
+
+test('a damaged entry is named before the search', async () => {
+  mkdirSync(at('damaged/one'), { recursive: true });
+  writeFileSync(at('damaged/one/bug.json'), '{"kind": "tabletproof-old-bug", "version": 1, "bug": {}}');
+  expect(await certify('--baseline', 'memory', '--old-bugs', at('damaged'))).toMatchObject({
+    code: 65,
+    err: expect.stringContaining('bug.json'),
+  });
+});

@@ -1,0 +1,103 @@
+import { resolve, sep } from 'node:path';
+import type { Command } from 'commander';
+import { usableCores } from '../../adapters/cores.ts';
+import type { StoredBug } from '../../engine/index.ts';
+import { expectOldBugFolder, readOldBugs } from '../../reports/oldBugs/folder.ts';
+import { deterministicTarget, fitsThread } from '../comparing/builds.ts';
+import { type OpenBuild, openInThread } from '../comparing/threadedBuild.ts';
+import type { Io } from '../context.ts';
+import type { CustomOptions } from '../customProperties.ts';
+import { UsageError } from '../errors.ts';
+import type { DivisionOptions } from '../fleet/division.ts';
+import type { ProfileOptions } from '../options.ts';
+import { openTarget } from '../targets/registry.ts';
+import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts';
+import { coresForTwo, pinTo } from '../threads/affinity.ts';
+import type { DeviationOptions } from './deviations.ts';
+
+/** The options of `certify` that hold its failures against an earlier build. */
+export type BaselineOptions = { readonly baseline?: string; readonly oldBugs?: string };
+
+type Options = BaselineOptions &
+  DivisionOptions &
+  DeviationOptions &
+  CustomOptions &
+  ProfileOptions & { readonly target: string; readonly out: string };
+
+/** Adds `--baseline` and `--old-bugs`. */
+export function withBaseline(command: Command): Command {
+  return command
+    .option(
+      '--baseline <target>',
+      'a build that you ship, named like --target; a failure that it has too does not count',
+    )
+    .option('--old-bugs <dir>', 'with --baseline, a folder that keeps those failures from run to run');
+}
+
+/**
+ * What `--old-bugs` holds; undefined without that option.
+ *
+ * @throws UsageError when it does not go with the other options.
+ * @throws DataError, OutputError when the folder is damaged, or cannot be written.
+ */
+export function givenOldBugs({ baseline, oldBugs, out }: Options): readonly StoredBug[] | undefined {
+  if (oldBugs === undefined) return undefined;
+  if (baseline === undefined) throw new UsageError('--old-bugs needs --baseline');
+  if (oldBugs.trim() === '' || (resolve(oldBugs) + sep).startsWith(resolve(out) + sep))
+    throw new UsageError('--old-bugs must name a folder outside the report, which each run replaces');
+  expectOldBugFolder(oldBugs);
+  return readOldBugs(oldBugs);
+}
+
+/**
+ * Starts the target and its baseline. Closing the one closes both.
+ *
+ * @throws UsageError when the runs of either do not repeat, or the options divide the campaign.
+ */
+export async function openWithBaseline(
+  name: string,
+  options: Options,
+  given: TargetWishes,
+  env: Io['env'],
+): Promise<OpenTarget> {
+  expectUndivided(options);
+  const [spec, base] = [deterministicTarget(options.target, env), deterministicTarget(name, env)];
+  const { profile } = options;
+  const { without = [], release, hasSharedData = false } = given;
+  const wishes = { without, release, hasSharedData, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } };
+  // Custom properties are code, which cannot be sent to another thread.
+  const isApart = usableCores() > 1 && [spec, base].every(fitsThread) && options.customProperties === undefined;
+  const cores = isApart ? coresForTwo() : [];
+  const opening = [
+    openTarget(spec, profile, false, { ...given, mustRepeat: true, search: wishes.search }),
+    isApart
+      ? openInThread({ target: name, env: { ...env }, profile, wishes, cores: cores.slice(1) })
+      : openTarget(base, profile, false, wishes),
+  ] as const;
+  const close = async (): Promise<void> => {
+    await Promise.allSettled(opening.map(async (each) => (await each).close()));
+    pinTo(cores);
+  };
+  try {
+    const [target, baseline] = await Promise.all(opening);
+    pinTo(cores.slice(0, 1));
+    return { ...joined(target, baseline, base), close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+function joined(target: OpenTarget, baseline: OpenBuild, { name }: TargetSpec): OpenTarget {
+  return {
+    ...target,
+    baseline: { ...baseline.adapter, target: name },
+    redact: (text) => baseline.redact(target.redact(text)),
+  };
+}
+
+function expectUndivided({ shard, resume, jobs = 1, writeDeviations }: Options): void {
+  const given = { '--shard': shard, '--resume': resume, '--jobs': jobs > 1, '--write-deviations': writeDeviations };
+  const [option] = Object.entries(given).find(([, value]) => value) ?? [];
+  if (option !== undefined) throw new UsageError(`--baseline cannot be used with ${option}`);
+}

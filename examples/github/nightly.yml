@@ -1,0 +1,48 @@
+# For .github/workflows/ of a fork of StarRocks: searches for bugs that your last release does not have. docs/nightly.md explains it.
+name: tabletproof nightly
+on:
+  schedule:
+    - cron: '17 2 * * *'
+permissions:
+  contents: read
+concurrency: tabletproof-nightly
+
+jobs:
+  certify:
+    # The image and two builds may need more disk than GitHub's standard runner has.
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+        with: { path: target, persist-credentials: false }
+      - uses: actions/checkout@v5
+        with: { path: release, ref: YOUR-LAST-RELEASE, persist-credentials: false }
+      - name: Build both frontends
+        run: |
+          for tree in release target; do
+            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src starrocks/dev-env-ubuntu:latest \
+              bash -c 'git config --global --add safe.directory /src && ./build.sh --fe'
+          done
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 17 }
+      - name: Let the kit confine the frontends
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - uses: actions/cache/restore@v4
+        id: old-bugs
+        with:
+          path: old-bugs
+          key: old-bugs-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: old-bugs-
+      - uses: YOUR-ORG/tabletproof@main
+        with:
+          command: certify
+          target: target/output/fe
+          baseline: release/output/fe
+          old-bugs: old-bugs
+          parameters: pauses=random
+          seed: ${{ github.run_number }}
+          time: 2h
+      - uses: actions/cache/save@v4
+        if: always() && steps.old-bugs.outcome == 'success'
+        with:
+          path: old-bugs
+          key: ${{ steps.old-bugs.outputs.cache-primary-key }}
