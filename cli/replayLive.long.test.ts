@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import { useServer } from '../adapters/testing/servers.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { plainCluster } from '../model/plainCluster.ts';
-import type { Scenario } from '../model/scenario.ts';
+import type { Command, Scenario } from '../model/scenario.ts';
 import { exits } from './exits.ts';
 import { builtProgram } from './testing/builtProgram.ts';
 import { tabletproof } from './testing/judging.ts';
@@ -53,3 +53,24 @@ test.for([['doctor'], ['replay', hint]])(
     expect([kit.exitCode, await left()]).toEqual([exits.interrupted, []]);
   },
 );
+
+test.for<[string, readonly Command[]]>([
+  ['depends on which backends hold', [{ do: 'readReplica', table: 't1', partition: 'p1', bucket: 0, backend: 'b1' }]],
+  ['not able to changeSchema', [alter('changeSchema'), { do: 'dropTable', table: 't1' }]],
+  ['holds dropWithoutForce, which is not done', [alter('changeSchema'), alter('dropWithoutForce')]],
+])('a finding of the simulation that cannot be judged or undone there: %s', async ([reason, rest]) => {
+  const [fixture, path] = [readFixture(hint), join(folder, 'found.json')];
+  const commands = [{ do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 }, ...rest];
+  const scenario = { ...fixture.scenario, topology: plainCluster(4), commands, choices: [] };
+  writeFileSync(
+    path,
+    JSON.stringify({ ...fixture, properties: ['DDL-1'], story: 'refused, found on frontend:fe', scenario }),
+  );
+  const { code, out } = await tabletproof(['replay', path, ...target()], env);
+
+  expect([code, out]).toEqual([2, expect.stringContaining(reason)]);
+});
+
+function alter(action: 'changeSchema' | 'dropWithoutForce'): Command {
+  return { do: 'unmodelled', action, table: 't1' };
+}

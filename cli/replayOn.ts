@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
+import { altersUndoably } from '../adapters/starrocks/live/undoableActions.ts';
 import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
@@ -19,6 +20,7 @@ import { type CustomOptions, loadCustomProperties } from './customProperties.ts'
 import { UsageError } from './errors.ts';
 import { closedOnInterrupt } from './interrupt.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
+import { altersOn, replayAlters } from './staging/alters.ts';
 import type { Staged, StagingOptions } from './staging/replay.ts';
 import { Simulations } from './staging/simulations.ts';
 import type { OpenTarget } from './targets/target.ts';
@@ -156,6 +158,7 @@ async function openFor(
     hasSharedData: fixture?.scenario.topology.sharedData !== undefined,
     wasInRealTime: options.save === undefined && fixture !== undefined && wasFoundInRealTime(fixture),
     needsDefaultTimings: fixture !== undefined && needsDefaultTimings(fixture),
+    mayAlter: fixture !== undefined && altersUndoably(fixture.scenario.commands),
     terminal,
   });
 }
@@ -174,13 +177,16 @@ async function replayAsItIs(
   };
   try {
     const judging = { properties, profile: adapter.inForce ?? profile };
-    const { verdict, failures, notes, reason } = await replayAny(
-      options.conventions ? byConventions(replayable) : replayable,
-      adapter,
-      judging.properties,
-      judging.profile,
-      options.trace && follow,
-    );
+    const { verdict, failures, notes, reason } = await (replayable.form !== 'law' &&
+    altersOn(adapter, replayable.fixture)
+      ? replayAlters(replayable.fixture, adapter, judging.profile)
+      : replayAny(
+          options.conventions ? byConventions(replayable) : replayable,
+          adapter,
+          judging.properties,
+          judging.profile,
+          options.trace && follow,
+        ));
     const measured = await (options.save === undefined
       ? measureReplay(replayable, options.harm === true ? failures : [], adapter, judging)
       : saveFailure(replayable, failures, { ...judging, adapter, redact }, options));

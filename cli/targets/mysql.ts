@@ -97,7 +97,7 @@ async function closeBoth(adapter: AsyncAdapter, bucket: S3Store | undefined): Pr
 async function connected(
   { url, password, bucket: options, live: means }: Access,
   profile: Profile,
-  { isProfileGiven, release, isTuned, memoryFolder, faults, without, tell, onAnswer }: TargetWishes,
+  { isProfileGiven, release, isTuned, memoryFolder, faults, without, mayAlter, tell, onAnswer }: TargetWishes,
   redact: Redact,
   store: S3Store | undefined,
 ): Promise<AsyncAdapter> {
@@ -114,6 +114,7 @@ async function connected(
       ...(isTuned === undefined ? {} : { isTuned }),
       ...(memoryFolder === undefined ? {} : { memoryFolder }),
       release,
+      mayAlter,
       ...(isProfileGiven === true ? { profile } : {}),
       ...(tell === undefined ? {} : { tell }),
     };

@@ -72,6 +72,8 @@ export interface TargetWishes {
   readonly wasInRealTime?: boolean;
   /** What is replayed needs StarRocks' default timings. */
   readonly needsDefaultTimings?: boolean;
+  /** What is replayed alters its tables, in ways that can be undone. */
+  readonly mayAlter?: boolean;
   /** Where such a target keeps its logs. */
   readonly logFolder?: string;
   /** Told of every statement that a target behind the MySQL protocol answers; may hold secrets. */

@@ -52,6 +52,8 @@ export interface LiveOptions {
   readonly dispose?: () => Promise<void>;
   /** It was started for a single scenario, which may do anything to it. */
   readonly isSingleUse?: boolean;
+  /** A fixture is replayed that alters its tables. No search draws that. */
+  readonly mayAlter?: boolean | undefined;
   /** The capabilities of another cluster of the same build, which this one is to have too. */
   readonly proven?: ReadonlySet<string>;
   /** Commands that will never be given, so that such faults are not tried either. */
@@ -143,6 +145,7 @@ async function siteOn(
     mayConfigure,
     isTuned,
     isSingleUse,
+    mayAlter,
     bucket,
     tell = () => {},
   }: LiveOptions,
@@ -163,6 +166,7 @@ async function siteOn(
     isOwned: owner !== undefined,
     takesHttpLoads: httpLoads !== undefined,
     isSingleUse,
+    mayAlter,
   });
   const known = bucket === undefined ? {} : { bucket };
   const common = {

@@ -39,6 +39,7 @@ export interface Permissions {
   readonly takesHttpLoads?: boolean;
   /** It was started for a single scenario. */
   readonly isSingleUse?: boolean | undefined;
+  readonly mayAlter?: boolean | undefined;
   /** Nobody else has tables there. */
   readonly isAlone: boolean;
   /** It keeps its data in an object store. */
@@ -83,6 +84,7 @@ export function capabilitiesFor(permissions: Permissions): ReadonlySet<Capabilit
     ...(permissions.isOwned === true ? ownerKinds : []),
     ...(permissions.takesHttpLoads === true && !isShared ? loaderKinds : []),
     ...(permissions.isSingleUse === true ? singleUseKinds : []),
+    ...(permissions.mayAlter === true && !isShared ? (['unmodelled'] as const) : []),
     ...(isAlone ? (['exclusive'] as const) : []),
     ...(isAlone && mayConfigure ? (['setConfig'] as const) : []),
   ]);

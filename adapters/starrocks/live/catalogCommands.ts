@@ -41,6 +41,7 @@ export class CatalogCommands {
   readonly #parts: Parts;
   readonly #wire: Wire;
   readonly #schemaChanges: SchemaChanges;
+  readonly #altered = new Set<string>();
 
   constructor(parts: Parts) {
     const { connection, names, owner, owned } = parts;
@@ -73,6 +74,11 @@ export class CatalogCommands {
     }
   }
 
+  /** Cancels the alter jobs of the scenario. One whose table is dropped would stay in the cluster. */
+  async cancelAlters(): Promise<void> {
+    for (const table of this.#altered) await this.#act({ do: 'unmodelled', action: 'cancelAlter', table });
+  }
+
   async #cutOff(nodes: readonly string[]): Promise<Outcome> {
     const { names, owner } = this.#parts;
     await owner?.cutOff?.(
@@ -84,6 +90,7 @@ export class CatalogCommands {
   #act(command: Unmodelled): Promise<Outcome> {
     const { action, table = '', backend = '' } = command;
     const place = { wire: this.#wire, names: this.#parts.names, layouts: this.layouts };
+    if (action === 'changeSchema' || action === 'addColumn' || action === 'addRollup') this.#altered.add(table);
     if (isAmong(tableActions, action)) return onTable(action, table, place);
     if (action === 'cutOff') return this.#cutOff(command.nodes ?? []);
     if (action === 'rejoin') return rejoin(backend, place);

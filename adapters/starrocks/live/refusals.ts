@@ -4,6 +4,7 @@ import { type Capability, TargetError } from '../../adapter.ts';
 import { realActions } from './catalogCommands.ts';
 import { guardsData } from './safeSettings.ts';
 import { impossibleIn } from './sharedData/restoreSource.ts';
+import { isUndoableAction } from './undoableActions.ts';
 
 /** Kinds of objects that lie in a database of the scenario; all others belong to the whole cluster. */
 const ownKinds: ReadonlySet<ClusterObject['kind']> = new Set<ClusterObject['kind']>(['database', 'table', 'view']);
@@ -21,7 +22,8 @@ export function refusalOf(command: Command): string | undefined {
       return impossible === undefined ? undefined : notDone(impossible);
     }
     default:
-      return 'table' in command && command.table.includes('.')
+      if (command.do === 'unmodelled' && !isUndoableAction(command)) return notDone(command.action);
+      return 'table' in command && command.table?.includes('.')
         ? `names ${command.table}, but on a running system only tables of its own database may be touched`
         : undefined;
   }

@@ -200,6 +200,7 @@ export class LiveSession implements AsyncSession {
     const isLast = this.#company.leave();
     if (isLast) await this.#connection.heal();
     await this.#owned?.abortLoads();
+    await this.#catalog.cancelAlters();
     await this.#site.owner?.delayDrops?.([...this.#ownPart.tablets].map(Number));
     await this.#connection.leave((wire) => dropDatabase(wire, this.#names.home), isLast);
   }
