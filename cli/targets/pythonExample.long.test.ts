@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { checkRequestForm } from '../../fixtures/schemas.ts';
 import { exits } from '../exits.ts';
-import { certify } from '../testing/judging.ts';
+import { certify, tabletproof } from '../testing/judging.ts';
 
 const example = fileURLToPath(new URL('../../examples/python', import.meta.url));
 const isPythonThere = spawnSync('python3', ['--version']).status === 0;
@@ -155,6 +155,11 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(out).toMatch(/^conforms/m);
     expect(out).toMatch(/^SC-5 \(never rises\) differs from StarRocks, where the priority of a waiting task rises/m);
     expect([code, err]).toEqual([exits.conforms, '']);
+  });
+
+  it('passes doctor, although it shows only the documented paths of SHOW PROC', async () => {
+    const { code, out } = await tabletproof(['doctor', '--target', `stdio:python3 ${example}/main.py`]);
+    expect(code, out).toBe(exits.conforms);
   });
 
   const ofSharedData = [

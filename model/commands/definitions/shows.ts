@@ -92,7 +92,7 @@ export const showCommands: Definitions<
     words: ({ path }) => `show ${quoted(path)}`,
     simpler: none,
     record: nothing,
-    probe: () => [{ do: 'showProc', path: '/cluster_balance' }],
+    probe: () => [{ do: 'showProc', path: '/cluster_balance/pending_tablets' }],
   },
   showBalance: {
     description: 'Shows the views of balance of the cluster and of one partition (R32 to R34).',
