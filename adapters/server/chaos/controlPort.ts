@@ -28,7 +28,7 @@ interface Answer {
 
 /**
  * Takes faults by HTTP on the loopback: `POST /<fault>/<argument>/...` with the names and arguments of the procedures of the schema
- * `chaos`, such as `POST /crash_backend/10002`. `GET /` lists them. `POST /restore` takes a cluster_snapshot.yaml as its body.
+ * `chaos`, such as `POST /crash_backend/10003`. `GET /` lists them. `POST /restore` takes a cluster_snapshot.yaml as its body.
  * Answers are one line of plain text: 200 done, 400 wrong arguments, 404 no such fault, 405 no POST, 409 refused, 413 too long.
  * @param session whose cluster they befall
  * @param port 0 takes any free one
