@@ -1,30 +1,22 @@
 import { Command, CommanderError, Option } from 'commander';
 import { type Io, print } from '../cli/context.ts';
-import { exitOfError, UsageError } from '../cli/errors.ts';
+import { exitOfError } from '../cli/errors.ts';
 import { exits } from '../cli/exits.ts';
-import { withFormat, withProfile } from '../cli/options.ts';
+import { withFormat } from '../cli/options.ts';
 import { progressLine } from '../cli/progress.ts';
 import { type Format, integerValue, seedValue } from '../cli/values.ts';
 import { messageOf } from '../fixtures/errors.ts';
-import type { Profile } from '../model/profile.ts';
-import { bench } from './bench.ts';
-import { failuresIn } from './document.ts';
+import { documentOf } from './document.ts';
 import { gateAims, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
 import { tablesOf } from './tables.ts';
 import { thisClone, usageOf } from './usage.ts';
-import { settingOf } from './variant.ts';
+import { commandTimes } from './wholeCommands.ts';
 
 interface Options {
   readonly format: Format;
-  readonly profile: Profile;
-  readonly rounds: number;
-  readonly roundMs: number;
   readonly seed: number;
-  readonly tablets: readonly number[];
-  readonly depth?: number;
   readonly repeats: number;
-  readonly pasteKb: number;
   readonly runs?: number;
   readonly against?: string;
   readonly program?: string;
@@ -36,14 +28,12 @@ interface Options {
   readonly out: string;
 }
 
-const mostTablets = 1_000_000;
-
 /**
  * Runs the benchmark as a command.
  *
  * @param args what the user wrote after the command.
  * @param io where the numbers go; progress is shown on a terminal only.
- * @returns the exit code: 0, 1 when a variant finds the reference wrong or a frontend fails its gate, 64 for wrong usage. Nothing is thrown.
+ * @returns the exit code: 0, 1 when a frontend fails its gate, 64 for wrong usage. Nothing is thrown.
  */
 export async function runBench(args: readonly string[], io: Io): Promise<number> {
   try {
@@ -60,21 +50,9 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
 
 function commandFor(io: Io): Command {
   const command = new Command('bench')
-    .description(
-      'times whole commands, and measures the campaign against a bare loop, the cost of a step, and the exhaustive search',
-    )
-    .option('--rounds <n>', 'turns of each variant', integerValue('--rounds', 1, 1_000), 15)
-    .option('--round-ms <ms>', 'how long a turn lasts', integerValue('--round-ms', 1, 600_000), 200)
+    .description('times whole commands')
     .option('--seed <n>', 'what the scenarios are drawn from', seedValue, 1)
-    .option(
-      '--tablets <counts>',
-      'sizes of the clusters, the smallest first',
-      sizesValue,
-      [100, 1_000, 10_000, 100_000],
-    )
-    .option('--depth <n>', 'most commands of a run in the exhaustive search', integerValue('--depth', 1, 1_000))
     .option('--repeats <n>', 'how often each whole command is timed', integerValue('--repeats', 0, 100), 3)
-    .option('--paste-kb <n>', 'size of the large pastes', integerValue('--paste-kb', 1, 60_000), 10_000)
     .option('--runs <n>', 'scenarios of each whole command', integerValue('--runs', 1, 1_000_000))
     .option('--against <clone>', 'a built clone of an earlier commit, whose commands are timed beside these')
     .option('--program <command>', 'what is checked over stdio: (default: the example in Python)')
@@ -100,18 +78,7 @@ function commandFor(io: Io): Command {
     .option('--out <folder>', 'where --history keeps the reports', 'tabletproof-history')
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
-  return withProfile(withFormat(command));
-}
-
-/** The value of `--tablets`: numbers with commas between. Throws a UsageError. */
-function sizesValue(text: string): readonly number[] {
-  const sizes = text.split(',').map(integerValue('--tablets', 1, mostTablets));
-  if (sizes.some((size, nth) => size < (sizes[nth - 1] ?? 0))) {
-    throw new UsageError(
-      `--tablets is '${text}', but must begin with the smallest cluster: the others are compared with it`,
-    );
-  }
-  return sizes;
+  return withFormat(command);
 }
 
 function scoreHistory(folder: string, { format, gateSeconds, seed, runs, ...rest }: Options, io: Io): number {
@@ -139,20 +106,10 @@ async function measureGate(frontend: string, { format, gateSeconds }: Options, i
   return exits.violates;
 }
 
-async function measureAndPrint({ format, profile, ...effort }: Options, io: Io): Promise<number> {
+function measureAndPrint({ format, ...effort }: Options, io: Io): number {
   const progress = progressLine(io.stderr);
-  const document = await bench(settingOf(profile), {
-    ...effort,
-    onPhase: (phase) => progress.show(`measuring ${phase}`),
-  });
+  const document = documentOf(commandTimes({ ...effort, onPhase: (phase) => progress.show(`measuring ${phase}`) }));
   progress.clear();
   print(io, format, document, () => tablesOf(document));
-  const failures = failuresIn(document);
-  for (const failure of failures.slice(0, 5)) io.stderr.write(`bench: ${failure}\n`);
-  if (failures.length > 0) io.stderr.write(`bench: ${wrongReference(failures.length)}\n`);
-  return failures.length === 0 ? exits.conforms : exits.violates;
-}
-
-function wrongReference(failures: number): string {
-  return `${failures} failures, though the reference keeps every promise: repair the kit, then measure again`;
+  return exits.conforms;
 }

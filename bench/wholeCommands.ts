@@ -5,7 +5,6 @@ import { join, resolve } from 'node:path';
 import { quote } from 'shell-quote';
 import { UsageError } from '../cli/errors.ts';
 import type { Report } from '../reports/report.ts';
-import { median } from './rounds.ts';
 import { commandsIn, thisClone, usageOf } from './usage.ts';
 
 /** Which commands are timed, and how often. */
@@ -120,4 +119,12 @@ function timed(
   if (commands === undefined || status === 1)
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
   return { name, wallS, processorS, commands, ...counts };
+}
+
+/** The median; 0 of nothing. */
+export function median(values: readonly number[]): number {
+  const sorted = [...values].sort((left, right) => left - right);
+  const middle = sorted.length >> 1;
+  const upper = sorted[middle] ?? 0;
+  return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? upper) + upper) / 2;
 }
