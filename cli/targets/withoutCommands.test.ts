@@ -2,10 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { inspectedAdapter, upon } from '../../adapters/testing/inspected.ts';
+import { executeScenario } from '../../engine/index.ts';
+import { incidentProperties } from '../../properties/incidents.ts';
 import { exits } from '../exits.ts';
 import { run } from '../program.ts';
 import { profileValue } from '../values.ts';
 import { openTarget, parseTarget } from './registry.ts';
+import { withoutCommands } from './withoutCommands.ts';
 
 const profile = profileValue('documented-3.4');
 const query = { do: 'query', table: 't1' } as const;
@@ -50,5 +54,15 @@ test('what is left out forbids no certificate, and is named in it', { tags: 'lon
   expect([code, said]).toEqual([
     exits.conforms,
     expect.stringMatching(/not checked, .*left\sout\sby\s+--without\squery,readReplica/s),
+  ]);
+});
+
+test('the checks inside a target go on with --without', async () => {
+  const incident = { check: 'exception', kind: 'null pointer', message: 'in a report' } as const;
+  const target = await openTarget(parseTarget('memory', {}), profile, false);
+  const { adapter } = withoutCommands({ ...target, adapter: inspectedAdapter(upon('query', incident)) }, ['load']);
+  const scenario = { topology: { backends: [{ name: 'b1', disks: [] }] }, commands: [query], choices: [] };
+  expect((await executeScenario(adapter, scenario, incidentProperties, profile)).failures).toMatchObject([
+    { property: 'EX-1' },
   ]);
 });

@@ -50,6 +50,9 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
         foresee: (scenario) => {
           if (!scenario.commands.some((command) => without.includes(command.do))) session.foresee?.(scenario);
         },
+        ...(session.inspect && { inspect: session.inspect.bind(session) }),
+        ...(session.details && { details: session.details.bind(session) }),
+        reschedule: async (schedule) => session.reschedule?.(schedule),
         hits: async () => session.hits?.(),
         confirm: async (findings) => session.confirm?.(findings),
         close: () => session.close(),
