@@ -1,7 +1,7 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { ClusterObject, SharedDataSpec } from '../../../model/snapshot/commands.ts';
 import { type Abilities, type Capability, carriesOut, catalogKinds, TargetError } from '../../adapter.ts';
-import { BUILTIN_VOLUME } from './realTime/cluster.ts';
+import { BUILTIN_VOLUME } from './volumes.ts';
 
 /** The cluster that scenarios are drawn for. */
 export const usualSpec: SharedDataSpec = {

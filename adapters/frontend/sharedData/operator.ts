@@ -1,3 +1,4 @@
+import type { VolumeProperty } from '../../../model/restore/file/file.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import type { SnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { isPart } from '../../../model/snapshot/faults.ts';
@@ -6,7 +7,7 @@ import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import type { Locations } from '../../starrocks/sharedData/locations.ts';
 import type { SharedNames } from '../../starrocks/sharedData/names.ts';
-import type { Cluster } from './realTime/cluster.ts';
+import type { Address } from '../wire/network.ts';
 
 /** What an operator, or an accident, does to the objects of a cluster. */
 
@@ -17,6 +18,14 @@ export interface Stock {
   readonly objects: ObjectStore;
   readonly locations: Locations;
   readonly view: SharedDataView;
+}
+
+/** What a cluster is restored onto. */
+export interface Site {
+  /** How a volume reaches the store. */
+  readonly properties: readonly VolumeProperty[];
+  /** Where the compute node of this name listens. */
+  node(name: string): Promise<Address>;
 }
 
 /** Removes a part of a snapshot, or cuts it in half. Copies that lie on no volume stay whole. */
@@ -43,11 +52,7 @@ export async function copy(stock: Stock, { volume, location }: Of<'copyVolume'>)
 }
 
 /** The `cluster_snapshot.yaml` of a restore; empty when there is no snapshot to name. The nodes that it lists are started. */
-export async function restoreFile(
-  command: Of<'restore'>,
-  names: SharedNames,
-  cluster: Pick<Cluster, 'node' | 'properties'>,
-): Promise<string> {
+export async function restoreFile(command: Of<'restore'>, names: SharedNames, cluster: Site): Promise<string> {
   const nodes = [];
   for (const name of command.computeNodes ?? []) nodes.push(await cluster.node(name));
   const listed = command.computeNodes === undefined ? {} : { computeNodes: nodes.map(({ host }) => host) };

@@ -2,6 +2,9 @@ import type { VolumeProperty } from '../../../model/restore/file/file.ts';
 import type { BucketAccess } from '../../objects/signedRequest.ts';
 import { doubleQuoted, quoted, quotedText } from '../../starrocks/statements/quoting.ts';
 
+/** The volume that a frontend makes from its `fe.conf`. */
+export const BUILTIN_VOLUME = 'builtin_storage_volume';
+
 /** How a volume reaches a store. */
 export function volumeProperties({
   region,

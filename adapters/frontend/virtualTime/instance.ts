@@ -7,8 +7,9 @@ import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../launching/keeper.ts';
 import { SteppedSession } from '../replicas/session.ts';
 import type { Setting } from '../replicas/setup.ts';
+import { SharedDataSession } from '../sharedData/session.ts';
 import type { Leader } from '../sharedData/stepped/leader.ts';
-import { SharedDataSession } from '../sharedData/stepped/session.ts';
+import { SteppedCluster } from '../sharedData/stepped/steppedCluster.ts';
 import { type Inspector, inspectAll, withFacts } from '../stepping/inspectors.ts';
 import { type Jvm, startJvm } from '../stepping/jvm.ts';
 import { SteppingError } from '../stepping/line.ts';
@@ -74,7 +75,8 @@ export class Instance {
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
-    const apply = (command: Command) => replay.around(command, () => session.apply(this.#known(command)));
+    const commands = session instanceof SteppedCluster ? new SharedDataSession(session) : session;
+    const apply = (command: Command) => replay.around(command, () => commands.apply(this.#known(command)));
     const audit: Inspector[] = session instanceof SteppedSession ? [async () => session.inspect()] : [];
     const inspectors = [...audit, (isLast: boolean) => replay.inspect(isLast)];
     const opened: AsyncSession = {
@@ -116,7 +118,7 @@ export class Instance {
     setting: Setting,
     topology: Topology,
     isExpendable: boolean,
-  ): Promise<SteppedSession | SharedDataSession> {
+  ): Promise<SteppedSession | SteppedCluster> {
     if (this.#boot.hasSharedData !== true) {
       if (topology.sharedData === undefined) return SteppedSession.open(setting, topology);
       throw new TargetError('unable', 'this frontend was started without shared data');
@@ -125,7 +127,7 @@ export class Instance {
       this.isSpent = isExpendable;
       return isExpendable ? this.keeper : this.keeper.second();
     };
-    const session = await SharedDataSession.open({ ...setting, boot: this.#boot, isExpendable, keeper }, topology);
+    const session = await SteppedCluster.open({ ...setting, boot: this.#boot, isExpendable, keeper }, topology);
     this.#leader = session.leader;
     return session;
   }

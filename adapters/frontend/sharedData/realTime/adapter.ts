@@ -10,11 +10,12 @@ import { type Boot, socketsIn } from '../../keeper/orders.ts';
 import { sharedDataConfiguration } from '../../launching/configuration.ts';
 import type { Keeper } from '../../launching/keeper.ts';
 import { capabilities, refusalOf, specIn, usualSpec } from '../abilities.ts';
-import { SharedSession } from '../session.ts';
+import { SharedDataSession } from '../session.ts';
 import { Cluster, type Ground } from './cluster.ts';
 import { Daemons } from './daemons.ts';
 import { Gate } from './gate.ts';
 import { Leader } from './leader.ts';
+import { RunningCluster } from './runningCluster.ts';
 import { openStore, withStore } from './store.ts';
 
 /** A frontend with shared data. Closing it leaves the keeper to whoever has started that. */
@@ -61,7 +62,7 @@ export async function startWithSharedData(
     const release = profileOfRelease(found.version, options.release);
     return {
       ...found,
-      open: async (topology) => new SharedSession(await next(topology), release),
+      open: async (topology) => new SharedDataSession(new RunningCluster(await next(topology), release)),
       remarks: () => [...gate.remarks(), ...daemons.remarks()],
       close,
     };

@@ -15,9 +15,6 @@ import type { Gate } from './gate.ts';
 import type { Leader } from './leader.ts';
 import { type Store, withStore } from './store.ts';
 
-/** The volume that a frontend makes from its `fe.conf`. */
-export const BUILTIN_VOLUME = 'builtin_storage_volume';
-
 /** Lists the snapshot jobs. It takes a compute node, as every query does. */
 export const JOBS = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster_snapshot_jobs';
 

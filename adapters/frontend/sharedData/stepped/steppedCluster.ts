@@ -1,5 +1,4 @@
 import type { Command, Outcome, Topology } from '../../../../model/scenario.ts';
-import { type Restore, snapshotParts } from '../../../../model/snapshot/commands.ts';
 import { type Details, type Observation, TargetError } from '../../../adapter.ts';
 import { sharedOutcome } from '../../../starrocks/outcomes/sharedData.ts';
 import type { SharedLook } from '../../../starrocks/sharedData/look.ts';
@@ -10,9 +9,9 @@ import type { Setting } from '../../replicas/setup.ts';
 import { monitor } from '../../stepping/monitoring.ts';
 import { carryOutPause } from '../../stepping/pause.ts';
 import { runStatement } from '../../stepping/statements.ts';
-import { expectAble } from '../abilities.ts';
-import { copy, damage, restoreFile } from '../operator.ts';
-import { BUILTIN_VOLUME } from '../realTime/cluster.ts';
+import type { Site, Stock } from '../operator.ts';
+import type { SharedCluster } from '../session.ts';
+import type { StoreFaults } from '../storeFaults.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
 import { Leader, type Processes } from './leader.ts';
 import { Observer } from './observer.ts';
@@ -29,20 +28,24 @@ interface Parts {
   readonly names: SharedNames;
 }
 
-/** One scenario on a stepped frontend with shared data. */
-export class SharedDataSession {
+/** A cluster with shared data on the virtual clock. */
+export class SteppedCluster implements SharedCluster {
+  readonly abilities = sharedDataAbilities;
+  readonly locations = locations;
+  readonly names: SharedNames;
+  readonly site: Site;
+  readonly faults: StoreFaults;
   /** @throws UnreliableError if the nodes or the store have refused something that real ones know */
   readonly expectNoLapse: () => void;
   readonly leader: Leader;
   readonly #parts: Parts;
   readonly #retentionMs: number;
   #look: SharedLook;
-  #isDamaged = false;
   /** The frontend may have metadata of which nothing is promised. */
   #isSpoiled = false;
 
   /** Resets the frontend, and gives it an empty store. */
-  static async open(setting: Setting & Processes, topology: Topology): Promise<SharedDataSession> {
+  static async open(setting: Setting & Processes, topology: Topology): Promise<SteppedCluster> {
     const [spec, { log, notOffered }] = [specIn(topology), setting];
     const outside = new Outside({ log, onNotOffered: (what) => notOffered.set(what, (notOffered.get(what) ?? 0) + 1) });
     const leader = new Leader(setting, outside);
@@ -50,24 +53,26 @@ export class SharedDataSession {
     await leader.create(spec);
     const observer = new Observer(leader, outside, setting.readsBySql);
     const parts = { outside, leader, observer, names: new SharedNames(spec, locations) };
-    return new SharedDataSession(setting, parts, await read(parts));
+    return new SteppedCluster(setting, parts, await read(parts));
   }
 
   private constructor({ notOffered, boot }: Setting & Processes, parts: Parts, look: SharedLook) {
     this.expectNoLapse = vouchBy(notOffered);
     this.leader = parts.leader;
+    this.names = parts.names;
+    this.site = parts.outside;
+    this.faults = parts.outside.faults;
     this.#parts = parts;
     this.#retentionMs = retentionMsIn(boot.configuration);
     this.#look = look;
   }
 
   /** Carries out a command, and reads the views after it. A frontend that was started from ruins may fail, which ends the scenario. */
-  async apply(command: Command): Promise<Outcome> {
-    expectAble(sharedDataAbilities, command);
+  async around(command: Command, work: () => Promise<Outcome>): Promise<Outcome> {
     this.#parts.outside.faults.isUrgent = command.do !== 'advance';
     this.#parts.observer.note(command);
     try {
-      const outcome = await this.#act(command);
+      const outcome = await work();
       if (!this.leader.jvm.simulation.notices.blocksViews) this.#look = await read(this.#parts);
       return outcome;
     } catch (error) {
@@ -102,50 +107,50 @@ export class SharedDataSession {
     return this.#parts.observer.expectSameBySql();
   }
 
-  async #act(command: Command): Promise<Outcome> {
-    const { leader, outside } = this.#parts;
-    switch (command.do) {
-      case 'advance':
-        return leader.advance(Math.round(1000 * command.seconds)).then(() => done);
-      case 'restore':
-        return this.#restore(command);
-      case 'restartFrontend':
-        return leader.isUp ? refused('the leader FE is running') : this.#start();
-      case 'heal':
-        outside.faults.heal();
-        outside.holdPublications(false);
-        return leader.isUp ? done : this.#start().then(() => done);
-      default:
-        return leader.isUp ? this.#actWhileUp(command) : refused('the leader FE is down');
-    }
+  get isUp(): boolean {
+    return this.leader.isUp;
   }
 
-  async #actWhileUp(command: Command): Promise<Outcome> {
-    const { faults, objects } = this.#parts.outside;
-    const stock = { objects, locations, view: this.#look.sharedData };
+  wait(ms: number): Promise<void> {
+    return this.leader.advance(ms);
+  }
+
+  heal(): void {
+    this.faults.heal();
+    this.#parts.outside.holdPublications(false);
+  }
+
+  crash(): Promise<void> {
+    return this.leader.crash();
+  }
+
+  start(restoreFile?: string): Promise<string | undefined> {
+    return this.leader.start(restoreFile);
+  }
+
+  breakOff(restoreFile: string, nth: number): Promise<void> {
+    return this.leader.breakOff(restoreFile, nth);
+  }
+
+  noteRestore(isSpoiled: boolean): void {
+    this.#isSpoiled = isSpoiled;
+  }
+
+  withStock(use: (stock: Stock) => Promise<Outcome>): Promise<Outcome> {
+    return use({ objects: this.#parts.outside.objects, locations, view: this.#look.sharedData });
+  }
+
+  async carryOut(command: Command): Promise<Outcome> {
     switch (command.do) {
-      case 'crashFrontend':
-        return this.leader.crash().then(() => done);
       case 'pause':
         return carryOutPause(command, this.leader.jvm.simulation).finally(() => this.leader.tick());
       case 'monitor':
         return monitor(command, this.leader.jvm);
       case 'statement':
         return runStatement(command, this.leader.jvm.wire).then((outcome) => this.leader.tick().then(() => outcome));
-      case 'failStore':
-        faults.arm(command.request, command.nth, command.timesOut);
-        return done;
       case 'holdPublish':
         this.#parts.outside.holdPublications(command.on);
         return done;
-      case 'breakStore':
-        faults.isBroken = command.on;
-        return done;
-      case 'damageSnapshot':
-        this.#isDamaged = true;
-        return damage(stock, this.#parts.names.snapshotName(command.job), command);
-      case 'copyVolume':
-        return copy(stock, command);
       default:
         return this.#say(command);
     }
@@ -158,26 +163,6 @@ export class SharedDataSession {
     const outcome = sharedOutcome(command, statement, await leader.jvm.wire.ask(statement), locations);
     await leader.tick();
     if (outcome.kind === 'done' && command.do === 'setConfig') leader.settings.push(command);
-    if (outcome.kind === 'done' && command.do === 'enableSnapshots') names.enabled(command.volume ?? BUILTIN_VOLUME);
-    return outcome;
-  }
-
-  async #start(file?: string): Promise<Outcome> {
-    const why = await this.leader.start(file);
-    return why === undefined ? done : refused(locations.symbolic(why));
-  }
-
-  async #restore(command: Restore): Promise<Outcome> {
-    const { leader, names, outside } = this.#parts;
-    const file = await restoreFile(command, names, outside);
-    if (file === '') return refused('there is no snapshot that could be restored');
-    await leader.crash();
-    this.#isSpoiled = this.#isDamaged || command.killedAfter !== undefined;
-    if (command.killedAfter !== undefined)
-      return leader.breakOff(file, Math.min(Math.max(1, command.killedAfter), snapshotParts.length)).then(() => done);
-    const outcome = await this.#start(file);
-    if (outcome.kind === 'refused') this.#isSpoiled = true;
-    else names.restored();
     return outcome;
   }
 }
@@ -195,8 +180,4 @@ function retentionMsIn(configuration: readonly string[]): number {
     1000 *
     Math.max(...configuration.map((line) => Number(/^catalog_trash_expire_second\s*=\s*(\d+)/.exec(line)?.[1] ?? 0)))
   );
-}
-
-function refused(message: string): Outcome {
-  return { kind: 'refused', message };
 }
