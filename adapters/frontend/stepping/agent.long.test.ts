@@ -216,3 +216,34 @@ test('edited lines are found in a jar, and shifted lines, slots, constants and l
   expect(otherChangedFiles(target, base)).toEqual([]);
   expect(otherChangedFiles(target, { ...base, others: {} })).toContain('com/starrocks/toy/Toy.java');
 });
+
+/** The code of the toy, with a class that has probes and one that has none, both of which tell the version. */
+async function stampedCode(version: string, commit: string, label: string) {
+  const use = `static String tell(int n) { return n > 0 ? n + Version.COMMIT : "${label}" + Version.NAME + "-" + Version.COMMIT; }`;
+  const imports = 'import com.starrocks.common.Version;';
+  const sources = {
+    'Version.java': `package com.starrocks.common; public class Version { public static final String NAME = "${version}", COMMIT = "${commit}"; }`,
+    'Banner.java': `package com.starrocks.toy; ${imports} class Banner { ${use} }`,
+    'Branch.java': 'package com.starrocks.toy; class Branch { String name = "main"; }',
+    'Quorum.java': readFileSync(sourceOf('Quorum'), 'utf8')
+      .replace('import ', `${imports}$&`)
+      .replace('private Quorum() {}', use),
+  };
+  const out = folder();
+  for (const [name, text] of Object.entries(sources)) writeFileSync(join(out, name), text);
+  execFileSync(tool('javac'), ['-J-XX:TieredStopAtLevel=1', '-g', '-d', '.', ...Object.keys(sources)], { cwd: out });
+  return (await Listing.of(await startToy(0, 100, `${out}:${root}`))).code;
+}
+
+test('the version and commit of a build are no change, but the text around them is', async () => {
+  const base = await stampedCode('main', 'a01aa59', 'domain ');
+  const changesIn = (code: typeof base) => [
+    ...changedMethods(code, base).map(({ method }) => method.name),
+    ...otherChangedFiles(code, base),
+  ];
+  expect(changesIn(await stampedCode('UNKNOWN', 'UNKNOWN', 'domain '))).toEqual([]);
+  expect(changesIn(await stampedCode('main', '77c0ffe', 'realm '))).toEqual([
+    'Quorum.tell',
+    'com/starrocks/toy/Banner.java',
+  ]);
+});

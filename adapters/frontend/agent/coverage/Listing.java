@@ -2,6 +2,7 @@ package tabletproof;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -22,10 +23,15 @@ final class Listing {
     /** By the name of the class. As for the JVM, the first on the class path counts. */
     private final Map<String, Long> checksums = new TreeMap<>();
 
-    private Listing() {}
+    /** Null where only the names are wanted. */
+    private final Stamp stamp;
 
-    private static Listing ofClassPath() throws IOException {
-        Listing listing = new Listing();
+    private Listing(Stamp stamp) {
+        this.stamp = stamp;
+    }
+
+    private static Listing ofClassPath(Stamp stamp) throws IOException {
+        Listing listing = new Listing(stamp);
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             listing.addFolder(Path.of(entry));
             listing.addJar(new File(entry));
@@ -34,15 +40,16 @@ final class Listing {
     }
 
     static Iterable<String> types() throws IOException {
-        return ofClassPath().checksums.keySet();
+        return ofClassPath(null).checksums.keySet();
     }
 
     /** A row for each class. That of a subject is followed by rows for its methods and lines, in the order of the probes. */
     static String text() throws IOException {
         StringBuilder text = new StringBuilder();
-        for (Map.Entry<String, Long> type : ofClassPath().checksums.entrySet()) {
+        Listing listing = ofClassPath(new Stamp());
+        for (Map.Entry<String, Long> type : listing.checksums.entrySet()) {
             if (Subjects.include(type.getKey())) {
-                appendSubject(text, type.getKey());
+                listing.appendSubject(text, type.getKey());
             } else if (type.getKey().startsWith(Hooks.OWN)) {
                 appendRow(text, "other", type.getKey(), type.getValue());
             }
@@ -56,7 +63,7 @@ final class Listing {
         }
         try (Stream<Path> files = Files.walk(root.resolve(Hooks.OWN))) {
             for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
-                add(root.relativize(file).toString(), Digests.checksum(Files.readAllBytes(file)));
+                add(root.relativize(file).toString(), () -> Files.newInputStream(file));
             }
         }
     }
@@ -67,22 +74,32 @@ final class Listing {
         }
         try (ZipFile jar = new ZipFile(file)) {
             for (ZipEntry entry : Collections.list(jar.entries())) {
-                add(entry.getName(), entry.getCrc());
+                add(entry.getName(), () -> jar.getInputStream(entry));
             }
         } catch (ZipException e) {
             // The JVM skips such a file too.
         }
     }
 
-    private void add(String path, long checksum) {
+    private void add(String path, Opener opener) throws IOException {
         if (Hooks.isOwn(path) && path.endsWith(SUFFIX)) {
-            checksums.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), checksum);
+            checksums.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), stamp == null ? 0 : checksumOf(opener));
         }
     }
 
-    private static void appendSubject(StringBuilder text, String type) {
+    private long checksumOf(Opener opener) throws IOException {
+        try (InputStream file = opener.open()) {
+            return Digests.checksum(stamp.removedFrom(file.readAllBytes()));
+        }
+    }
+
+    private interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    private void appendSubject(StringBuilder text, String type) {
         appendRow(text, "class", type);
-        ClassNode parsed = ClassFiles.parse(type);
+        ClassNode parsed = ClassFiles.parse(stamp.removedFrom(ClassFiles.read(type)));
         appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
         Points points = new Points();
         for (MethodNode method : parsed.methods) {

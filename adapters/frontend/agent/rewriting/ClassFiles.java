@@ -35,8 +35,13 @@ final class ClassFiles {
 
     /** One on the class path, without loading it. */
     static ClassNode parse(String type) {
+        return parse(read(type));
+    }
+
+    /** The file of a class on the class path. */
+    static byte[] read(String type) {
         try (InputStream file = ClassLoader.getSystemResourceAsStream(type + ".class")) {
-            return parse(file.readAllBytes());
+            return file.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
