@@ -8,12 +8,14 @@ import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 import type { Transcript } from './contract/transcript.ts';
 
+export * from './contract/audit.ts';
 export * from './contract/capabilities.ts';
 export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/details.ts';
 export * from './contract/errors.ts';
 export * from './contract/inspection.ts';
+export * from './contract/inventory.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
 export * from './contract/transcript.ts';

@@ -1,5 +1,6 @@
 /** What others may use of this folder; the rest is private. */
 
+export type { ClientSymptom, Played as PlayedStep } from '../properties/core/index.ts';
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
 export { fits } from './campaign/earlier.ts';
@@ -25,7 +26,6 @@ export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/underway.ts';
 export { runJob, wireLawSamples } from './campaign/work.ts';
-export type { Played as PlayedStep } from './realTime/staging/player.ts';
 export { type Rehearsal, rehearse } from './realTime/staging/rehearsal.ts';
 export {
   type StagedRun,
@@ -35,7 +35,6 @@ export {
   unstaged,
   whyInvisible,
 } from './realTime/staging/stage.ts';
-export type { ClientSymptom } from './realTime/staging/symptoms.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';
@@ -64,6 +63,7 @@ export {
   unshrunk,
 } from './running/findings.ts';
 export { judgeLaw } from './running/laws.ts';
+export { auditedFromOutside } from './running/outsideAudit.ts';
 export { inLanes } from './running/pacing/lanes.ts';
 export { endAfter, isOver } from './running/pacing/timeLimit.ts';
 export { yielding } from './running/pacing/yielding.ts';

@@ -11,7 +11,7 @@ const common = {
   needs: ['inspection'],
 } as const;
 
-/** The core promises go by what simulated backends hold. They take over where the model ends. */
+/** The core promises take over where the model ends. `core/` has their checks. */
 const core = { ...common, suite: 'replication', needs: ['inspection', 'unmodelled'] } as const;
 
 /** The property that each check inside a target speaks for. */

@@ -1,8 +1,8 @@
-import { startFrontend } from '../adapters/frontend/frontend.ts';
 import { releaseOf } from '../adapters/starrocks/live/profileInForce.ts';
 import { newJudge, runAsync } from '../engine/index.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
+import { startFrontend } from '../frontend.ts';
 import { profiles } from '../model/profile.ts';
 import { incidentProperties } from '../properties/incidents.ts';
 import { recordedAdapter } from '../recordings/runs/record.ts';

@@ -65,7 +65,7 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ['operators/**'],
     ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
   ],
-  [['cli/**', 'index.ts', 'operators/**/*.test.ts']],
+  [['cli/**', 'index.ts', 'frontend.ts', 'adapters/frontend/**/*.long.test.ts', 'operators/**/*.test.ts']],
   [['bench/**']],
   [['tools/**']],
 ];

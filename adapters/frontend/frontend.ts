@@ -1,4 +1,4 @@
-import { TargetError } from '../adapter.ts';
+import { type StartAudit, TargetError } from '../adapter.ts';
 import type { Launch } from './launching/launch.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from './launching/options.ts';
 import { launchFor } from './launching/preflight/preflight.ts';
@@ -6,18 +6,11 @@ import { inRealTime } from './realTime/realTime.ts';
 import { SteppingError } from './stepping/line.ts';
 import { onVirtualClock } from './virtualTime/virtualTime.ts';
 
-export type { FrontendAdapter, FrontendOptions, FrontendSource };
-
-/**
- * Starts a StarRocks frontend, or attaches to one that runs, and plays its backends. Closing the adapter removes all that was started,
- * and so does the end of this process.
- *
- * @param source where it comes from; a text is a folder.
- * @throws TargetError with the cause when it cannot be started or judged.
- */
-export async function startFrontend(
+/** Starts a frontend on the clock that the options ask for. The package's `startFrontend` calls it with the core promises. */
+export async function startAuditedFrontend(
   source: FrontendSource | string,
-  options: FrontendOptions = {},
+  options: FrontendOptions,
+  startAudit: StartAudit,
 ): Promise<FrontendAdapter> {
   const from = typeof source === 'string' ? { folder: source } : source;
   if (options.hasSharedData === true && ('url' in from || options.debugPort !== undefined || options.isKept === true))
@@ -37,16 +30,17 @@ export async function startFrontend(
       'a frontend with a real object store, or one that runs already, has no virtual clock',
     );
   const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
-  return start(from, await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' }), options);
+  return start(from, await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' }), options, startAudit);
 }
 
 async function steppedIfPossible(
   from: FrontendSource,
   launch: Launch,
   options: FrontendOptions,
+  startAudit: StartAudit,
 ): Promise<FrontendAdapter> {
   try {
-    return await onVirtualClock(from, launch, options);
+    return await onVirtualClock(from, launch, options, startAudit);
   } catch (error) {
     if (!(error instanceof SteppingError)) throw error;
     if (options.clock === 'virtual')

@@ -94,6 +94,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
     release: releaseOf(listed?.deviations ?? [])?.name,
     hasSharedData: given.suite.every(isSharedDataSuite),
     search: { jobs: given.jobs },
+    only: given.only,
     tell: note,
     terminal: context.stderr,
     endMs: startMs + (timeBudget(given.time, 0, true).timeLimitMs ?? Number.POSITIVE_INFINITY),

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { TargetError } from '../../adapters/adapter.ts';
-import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
 import { addedConfiguration } from '../../adapters/frontend/launching/configuration.ts';
 import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/launching/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import { profileOfRelease, releaseOf, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
+import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../frontend.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
@@ -180,7 +180,7 @@ async function started(
     ...(logFolder === undefined ? {} : { logFolder }),
     ...(onAnswer === undefined ? {} : { onAnswer }),
   };
-  const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
+  const { startFrontend } = await import('../../frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
     `checking the frontend of StarRocks ${versionText(adapter.version, own.release)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit simulates its ${hasSharedData ? 'compute nodes' : 'backends'}`,

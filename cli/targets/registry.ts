@@ -1,3 +1,4 @@
+import { auditedFromOutside } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import type { Io } from '../context.ts';
@@ -73,5 +74,5 @@ export async function openTarget(
     }
     if (wishes.faults !== undefined) wishes.tell?.('--faults has no effect: this target can inject faults itself');
   }
-  return target;
+  return { ...target, adapter: auditedFromOutside(target.adapter, profile, wishes.only) };
 }

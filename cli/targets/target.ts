@@ -58,6 +58,8 @@ export interface TargetWishes {
   readonly topology?: Topology | undefined;
   /** Its runs must repeat, so that a frontend gets a virtual clock. */
   readonly mustRepeat?: boolean;
+  /** The only properties that will judge it. */
+  readonly only?: readonly string[] | undefined;
   /** Commands that it is never given, whatever it says that it can do. */
   readonly without?: readonly CommandKind[];
   /** Told in short lines what was found and chosen. */

@@ -61,7 +61,13 @@ test('the checks inside a target go on with --without', async () => {
   const incident = { check: 'exception', kind: 'null pointer', message: 'in a report' } as const;
   const target = await openTarget(parseTarget('memory', {}), profile, false);
   const { adapter } = withoutCommands({ ...target, adapter: inspectedAdapter(upon('query', incident)) }, ['load']);
-  const scenario = { topology: { backends: [{ name: 'b1', disks: [] }] }, commands: [query], choices: [] };
+  const scenario = {
+    profile: profile.name,
+    suite: 'replication',
+    topology: { backends: [{ name: 'b1', disks: [] }] },
+    commands: [query],
+    choices: [],
+  };
   expect((await executeScenario(adapter, scenario, incidentProperties, profile)).failures).toMatchObject([
     { property: 'EX-1' },
   ]);

@@ -52,6 +52,7 @@ async function work(order: JobOrder): Promise<Tally> {
   const { manifest, target, without, env, known, stepped, job, endsAtMs } = order;
   const wishes = {
     without,
+    only: manifest.only,
     ...(stepped && { ...stepped, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } }),
   };
   if (opened === undefined) pinTo(order.cores ?? []);

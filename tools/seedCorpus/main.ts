@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { startFrontend } from '../../adapters/frontend/frontend.ts';
 import { seedCorpusFile } from '../../adapters/frontend/virtualTime/seedCorpus.ts';
+import { startFrontend } from '../../frontend.ts';
 import { distil } from './distil.ts';
 import { type Sample, search } from './search.ts';
 

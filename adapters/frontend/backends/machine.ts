@@ -1,5 +1,4 @@
-import type { Order } from '../../adapter.ts';
-import type { Replicas } from '../wire/messages/common.ts';
+import type { Order, Write } from '../../adapter.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Clock } from './clock.ts';
@@ -18,14 +17,6 @@ export interface Machine {
   readonly switches: Switches;
   /** Present on a compute node, whose tablets lie in an object store. */
   readonly worker?: Worker | undefined;
-}
-
-/** What the backends have stored for a transaction. */
-export interface Write {
-  readonly transactionId: number;
-  /** For each bucket of each physical partition, by the id of that. */
-  readonly rows: ReadonlyMap<number, readonly (readonly string[])[]>;
-  readonly stored: Replicas;
 }
 
 /** What all backends share. They hand each other rows and rowsets in memory. */

@@ -4,12 +4,14 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
 import {
+  type Audit,
   type Details,
   type Inspection,
   mayStayOpen,
   type Observation,
   type Order,
   startsFromImage,
+  unanswered,
 } from '../../adapter.ts';
 import { wholeOf } from '../../observing/parts.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
@@ -32,8 +34,7 @@ import { monitor } from '../stepping/monitoring.ts';
 import { carryOutPause } from '../stepping/pause.ts';
 import { runStatement } from '../stepping/statements.ts';
 import type { Views } from '../stepping/views.ts';
-import { Auditor, unanswered } from './auditing/auditor.ts';
-import type { History } from './auditing/history.ts';
+import { audited } from './audited.ts';
 import { detailedViews } from './details.ts';
 import { inject, refusedBy, schemaChangesOf } from './disturbances.ts';
 import { type Setting, type Setup, setUp, started } from './setup.ts';
@@ -74,6 +75,8 @@ export class SteppedSession {
   #look: SqlLook;
   /** The scenario has had a pause, so a daemon may go on in the middle of any command. */
   #isPaused = false;
+  /** The scenario has told the leader to die in the middle of its work. */
+  #mayDie = false;
   #ticksAtLook: number | undefined;
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
   #nowMs = 0;
@@ -83,7 +86,7 @@ export class SteppedSession {
     return new SteppedSession(setting, await setUp(setting, topology), topology);
   }
 
-  private constructor(setting: Setting, { backends, views, reader, look, orders, history }: Setup, topology: Topology) {
+  private constructor(setting: Setting, { backends, views, reader, look, orders, audits }: Setup, topology: Topology) {
     const { jvm, notOffered } = setting;
     this.#jvm = jvm;
     this.#backends = backends;
@@ -92,7 +95,8 @@ export class SteppedSession {
     this.#orders = orders;
     this.#reader = reader;
     this.#names = new Names(topology, look);
-    this.#scene = this.#sceneOf(setting, history);
+    this.#scene = this.#sceneOf(setting);
+    audits.push(this.#scene.audit);
     this.#schemaChanges = schemaChangesOf(this.#scene);
     this.#owned = new OwnedCommands(
       {
@@ -109,27 +113,28 @@ export class SteppedSession {
 
   /** Carries out a command, and reads the views after it. */
   apply(command: Command): Promise<Outcome> {
-    return this.#scene.auditor.around(command, () => this.#apply(command));
+    return this.#scene.audit.around(command, () => this.#apply(command));
   }
 
   /** What the backends say against the leader. */
   inspect(): Inspection {
-    return this.#scene.auditor.inspect();
+    return this.#scene.audit.inspect();
   }
 
   /** What holds of every incident from now on. */
-  get facts(): Auditor['facts'] {
-    return this.#scene.auditor.facts;
+  get facts(): Audit['facts'] {
+    return this.#scene.audit.facts;
   }
 
   /** The tables of which those facts hold. */
-  get tablesByFact(): Auditor['tablesByFact'] {
-    return this.#scene.auditor.tablesByFact;
+  get tablesByFact(): Audit['tablesByFact'] {
+    return this.#scene.audit.tablesByFact;
   }
 
   async #apply(command: Command): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
+    this.#mayDie ||= command.do === 'unmodelled' && command.action === 'killLeader';
     this.#isPaused ||= command.do === 'pause';
     const outcome = await this.#outliving(command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
@@ -177,25 +182,20 @@ export class SteppedSession {
     await this.#views?.expectSameBy(this.#jvm.wire);
   }
 
-  #sceneOf({ jvm: { wire, simulation }, config, hasDefaultTimings }: Setting, history: History): Scene {
-    const parts = { wire, simulation, names: this.#names, backends: this.#backends };
-    const { notices } = simulation;
-    const catalog = () => (notices.isHolding || notices.blocksViews ? undefined : simulation.order('catalog'));
-    const auditor = new Auditor({ ...parts, look: () => this.#look, catalog }, history);
-    return {
-      ...parts,
-      auditor,
+  #sceneOf({ jvm: { wire, simulation }, config, hasDefaultTimings, startAudit }: Setting): Scene {
+    const parts = {
+      ...{ wire, simulation, names: this.#names, backends: this.#backends },
       layouts: new Layouts(wire, this.#names, (load) => this.#begin(load)),
       settings: new Settings(wire, config),
       slowness: hasDefaultTimings === true ? DEFAULT_SLOWNESS : 1,
-      act: (command) => this.#act(command),
-      after: async (seconds) => {
-        this.#catchUp();
-        await this.#outliving(this.#act({ do: 'advance', seconds }));
-        await this.#read({ do: 'advance', seconds }, seconds < STUCK_SECONDS ? unauditedViews : undefined);
-        return auditor.audit();
-      },
+      act: (command: Command) => this.#act(command),
     };
+    const wait = async (seconds: number): Promise<void> => {
+      this.#catchUp();
+      await this.#outliving(this.#act({ do: 'advance', seconds }));
+      await this.#read({ do: 'advance', seconds }, seconds < STUCK_SECONDS ? unauditedViews : undefined);
+    };
+    return { ...parts, audit: startAudit(audited(parts, () => this.#look, wait)) };
   }
 
   #begin(load: TwoStepLoad): Promise<Outcome> {
@@ -210,7 +210,7 @@ export class SteppedSession {
 
   /** If the leader has died during some work, another takes over, and the client has had no answer. */
   async #outliving(work: Promise<Outcome>): Promise<Outcome> {
-    if (!this.#scene.auditor.history.happened.has('killLeader')) return work;
+    if (!this.#mayDie) return work;
     await Promise.allSettled([work]);
     if ((await this.#jvm.simulation.order('hasDied')) !== 'true') return work;
     await this.#jvm.clients.settle();
@@ -331,7 +331,7 @@ export class SteppedSession {
   async #changeLeader(): Promise<void> {
     const { simulation } = this.#jvm;
     this.leaderChanges += 1;
-    this.#scene.auditor.history.noteNewLeader();
+    this.#scene.audit.noteNewLeader();
     await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
     this.#backends.forgetReports();
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());

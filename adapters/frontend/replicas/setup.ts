@@ -1,6 +1,6 @@
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { DiskSpec, Topology } from '../../../model/scenario.ts';
-import type { Order } from '../../adapter.ts';
+import type { Audit, Order, StartAudit } from '../../adapter.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import type { SqlLook } from '../../starrocks/views/look.ts';
@@ -9,7 +9,6 @@ import { Backends } from '../backends/backends.ts';
 import type { Listeners } from '../backends/machine.ts';
 import { type Jvm, START_MS } from '../stepping/jvm.ts';
 import { Views } from '../stepping/views.ts';
-import { History } from './auditing/history.ts';
 
 /** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
 const pace = { cloneMs: 3_000, reportMs: 10_000 };
@@ -21,6 +20,7 @@ const SETUP_MS = 22_000;
 /** What a scenario is run with. */
 export interface Setting {
   readonly jvm: Jvm;
+  readonly startAudit: StartAudit;
   /** Observations go over the MySQL port too. */
   readonly readsBySql: boolean;
   /** Told what the backends print. */
@@ -40,7 +40,8 @@ export interface Setup {
   readonly look: SqlLook;
   /** It grows as the backends get them. */
   readonly orders: Order[];
-  readonly history: History;
+  /** Whoever is added here is told what the backends do. */
+  readonly audits: Audit[];
 }
 
 /** Resets the frontend, and gives it these backends. */
@@ -58,25 +59,27 @@ export async function setUp(setting: Setting, topology: Topology): Promise<Setup
   return { backends, views, reader, look, ...heard };
 }
 
-function backendsFor(setting: Setting): Pick<Setup, 'backends' | 'orders' | 'history'> {
+function backendsFor(setting: Setting): Pick<Setup, 'backends' | 'orders' | 'audits'> {
   const { simulation } = setting.jvm;
   const { notOffered } = setting;
   const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
   const { clock } = simulation;
   const orders: Order[] = [];
-  const history = new History();
+  const audits: Audit[] = [];
   const listeners: Listeners = {
     log: setting.log,
     onNotOffered,
     onOrder: (order) => {
       orders.push(order);
-      history.noteOrder(order);
+      for (const audit of audits) audit.noteOrder(order);
     },
-    onWrite: (write) => history.noteWrite(write),
+    onWrite: (write) => {
+      for (const audit of audits) audit.noteWrite(write);
+    },
   };
   const timings = setting.hasDefaultTimings === true ? realPace : pace;
   const backends = new Backends({ ...timings, ...listeners, network: simulation.newNetwork(), clock });
-  return { backends, orders, history };
+  return { backends, orders, audits };
 }
 
 /** Starts a backend, and gives its address. */

@@ -6,6 +6,7 @@ import {
   type AsyncSession,
   type Capability,
   ownTableKinds,
+  type StartAudit,
   type Stepping,
   TargetError,
 } from '../../adapter.ts';
@@ -50,6 +51,7 @@ export interface SteppingOptions {
   /** As it is named in reports. */
   readonly target: string;
   readonly boot: Boot;
+  readonly startAudit: StartAudit;
   /** The same with StarRocks' default timings, where findings are to be tried with those. */
   readonly defaultBoot?: Boot | undefined;
   readonly profile: Profile | undefined;
@@ -85,12 +87,14 @@ export async function startStepped({
   frontends,
   isLogged,
   keeperOf,
+  startAudit,
 }: SteppingOptions): Promise<Stepped> {
-  const start = async (nth: number): Promise<Instance> => Instance.start(await keeperOf(nth), boot, isLogged);
+  const start = async (nth: number): Promise<Instance> =>
+    Instance.start(await keeperOf(nth), boot, isLogged, startAudit);
   const beganMs = performance.now();
   let latest = await start(1);
   const pool = new Pool(latest, frontends, start, (used) =>
-    used.isSpent ? Instance.start(used.keeper, boot, isLogged) : used,
+    used.isSpent ? Instance.start(used.keeper, boot, isLogged, startAudit) : used,
   );
   const repeats = new Repeats();
   const coverage = new Coverage();
@@ -106,7 +110,7 @@ export async function startStepped({
     afresh: async (use) => {
       let instance = await pool.takeAsItIs();
       try {
-        instance = await Instance.start(instance.keeper, boot, true);
+        instance = await Instance.start(instance.keeper, boot, true, startAudit);
         latest = instance;
         const exceptions = instance.keeper.logs.followExceptions();
         const transcriber = new Transcriber();
@@ -132,7 +136,7 @@ export async function startStepped({
     const replaced = await pool.takeAsItIs();
     replaced.isSpent = true;
     try {
-      const instance = await Instance.start(replaced.keeper, other, false);
+      const instance = await Instance.start(replaced.keeper, other, false, startAudit);
       const timed = await describe(instance.jvm.wire, profile, release);
       await use({ ...adapter, ...timed, open: (topology) => instance.open(topology, 'inside'), close: async () => {} });
     } finally {

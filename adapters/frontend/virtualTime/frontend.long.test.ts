@@ -5,6 +5,7 @@ import { backendActions, clusterActions, type TableAction, tableActions } from '
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { startAudit } from '../../../properties/core/index.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
 import { steppedConfiguration } from '../launching/configuration.ts';
@@ -56,7 +57,7 @@ function bootWith(...lines: string[]) {
 async function started(): Promise<Instance> {
   const keeper = await Keeper.start(launchHere(confinement({ mustBeConfined: true })), undefined);
   onTestFinished(() => keeper.close());
-  return Instance.start(keeper, bootWith(), false);
+  return Instance.start(keeper, bootWith(), false, startAudit);
 }
 
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {

@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command, Topology } from '../../../model/scenario.ts';
-import { type AsyncSession, GoneError, TargetError } from '../../adapter.ts';
+import { type AsyncSession, GoneError, type StartAudit, TargetError } from '../../adapter.ts';
 import { configOf } from '../../starrocks/live/discovery.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../launching/keeper.ts';
@@ -36,6 +36,7 @@ export class Instance {
   isSpent = false;
   readonly #isLogged: boolean;
   readonly #boot: Boot;
+  readonly #startAudit: StartAudit;
   #config: Setting['config'] = new Map();
   /** Of the latest scenario with shared data. */
   #leader: Leader | undefined;
@@ -44,17 +45,25 @@ export class Instance {
    * Starts a JVM in place of the keeper's last one.
    * @param isLogged frontend and backends log all that they do, and Java verifies each class, which costs a search too much
    */
-  static async start(keeper: Keeper, boot: Boot, isLogged: boolean): Promise<Instance> {
+  static async start(keeper: Keeper, boot: Boot, isLogged: boolean, startAudit: StartAudit): Promise<Instance> {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
     const options = isLogged ? ['-Dtabletproof.tracesLocks=true'] : unverified;
     const own = { ...boot, configuration, javaOptions: [...(boot.javaOptions ?? []), ...options] };
     const jvm = await explained(keeper, startJvm(keeper, own));
-    const instance = new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own);
+    const instance = new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own, startAudit);
     instance.#config = await configOf(jvm.readingWire);
     return instance;
   }
 
-  private constructor(keeper: Keeper, jvm: Jvm, whyReadBySql: string | undefined, isLogged: boolean, boot: Boot) {
+  private constructor(
+    keeper: Keeper,
+    jvm: Jvm,
+    whyReadBySql: string | undefined,
+    isLogged: boolean,
+    boot: Boot,
+    startAudit: StartAudit,
+  ) {
+    this.#startAudit = startAudit;
     this.#boot = boot;
     this.keeper = keeper;
     this.jvm = jvm;
@@ -67,6 +76,7 @@ export class Instance {
     const { keeper, jvm } = this;
     const setting = {
       jvm,
+      startAudit: this.#startAudit,
       config: this.#config,
       readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),

@@ -1,3 +1,4 @@
+import type { StartAudit } from '../../adapter.ts';
 import type { Boot } from '../keeper/orders.ts';
 import {
   addedConfiguration,
@@ -29,6 +30,7 @@ export async function onVirtualClock(
   from: FrontendSource,
   launch: Launch,
   options: FrontendOptions,
+  startAudit: StartAudit,
 ): Promise<FrontendAdapter> {
   const { debugPort, profile, release, tell = () => {}, isLogged = false } = options;
   const boot = steppedBoot(from, options);
@@ -54,6 +56,7 @@ export async function onVirtualClock(
       frontends,
       isLogged,
       keeperOf,
+      startAudit,
     });
     if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
     const { whyReadBySql } = latest();

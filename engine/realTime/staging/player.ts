@@ -1,6 +1,7 @@
 import { type Adapter, type AsyncSession, type Observation, TargetError } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../../model/scenario.ts';
+import type { Client, Played } from '../../../properties/core/index.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import { type Failure, type Judge, newJudge } from '../../running/checker/judge.ts';
 import { stepInSimulation, stepsInRealTime, type TakenStep, type TakeStep } from '../../running/steps.ts';
@@ -13,16 +14,11 @@ export interface Judging {
   readonly profile: Profile;
 }
 
-/** A command that was carried out. */
-export interface Played extends TakenStep {
-  readonly command: Command;
-}
-
 /** A running cluster is looked at so often while the kit waits. */
 const POLL_SECONDS = 0.3;
 
 /** Plays commands that are chosen one at a time, and has them judged by what a client can see. */
-export class Player {
+export class Player implements Client {
   readonly steps: Played[] = [];
   /** Each has the place of its step in {@link steps} as its index. */
   readonly failures: Failure[] = [];

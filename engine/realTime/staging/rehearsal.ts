@@ -1,11 +1,11 @@
 import { type Adapter, TargetError } from '../../../adapters/adapter.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, Outcome, Scenario } from '../../../model/scenario.ts';
+import { type Aftermath, aftermathOn } from '../../../properties/core/index.ts';
 import type { Failure } from '../../running/checker/judge.ts';
 import { executeScenario } from '../../running/execute.ts';
 import type { LastingHarm } from '../../running/findings.ts';
 import { measureHarm } from '../../shrinking/recovery/measure.ts';
-import { type Aftermath, aftermathOn } from './aftermath.ts';
 import { type Judging, Player } from './player.ts';
 import { linesOf, type Situation, situationOf } from './situation.ts';
 

@@ -1,12 +1,19 @@
 import type { Adapter } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import {
+  type Aftermath,
+  aftermathOn,
+  type ClientSymptom,
+  checkBrokenBy,
+  isLoss,
+  type Played,
+} from '../../../properties/core/index.ts';
+import { propertyOfCheck } from '../../../properties/incidents.ts';
 import type { Failure } from '../../running/checker/judge.ts';
 import type { LastingHarm } from '../../running/findings.ts';
-import { type Aftermath, aftermathOn } from './aftermath.ts';
 import { Performance } from './performance.ts';
-import { type Judging, type Played, Player } from './player.ts';
+import { type Judging, Player } from './player.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import type { ClientSymptom } from './symptoms.ts';
 
 /** What has come of a finding on a real cluster. */
 export interface Staging {
@@ -93,17 +100,6 @@ function unwrittenLoadIn({ commands }: Scenario): string | undefined {
   )[0];
 }
 
-/** The core promise that each symptom breaks. */
-const promises: Record<ClientSymptom['kind'], string> = {
-  rows: 'CP-1',
-  query: 'CP-1',
-  replica: 'CP-2',
-  load: 'CP-4',
-  alter: 'CP-4',
-  health: 'CP-4',
-  decommission: 'CP-4',
-};
-
 /** With these a scenario may destroy every copy of some rows itself. */
 const destroying: readonly string[] = ['loseReplica', 'dropBackend', 'setReplicaStatus'];
 
@@ -118,7 +114,7 @@ export function stageUnrehearsed(cluster: Adapter, scenario: Scenario, judging: 
     const [proof] = commands.some((command) => destroying.includes(command.do)) ? [] : aftermath.lasting;
     if (proof !== undefined)
       failures.push({
-        property: promises[proof.kind],
+        property: propertyOfCheck[checkBrokenBy(proof, aftermath.lasting)].id,
         kind: 'lasting harm',
         message: proof.text,
         index: commands.length - 1,
@@ -161,12 +157,10 @@ function proofIn(seen: Aftermath, rehearsal: Rehearsal): ClientSymptom | undefin
   return alike.find(({ kind, isUnreadable }) => kind !== 'query' || isUnreadable) ?? alike[0];
 }
 
-/** Rows that are missing may only wait behind a load that is stuck, and a frontend may fail to read what backends still have. */
+/** A frontend may fail to read what backends still have. */
 function harmOf({ lasting, waitedSeconds }: Aftermath, harm: Rehearsal['harm']): LastingHarm {
-  const takesLoads = (table: string): boolean =>
-    !lasting.some(({ kind, subject }) => kind === 'load' && subject === table);
-  const isLost = lasting.some(({ kind, subject, isUnreadable }) =>
-    kind === 'rows' ? takesLoads(subject) : isUnreadable === true && harm === 'lost for good',
+  const isLost = lasting.some(
+    (each) => isLoss(each, lasting) || (each.isUnreadable === true && harm === 'lost for good'),
   );
   const level = isLost ? 'lost for good' : lasting.length > 0 ? 'stuck' : 'healed';
   return { level, waitedSeconds, symptoms: lasting.slice(0, MOST_SYMPTOMS).map(({ text }) => text) };

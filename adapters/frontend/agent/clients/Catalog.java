@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Lists the leader's replicas and loads for auditing/catalog.ts. No view shows those in the recycle bin. */
+/** Lists the leader's replicas and loads for replicas/audited.ts. No view shows those in the recycle bin. */
 final class Catalog {
     /** An object is as far gone as the farthest of its owners. */
     private enum Place { LIVE, TEMPORARY, RECYCLED, ERASED }

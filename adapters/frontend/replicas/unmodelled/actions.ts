@@ -14,9 +14,7 @@ import { quoted } from '../../../starrocks/statements/quoting.ts';
 import { ask, refused } from '../../../starrocks/unmodelled/ask.ts';
 import { CLEAN_QUEUE, rejoin } from '../../../starrocks/unmodelled/statements.ts';
 import { onTable } from '../../../starrocks/unmodelled/tables.ts';
-import { activitiesIn } from '../auditing/activities.ts';
 import type { Scene } from './scene.ts';
-import { settle } from './settle.ts';
 
 /** The waits between the looks for an activity, in seconds. They are shorter than a clone, and outlast the load statistics together. */
 const waits = [0, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2];
@@ -50,14 +48,13 @@ const onCluster: Record<ClusterAction, (scene: Scene, command: Unmodelled) => Pr
   },
   killLeader: ({ simulation }, { entries = 1 }) => simulation.order('dieAfter', entries).then(() => ({ kind: 'done' })),
   await: (scene, { activity }) => awaitActivity(scene, activity),
-  settle,
+  settle: ({ audit }) => audit.settle(),
 };
 
 async function awaitActivity(scene: Scene, activity: Activity | undefined): Promise<Outcome> {
   if (activity === undefined) return refused('no activity is named');
   for (const seconds of waits.flatMap((each) => new Array<number>(scene.slowness).fill(each))) {
-    const cluster = await scene.after(seconds);
-    if (cluster !== undefined && activitiesIn(cluster).includes(activity)) return { kind: 'done' };
+    if ((await scene.audit.activitiesAfter(seconds)).includes(activity)) return { kind: 'done' };
   }
   return refused(`no ${activity} has begun`);
 }

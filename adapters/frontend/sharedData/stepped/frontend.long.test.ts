@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { startFrontend } from '../../../../frontend.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import type { AsyncAdapter } from '../../../adapter.ts';
-import { startFrontend } from '../../frontend.ts';
 import { sharedDataAbilities } from './abilities.ts';
 
 const folder = process.env.TABLETPROOF_TEST_FRONTEND;

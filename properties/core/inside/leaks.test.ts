@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../starrocks/connection/wire.ts';
-import { History } from '../auditing/history.ts';
+import { mayBeIndexed } from '../../../adapters/frontend/replicas/audited.ts';
+import { History } from './history.ts';
 import { isLeakOfCreation } from './leaks.ts';
+
+type Answer = Awaited<ReturnType<Parameters<typeof mayBeIndexed>[0]['ask']>>;
 
 const inTable = (id: string): Answer => ({ kind: 'rows', columns: ['DbId', 'TableId'], rows: [['-1', id]] });
 
@@ -15,5 +17,6 @@ test.each<[string, string, boolean, Answer]>([
   history.happened.add(event);
   history.noteWrite({ transactionId: 5, rows: new Map(), stored: [{ tabletId: 7, backendId: 1 }] });
 
-  expect(await isLeakOfCreation({ ask: async () => answer }, { partitions: [], loads: [] }, history)).toBe(expected);
+  const target = { mayBeIndexed: (id: number) => mayBeIndexed({ ask: async () => answer }, id) };
+  expect(await isLeakOfCreation(target, { partitions: [], loads: [] }, history)).toBe(expected);
 });

@@ -1,13 +1,12 @@
 /** The checks `rows` and `credit`, which hold after every command. */
-import { countOf } from '../../../../model/util/lists.ts';
-import type { Incident } from '../../../adapter.ts';
-import type { Tablet } from '../../backends/tablet.ts';
-import { type Catalog, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
-import { type Cluster, copyOn, type Member } from './cluster.ts';
+
+import type { Catalog, HeldCopy, Incident, Inventory, ListedReplica, Member } from '../../../adapters/adapter.ts';
+import { countOf } from '../../../model/util/lists.ts';
+import { copyOn, nameOf, type Placed, tabletsIn } from './catalog.ts';
 import type { History, Owed, Threats } from './history.ts';
 
 /** Holds each tablet against what its backends have. One that fails, or whose rows a fault has destroyed, is written off. */
-export function auditTablets(cluster: Cluster, history: History): readonly Incident[] {
+export function auditTablets(cluster: Inventory, history: History): readonly Incident[] {
   return tabletsIn(cluster.catalog).flatMap((placed) => {
     const { id } = placed.tablet;
     if (history.writtenOff.has(id)) return [];
@@ -21,12 +20,12 @@ export function auditTablets(cluster: Cluster, history: History): readonly Incid
 }
 
 /** What is still wrong with the tablets that have failed. */
-export function lastingFailures(cluster: Cluster, history: History): readonly Incident[] {
+export function lastingFailures(cluster: Inventory, history: History): readonly Incident[] {
   const failed = tabletsIn(cluster.catalog).filter(({ tablet }) => history.failed.has(tablet.id));
   return failed.flatMap((placed) => examined(cluster, history, placed).incident ?? []);
 }
 
-function examined(cluster: Cluster, history: History, placed: Placed) {
+function examined(cluster: Inventory, history: History, placed: Placed) {
   const [{ id, replicas }, owed] = [placed.tablet, history.owedBy(placed)];
   const lost = owed.find((each) => !replicas.some(({ backendId }) => keeps(copyOn(cluster, backendId, id), each)));
   const incident =
@@ -132,17 +131,17 @@ function leftOut(catalog: Catalog, history: History): readonly Incident[] {
 }
 
 /** Whether a query of the copy can find these rows. */
-function holds(copy: Tablet | undefined, { version, rows }: Owed): boolean {
+function holds(copy: HeldCopy | undefined, { version, rows }: Owed): boolean {
   const rowset = copy?.copy.rowsets.find(({ first, last }) => first <= version && version <= last);
   return rowset !== undefined && rows.every((row) => rowset.loads.includes(row));
 }
 
-function keeps(copy: Tablet | undefined, owed: Owed): boolean {
+function keeps(copy: HeldCopy | undefined, owed: Owed): boolean {
   return holds(copy, owed) || copy?.pending.has(owed.load.id) === true;
 }
 
 /** Undefined if a fault may be to blame. */
-function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed): Incident | undefined {
+function lossOf(cluster: Inventory, history: History, placed: Placed, lost: Owed): Incident | undefined {
   const { id, replicas } = placed.tablet;
   if (history.damaged.has(id) || history.wasStruck(lost.load.id, id)) return undefined;
   const others = [...cluster.members].filter(([backendId]) => keeps(copyOn(cluster, backendId, id), lost));
@@ -160,7 +159,12 @@ function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed):
   };
 }
 
-function wrongCredit(cluster: Cluster, history: History, placed: Placed, owed: readonly Owed[]): Incident | undefined {
+function wrongCredit(
+  cluster: Inventory,
+  history: History,
+  placed: Placed,
+  owed: readonly Owed[],
+): Incident | undefined {
   const { id, replicas } = placed.tablet;
   for (const replica of replicas) {
     const [member, copy] = [cluster.members.get(replica.backendId), copyOn(cluster, replica.backendId, id)];
@@ -204,7 +208,7 @@ function factsOf(history: History, { partition, tablet }: Placed, credited: read
   };
 }
 
-function threatsTo(cluster: Cluster, history: History, placed: Placed): Threats {
+function threatsTo(cluster: Inventory, history: History, placed: Placed): Threats {
   const { id, replicas } = placed.tablet;
   const unpublished = history.owedBy(placed).filter(({ load }) => load.status === 'COMMITTED');
   // Until the publication nobody is credited, and a commit has counted the replicas that it has not marked as failed.
@@ -219,9 +223,9 @@ function threatsTo(cluster: Cluster, history: History, placed: Placed): Threats 
 }
 
 /** `FORCE_REDUNDANT` compares the numbers of replicas and of available backends. */
-function isCrowded({ members }: Cluster, { partition, tablet: { replicas } }: Placed): boolean {
+function isCrowded({ members }: Inventory, { partition, tablet: { replicas } }: Placed): boolean {
   const isAvailable = (member: Member | undefined): boolean =>
-    member?.isAlive === true && member.machine.isUp && !member.isDecommissioned;
+    member?.isAlive === true && member.isUp && !member.isDecommissioned;
   const available = countOf([...members.values()], isAvailable);
   const leaves = ({ state, backendId }: ListedReplica): boolean =>
     state === 'DECOMMISSION' || !isAvailable(members.get(backendId));

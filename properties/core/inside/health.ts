@@ -1,10 +1,9 @@
 /** The checks `visibility` and `recovery`: what is still wrong with a cluster whose faults have ended. */
-import { quorumSize } from '../../../../model/replication/decisions/quorum.ts';
-import { countOf, grouped } from '../../../../model/util/lists.ts';
-import type { Incident } from '../../../adapter.ts';
-import { quorums } from '../../wire/messages/plans.ts';
-import { type ListedLoad, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
-import { type Cluster, copyOn } from './cluster.ts';
+
+import type { Incident, Inventory, ListedLoad, ListedReplica } from '../../../adapters/adapter.ts';
+import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
+import { countOf, grouped } from '../../../model/util/lists.ts';
+import { copyOn, nameOf, type Placed, tabletsIn } from './catalog.ts';
 import type { History, Owed } from './history.ts';
 
 /** Something that is not well. */
@@ -14,7 +13,7 @@ export interface Symptom extends Incident {
 }
 
 /** All symptoms, causes before their effects: all waits for loads, repairs wait for a schema change that has begun, and one that has not for repairs. */
-export function symptomsOf(cluster: Cluster, history: History): readonly Symptom[] {
+export function symptomsOf(cluster: Inventory, history: History): readonly Symptom[] {
   const all = tabletsIn(cluster.catalog);
   const hopeless = all.filter((each) => isHopeless(cluster, history, each));
   const isSpoilt = ({ versions }: ListedLoad): boolean =>
@@ -51,13 +50,13 @@ export function symptomsOf(cluster: Cluster, history: History): readonly Symptom
 }
 
 /** Nobody can repair it: it is written off, or faults have left it no usable copy of its visible version. */
-export function isHopeless(cluster: Cluster, history: History, placed: Placed): boolean {
+export function isHopeless(cluster: Inventory, history: History, placed: Placed): boolean {
   const { id } = placed.tablet;
   return history.writtenOff.has(id) || (history.wasDamaged(id) && usableCopies(cluster, placed).length === 0);
 }
 
 /** The replicas that are not bad and whose backends hold the visible version, whatever the leader has recorded. */
-function usableCopies(cluster: Cluster, { partition, tablet: { id, replicas } }: Placed): readonly ListedReplica[] {
+function usableCopies(cluster: Inventory, { partition, tablet: { id, replicas } }: Placed): readonly ListedReplica[] {
   return replicas.filter(
     ({ backendId, isBad }) => !isBad && (copyOn(cluster, backendId, id)?.copy.version ?? 0) >= partition.visibleVersion,
   );
@@ -66,7 +65,7 @@ function usableCopies(cluster: Cluster, { partition, tablet: { id, replicas } }:
 /** The symptoms of those tablets that have too few replicas for a query or a load. They name the cause, which the client's error does not. */
 export function unfitFor(
   use: 'query' | 'load',
-  cluster: Cluster,
+  cluster: Inventory,
   history: History,
   tablets: readonly Placed[],
 ): readonly Symptom[] {
@@ -80,11 +79,12 @@ export function unfitFor(
 }
 
 function quorumOf({ replicationNum, table }: Placed['partition']): number {
-  return quorumSize(replicationNum, quorums.find((each) => each === table.writeQuorum.toUpperCase()) ?? 'MAJORITY');
+  const named = table.writeQuorum.toUpperCase();
+  return quorumSize(replicationNum, named === 'ONE' || named === 'ALL' ? named : 'MAJORITY');
 }
 
 /** The committed loads, with those first that wait for no other. */
-function unpublished({ catalog }: Cluster): readonly ListedLoad[] {
+function unpublished({ catalog }: Inventory): readonly ListedLoad[] {
   const loads = catalog.loads.filter(({ status }) => status === 'COMMITTED');
   const due = loads.flatMap(({ versions }) => versions);
   const waits = ({ versions }: ListedLoad): boolean =>
@@ -102,7 +102,7 @@ export function wasDroppedUnder({ version }: Owed, { partition }: Placed, histor
   return version > partition.visibleVersion && recoveries.some((each) => history.happened.has(each));
 }
 
-function invisible(cluster: Cluster, history: History, { id, label, versions }: ListedLoad): Symptom {
+function invisible(cluster: Inventory, history: History, { id, label, versions }: ListedLoad): Symptom {
   const due = new Map(versions.map(({ partitionId, version }) => [partitionId, version]));
   const tablets = tabletsIn(cluster.catalog).filter(({ partition }) => due.has(partition.id));
   const lacks = (each: Placed): boolean => lacksQuorum(cluster, history, each, id, due.get(each.partition.id) ?? 0);
@@ -131,7 +131,7 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
 
 /** Too few replicas have failed in no version, and have this one or only await its publication. */
 function lacksQuorum(
-  cluster: Cluster,
+  cluster: Inventory,
   history: History,
   { partition, tablet }: Placed,
   loadId: number,
@@ -146,7 +146,7 @@ function lacksQuorum(
   return whole.length < quorumOf(partition);
 }
 
-function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom | undefined {
+function unhealthy(cluster: Inventory, history: History, placed: Placed): Symptom | undefined {
   const { partition, tablet } = placed;
   const surplus = tablet.replicas.length - partition.replicationNum;
   const [flaw] = [
@@ -183,7 +183,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
 }
 
 /** A repair that was queued, and has then refused the only source, has another cause than one that was never queued. */
-function sourceFacts({ ended }: Cluster, tabletId: number, complete: readonly ListedReplica[]) {
+function sourceFacts({ ended }: Inventory, tabletId: number, complete: readonly ListedReplica[]) {
   const leaves = areMarked(complete);
   const isRefused = ended.some(
     ({ TabletId, ErrMsg }) => Number(TabletId) === tabletId && leavingSourceRefused.test(ErrMsg),
@@ -198,7 +198,7 @@ function areMarked(replicas: readonly ListedReplica[]): boolean {
 /** On main the message lists each replica with its version, its failed version, two more, its state and that of its backend. */
 const leavingSourceRefused = /^unable to find source replica.*:\d+\/-1\/\d+\/\d+:DECOMMISSION:(ALIVE|DECOMM)/;
 
-function flawOf(cluster: Cluster, { partition, tablet }: Placed, replica: ListedReplica): string | undefined {
+function flawOf(cluster: Inventory, { partition, tablet }: Placed, replica: ListedReplica): string | undefined {
   const [member, copy] = [cluster.members.get(replica.backendId), copyOn(cluster, replica.backendId, tablet.id)];
   if (member?.isAlive !== true) return 'replica on a lost backend';
   if (replica.isBad) return 'bad replica stays';
@@ -208,7 +208,7 @@ function flawOf(cluster: Cluster, { partition, tablet }: Placed, replica: Listed
   return member.isDecommissioned ? 'decommission never ends' : undefined;
 }
 
-function replicasOf(cluster: Cluster, { tablet }: Placed): string {
+function replicasOf(cluster: Inventory, { tablet }: Placed): string {
   const each = tablet.replicas.map(({ backendId, state, version, lastFailedVersion, isBad }) => {
     const [member, held] = [cluster.members.get(backendId), copyOn(cluster, backendId, tablet.id)?.copy.version];
     const marks = [
@@ -229,7 +229,7 @@ function symptom(subject: string, kind: string, message: string): Symptom {
 }
 
 function altering(
-  { members }: Cluster,
+  { members }: Inventory,
   { droppedUnderAlter }: History,
   tablets: readonly Placed[],
 ): readonly Symptom[] {
@@ -276,7 +276,7 @@ function colocationFacts({ colocatedAgain, colocatedAfterResize }: History, { pa
 }
 
 /** No new task is taken for a tablet that is registered. */
-function lostTasks({ tasks }: Cluster, { happened }: History, tablets: readonly Placed[]): readonly Symptom[] {
+function lostTasks({ tasks }: Inventory, { happened }: History, tablets: readonly Placed[]): readonly Symptom[] {
   const lost = tablets.filter(({ tablet }) =>
     tasks.some(({ state, tabletId }) => state === 'lost' && tabletId === tablet.id),
   );
@@ -292,7 +292,7 @@ function lostTasks({ tasks }: Cluster, { happened }: History, tablets: readonly 
 }
 
 /** A backend whose count never falls to 0 cannot be decommissioned. */
-function leftovers({ catalog, members }: Cluster, history: History): readonly Symptom[] {
+function leftovers({ catalog, members }: Inventory, history: History): readonly Symptom[] {
   // The tablets of a pending job are in the index, but not yet in their table.
   if (catalog.partitions.some(({ table }) => table.state !== 'NORMAL')) return [];
   const replicas = catalog.partitions

@@ -2,7 +2,7 @@ import { type Adapter, carriesOut } from '../../../adapters/adapter.ts';
 import { definitionOf } from '../../../model/commands/definitions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
-import type { Played, Player } from './player.ts';
+import type { Client, Played } from './client.ts';
 import { type ClientSymptom, ofLoad, ofReads, ofViews } from './symptoms.ts';
 
 /** What a scenario has left for clients. */
@@ -20,33 +20,33 @@ export interface Aftermath {
 const rounds = [2, 5, 10, 15];
 
 /** Reads the tables, ends every fault, applies the obvious remedies, and then reads and loads until all is well or the time is over. */
-export async function aftermathOn(player: Player, adapter: Adapter, profile: Profile): Promise<Aftermath> {
+export async function aftermathOn(client: Client, adapter: Adapter, profile: Profile): Promise<Aftermath> {
   const { checkerIntervalMs } = adapter.inForce ?? profile;
-  const played = [...player.steps];
+  const played = [...client.steps];
   const atOnce: ClientSymptom[] = [];
   const visible = played.filter(({ outcome }) => outcome.kind !== 'loaded' || outcome.status === 'VISIBLE');
   if (!mayHinderReads(played))
-    for (const table of player.seen.tables) atOnce.push(...(await ofReads(player, table, visible)));
-  const first = player.steps.length;
-  for (const command of remediesAfter(played)) if (carriesOut(adapter, command)) await player.play(command);
-  const [remedies, startMs] = [player.steps.slice(first), player.seen.nowMs];
+    for (const table of client.seen.tables) atOnce.push(...(await ofReads(client, table, visible)));
+  const first = client.steps.length;
+  for (const command of remediesAfter(played)) if (carriesOut(adapter, command)) await client.play(command);
+  const [remedies, startMs] = [client.steps.slice(first), client.seen.nowMs];
   let lasting: readonly ClientSymptom[] | undefined;
   for (const count of rounds) {
-    await player.waitUntil((count * checkerIntervalMs) / 1000);
+    await client.waitUntil((count * checkerIntervalMs) / 1000);
     const earlier = lasting;
-    const found = await symptomsOn(player, [...played, ...remedies]);
+    const found = await symptomsOn(client, [...played, ...remedies]);
     lasting = found.filter(({ subject }) => earlier?.some((each) => each.subject === subject) !== false);
     if (lasting.length === 0) break;
   }
-  return { atOnce, remedies, lasting: lasting ?? [], waitedSeconds: Math.round((player.seen.nowMs - startMs) / 1000) };
+  return { atOnce, remedies, lasting: lasting ?? [], waitedSeconds: Math.round((client.seen.nowMs - startMs) / 1000) };
 }
 
 /** The load comes first, since only a new version makes some damage show, or go away. */
-async function symptomsOn(player: Player, counted: readonly Played[]): Promise<readonly ClientSymptom[]> {
-  const [ofTables, shown]: [ClientSymptom[], readonly ClientSymptom[]] = [[], ofViews(player)];
-  for (const table of player.seen.tables) {
-    const loading = await ofLoad(player, table);
-    ofTables.push(...(await ofReads(player, table, counted)), ...loading);
+async function symptomsOn(client: Client, counted: readonly Played[]): Promise<readonly ClientSymptom[]> {
+  const [ofTables, shown]: [ClientSymptom[], readonly ClientSymptom[]] = [[], ofViews(client)];
+  for (const table of client.seen.tables) {
+    const loading = await ofLoad(client, table);
+    ofTables.push(...(await ofReads(client, table, counted)), ...loading);
   }
   return [...ofTables, ...shown];
 }

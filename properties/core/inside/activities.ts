@@ -1,9 +1,9 @@
-import { type Activity, activities } from '../../../../model/commands/unmodelled.ts';
-import { type ListedReplica, tabletsIn } from './catalog.ts';
-import type { Cluster, Member } from './cluster.ts';
+import type { Inventory, ListedReplica, Member } from '../../../adapters/adapter.ts';
+import { type Activity, activities } from '../../../model/commands/unmodelled.ts';
+import { tabletsIn } from './catalog.ts';
 
 /** What is under way in a cluster, by what it shows and not by what a scenario has meant to start. */
-export function activitiesIn({ catalog, members, tasks }: Cluster): readonly Activity[] {
+export function activitiesIn({ catalog, members, tasks }: Inventory): readonly Activity[] {
   const tablets = tabletsIn(catalog).map(({ tablet }) => tablet);
   const load = (status: string): boolean => catalog.loads.some((each) => each.status === status);
   const replica = (fits: (each: ListedReplica) => boolean): boolean =>
@@ -31,9 +31,9 @@ export function activitiesIn({ catalog, members, tasks }: Cluster): readonly Act
     rollup: job('ROLLUP'),
     'stay in the recycle bin': place('RECYCLED'),
     'temporary partition': place('TEMPORARY'),
-    'delay of reports': backend(({ machine }) => machine.switches.has('reports late')),
-    'delay of tasks': backend(({ machine }) => machine.switches.has('tasks late')),
-    'delay of answers': backend(({ machine }) => machine.switches.has('answers late')),
+    'delay of reports': backend(({ late }) => late.includes('reports')),
+    'delay of tasks': backend(({ late }) => late.includes('tasks')),
+    'delay of answers': backend(({ late }) => late.includes('answers')),
   };
   return activities.filter((each) => shown[each]);
 }

@@ -1,7 +1,6 @@
-import type { Command, Outcome } from '../../../../model/scenario.ts';
-import type { Order } from '../../../adapter.ts';
-import type { Write } from '../../backends/machine.ts';
-import type { Catalog, ListedLoad, ListedReplica, Placed } from './catalog.ts';
+import type { Catalog, ListedLoad, ListedReplica, Order, Write } from '../../../adapters/adapter.ts';
+import type { Command, Outcome } from '../../../model/scenario.ts';
+import type { Placed } from './catalog.ts';
 
 /** The known ways in which a tablet may be about to lose rows. */
 export type Threats = Readonly<Record<'wasCrowded' | 'isRevived' | 'isSuccessor', boolean>>;

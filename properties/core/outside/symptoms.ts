@@ -3,8 +3,8 @@ import { eventOf } from '../../../model/commands/unmodelled.ts';
 import { tabletText } from '../../../model/commands/words.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
-import { Cluster, Tablets } from '../../../properties/questions/index.ts';
-import type { Played, Player } from './player.ts';
+import { Cluster, Tablets } from '../../questions/index.ts';
+import type { Client, Played } from './client.ts';
 
 /** Something that is wrong for a client or an operator. It needs no model, and no look inside any node. */
 export interface ClientSymptom {
@@ -16,6 +16,8 @@ export interface ClientSymptom {
   readonly owed?: Owed;
   /** For `query`: some tablet has no replica left that gives its rows. */
   readonly isUnreadable?: boolean;
+  /** For `load`: it was committed. */
+  readonly isCommitted?: true;
 }
 
 /** A load that was acknowledged. */
@@ -35,17 +37,17 @@ const erasing: readonly string[] = [
  * @param counted the steps whose acknowledged loads must be there
  */
 export async function ofReads(
-  player: Player,
+  client: Client,
   table: TableView,
   counted: readonly Played[],
 ): Promise<readonly ClientSymptom[]> {
   const subject = table.name;
-  const outcome = await player.play({ do: 'query', table: subject });
-  const tablets = outcome.kind === 'listed' ? [] : tabletsOf(player, subject);
+  const outcome = await client.play({ do: 'query', table: subject });
+  const tablets = outcome.kind === 'listed' ? [] : tabletsOf(client, subject);
   const replicas: ClientSymptom[] = [];
   let isUnreadable = false;
   for (const tablet of tablets) {
-    const { sound, symptoms } = await readReplicas(player, tablet);
+    const { sound, symptoms } = await readReplicas(client, tablet);
     replicas.push(...symptoms);
     isUnreadable ||= sound === 0;
   }
@@ -59,14 +61,14 @@ export async function ofReads(
   return [{ kind: 'rows', subject, owed, text: `a query of ${subject} lacks the rows of ${owed.load}` }, ...replicas];
 }
 
-async function readReplicas(player: Player, tablet: TabletView) {
+async function readReplicas(client: Client, tablet: TabletView) {
   const { table, partition, bucket } = tablet;
   const trusted = tablet.replicas.filter((row) => row.Status === 'OK' && row.State === 'NORMAL' && !Tablets.isBad(row));
   const symptoms: ClientSymptom[] = [];
   for (const { BackendId, ReplicaId } of trusted) {
-    const backend = Cluster.backendName(player.seen, BackendId);
-    const outcome = await player.play({ do: 'readReplica', table, partition, bucket, backend });
-    const isStill = Tablets.rowWithId(Cluster.tabletWithId(player.seen, tablet.tabletId), ReplicaId)?.Status === 'OK';
+    const backend = Cluster.backendName(client.seen, BackendId);
+    const outcome = await client.play({ do: 'readReplica', table, partition, bucket, backend });
+    const isStill = Tablets.rowWithId(Cluster.tabletWithId(client.seen, tablet.tabletId), ReplicaId)?.Status === 'OK';
     if (outcome.kind !== 'refused' || !isStill || outcome.message.includes('one by one')) continue;
     const text = `the replica of ${tabletText(tablet)} on ${backend} is shown as OK, but cannot be read: ${outcome.message}`;
     symptoms.push({ kind: 'replica', subject: table, text });
@@ -76,19 +78,26 @@ async function readReplicas(player: Player, tablet: TabletView) {
 
 /** What is wrong with a new load into a table. */
 export async function ofLoad(
-  player: Player,
+  client: Client,
   { name: table, partitions }: TableView,
 ): Promise<readonly ClientSymptom[]> {
   if (partitions.length === 0) return [];
-  const load = `probe${player.steps.length}`;
-  const outcome = await player.play({ do: 'load', load, table, partitions: partitions.map(({ name }) => name) });
+  const load = `probe${client.steps.length}`;
+  const outcome = await client.play({ do: 'load', load, table, partitions: partitions.map(({ name }) => name) });
   if (outcome.kind === 'loaded' && outcome.status === 'VISIBLE') return [];
   const how = 'message' in outcome ? `fails: ${outcome.message}` : 'does not become visible';
-  return [{ kind: 'load', subject: table, text: `a new load into ${table} ${how}` }];
+  return [
+    {
+      kind: 'load',
+      subject: table,
+      text: `a new load into ${table} ${how}`,
+      ...(outcome.kind === 'loaded' && { isCommitted: true }),
+    },
+  ];
 }
 
 /** What the views show as unfinished or unhealthy. */
-export function ofViews({ seen }: Player): readonly ClientSymptom[] {
+export function ofViews({ seen }: Client): readonly ClientSymptom[] {
   const staying = countOf(seen.backends, ({ decommissioned }) => !decommissioned);
   const hasRoom = Cluster.allTablets(seen).every(({ replicationNum }) => replicationNum <= staying);
   const ill = Cluster.allTablets(seen).filter(
@@ -110,7 +119,7 @@ export function ofViews({ seen }: Player): readonly ClientSymptom[] {
   ];
 }
 
-function tabletsOf({ seen }: Player, table: string): readonly TabletView[] {
+function tabletsOf({ seen }: Client, table: string): readonly TabletView[] {
   return Cluster.allTablets(seen).filter((tablet) => tablet.table === table);
 }
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { holding, threeMachines } from '../../testing/machines.ts';
+import { catalogIn } from '../../../adapters/frontend/replicas/audited.ts';
+import { holding, threeMachines } from '../../../adapters/frontend/testing/machines.ts';
 import { activitiesIn } from './activities.ts';
-import { catalogIn, tabletsIn } from './catalog.ts';
+import { tabletsIn } from './catalog.ts';
 import { symptomsOf, unfitFor } from './health.ts';
 import { History } from './history.ts';
 import { auditCatalog, auditTablets } from './rows.ts';
@@ -22,7 +23,9 @@ function sound() {
     isAlive: true,
     isDecommissioned: false,
     replicaCount: Number(nth < 2),
-    machine: machines[nth],
+    isUp: true,
+    copies: machines[nth].storage.tablets,
+    late: [],
   });
   const [replica, member] = [replicaOn(1), memberOn(0)];
   const tablet = { id: 7, bucket: 0, replicas: [replica, replicaOn(2)] };
