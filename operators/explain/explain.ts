@@ -76,7 +76,11 @@ export function explain(told: Told): Explanation {
   const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, ...examination }];
   const doubts = [
     ...(problems.length + own.length === 0 ? unseenIn(known, snapshots, told) : own),
-    ...(problems.length === 0 ? unjudgedIn(known, told) : tabletId === undefined ? unjudgedBeside(known) : []),
+    ...(problems.length === 0
+      ? unjudgedIn(known, told)
+      : tabletId === undefined
+        ? unjudgedBeside(known, problems)
+        : []),
   ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
   const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
   return {

@@ -330,7 +330,7 @@ test.each([
     answer(
       "SHOW PROC '/transactions/1/running'",
       'TransactionId,TransactionStatus,CommitTime,ErrMsg',
-      `5,COMMITTED,2026-03-04 ${committed},waits`,
+      `5,COMMITTED,2026-03-04 ${committed},`,
     ) +
     answer("SHOW PROC '/dbs/1'", 'TableId,TableName,State', `8,orders,${state}`);
   const { answers } = readPasted('paste', Buffer.from(text));

@@ -50,8 +50,7 @@ export async function inquire(informant: Informant, wishes: Pick<Told, 'profile'
   for (const { statement } of detailQuestions(answers)) await send(statement);
   for (;;) {
     const explanation = explain({ ...wishes, answers });
-    const isQuiet = explanation.verdict === 'healthy' && wishes.tabletId === undefined;
-    const last = isQuiet ? ask.stuckWork(evidenceOf({ answers })) : [];
+    const last = wishes.tabletId === undefined ? ask.stuckWork(evidenceOf({ answers })) : [];
     const next = nextQuestions(explanation, answers, last).slice(0, MOST_STATEMENTS - answers.length);
     if (next.length === 0) return { explanation, answers };
     if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
@@ -89,7 +88,7 @@ function nextQuestions(
       .filter(isOpen)
       .slice(0, 1);
   const asked = [...problems, ...doubts].flatMap((each) => firstOpen(each.questions));
-  const firsts =
-    asked.length > 0 ? asked : problems.flatMap(({ checks }) => firstOpen(checks)).concat(last.filter(isOpen));
+  const checked = problems.flatMap(({ checks }) => firstOpen(checks));
+  const firsts = [asked, checked].find(({ length }) => length > 0) ?? last.filter(isOpen).slice(0, MOST_OF_A_KIND);
   return [...new Map(firsts.map((question) => [question.statement, question])).values()];
 }

@@ -6,6 +6,9 @@ import {
   has,
   homeOfSheet,
   mediumNamed,
+  numbersIn,
+  type Row,
+  rowsWith,
   type Sheet,
   type TaskList,
   tableOf,
@@ -17,6 +20,7 @@ import type { Question } from './problem.ts';
 
 const asked = (statement: Question['statement'], tells: string): Question => ({ statement, tells });
 const proc = (path: string, tells: string) => asked(`SHOW PROC '${path}'`, tells);
+const tables = (databaseId: number) => proc(`/dbs/${databaseId}`, 'whether the table is being altered');
 
 export const backends = asked('SHOW BACKENDS', 'which backends are alive, which are leaving, and how full they are');
 export const computeNodes = asked('SHOW COMPUTE NODES', 'which compute nodes are alive');
@@ -127,23 +131,18 @@ export function partition(evidence: Evidence, id: number): readonly Question[] {
 
 export function tableState(evidence: Evidence, id: number): readonly Question[] {
   const { databaseId } = homeOf(evidence, id);
-  if (databaseId === undefined) return homeQuestions(id);
-  return [proc(`/dbs/${databaseId}`, 'whether the table is being altered')];
+  return databaseId === undefined ? homeQuestions(id) : [tables(databaseId)];
 }
 
-/** The way to whether all tables are being altered. In a cluster with more than a few they are not. */
-export function tableStates({ statistic: { rows } }: Evidence): readonly Question[] {
-  const ids = rows.flatMap((row) => ((row.id('TableNum') ?? 0) > 0 ? (row.id('DbId') ?? []) : []));
-  return ids.length > 3 ? [] : ids.map((id) => proc(`/dbs/${id}`, 'whether its tables are being altered'));
-}
-
-/** What can be stuck while all tablets are healthy. Unlike `versions`, these need no right on the tables. */
-export function stuckWork({ statistic: { rows } }: Evidence): readonly Question[] {
-  const ids = rows.flatMap((row) => ((row.id('TabletNum') ?? 0) > 0 ? (row.id('DbId') ?? []) : []));
-  return ids.flatMap((id) => [
-    proc(`/transactions/${id}/running`, 'whether a committed load waits'),
-    proc(`/dbs/${id}`, 'whether its tables are being altered'),
-  ]);
+/** What can be stuck while all tablets are healthy, the largest database first. Unlike `versions`, these need no right on the tables. */
+export function stuckWork({ statistic: { rows }, sheets }: Evidence): readonly Question[] {
+  const tabletsOf = (row: Row) => row.id('TabletNum') ?? 0;
+  const databases = rows.filter(tabletsOf).sort((one, other) => tabletsOf(other) - tabletsOf(one));
+  const troubled = rowsWith(sheets, 'TransactionStatus').flatMap((row) => (row.text('ErrMsg') ? row.sheet.sql : []));
+  return numbersIn(databases, 'DbId').flatMap((id) => {
+    const loads = proc(`/transactions/${id}/running`, 'whether a committed load waits');
+    return [troubled.includes(loads.statement) ? anew(loads) : loads, tables(id)];
+  });
 }
 
 export function quorum(evidence: Evidence, id: number): readonly Question[] {

@@ -3,6 +3,7 @@ import { type Evidence, lastWith, rowsWith, type Snapshots, type Told, tooOld } 
 import { isNew, isUnknown } from './guards/normalRows.ts';
 import type { Problem } from './problem.ts';
 import { hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
+import { stuckWork } from './questions.ts';
 
 /* How far an explanation goes: what it has seen and checked, and what it warns of. */
 
@@ -36,14 +37,18 @@ export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, {
     [tablets.size > 0, 'no listed replica is bad or lags', 'single replicas'],
     [lists.has('history'), 'no listed repair or move keeps failing or repeating', 'the history of repairs and moves'],
     [tabletId === undefined && showsLoads, 'no listed load has long waited to become visible', 'committed loads'],
+    [catalog.unpublished !== undefined, 'no partition that the user may see holds a version back', 'partitions'],
     [lastWith(sheets, 'TableId', 'State') !== undefined, 'no listed table is being altered', 'the states of tables'],
     [snapshots !== undefined, 'a recent snapshot job has finished', 'snapshots'],
   ];
   const unknown = sheets.filter(isUnknown).slice(0, 5);
+  const asked = new Set(sheets.map(({ sql }) => sql));
+  const isCut = !evidence.isCopied && stuckWork(evidence).some(({ statement }) => !asked.has(statement));
   return {
     passed: checks.flatMap(([isMade, passed]) => (isMade ? passed : [])),
     unchecked: [
       ...checks.flatMap(([isMade, , subject]) => (isMade ? [] : subject)),
+      ...(isCut ? ['the loads and tables of some databases'] : []),
       ...unknown.map(({ line, sql }) => `most of the answer ${evidence.isCopied ? `at line ${line}` : `to ${sql}`}`),
       'the rows in tables, queries, compaction, most settings, and whether frontends and backends are of fitting releases',
     ],
@@ -65,7 +70,7 @@ export function notesOn(
   const notes = [
     (problems.some(({ harm }) => harm === 'invisible') ||
       messages.some(({ complaint }) => ofOpenLoads.includes(complaint))) &&
-      'Never send a load again before you have looked up its label, with SHOW LOAD or /api/DATABASE/get_load_state?label=LABEL. It may be committed, and under a new label its rows would be stored twice.',
+      'Never send a load again before you have looked up its label, at /api/DATABASE/get_load_state?label=LABEL on the leader. Unless it is ABORTED, it may be committed, and under a new label its rows would be stored twice.',
     settings.findLast((row) => row.text('Key') === 'recover_with_empty_tablet')?.flag('Value') === true &&
       'recover_with_empty_tablet is on. If a backend returns without its disk, lost tablets are replaced by empty ones. Switch it off before you start a backend.',
     backends.length > 0 &&

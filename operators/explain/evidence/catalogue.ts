@@ -51,7 +51,10 @@ const catalogue = [
     'unstable',
     /table is unstable|is not stable|has few healthy replica|normal replica number of tablet|failed to choose replica/,
   ],
-  ['altering', /state is not NORMAL|in alter process|schema change operation is in progress/],
+  [
+    'altering',
+    /state is not NORMAL|in alter process|schema change operation is in progress|is under \w+ but job does not/,
+  ],
   [
     'creation',
     /(?:fail(?:ed)? to create|create(?: rollup)?) (?:tablet|replicas|partition)(?: failed|:|\[| for restore)|table creation timed out|unfinished replicas|create replica task fail|failed to update (?:partition\S+ )?tablet meta/,

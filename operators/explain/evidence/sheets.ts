@@ -175,6 +175,10 @@ export function textsIn(rows: readonly Row[], name: string): readonly string[] {
   return rows.flatMap((row) => row.text(name) ?? []);
 }
 
+export function numbersIn(rows: readonly Row[], ...names: readonly string[]): readonly number[] {
+  return rows.flatMap((row) => row.id(...names) ?? []);
+}
+
 export function lastWith(sheets: readonly Sheet[], ...groups: readonly string[]): Sheet | undefined {
   return sheets.findLast((sheet) => has(sheet, ...groups));
 }

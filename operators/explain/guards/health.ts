@@ -13,7 +13,7 @@ import {
   sharesData,
   type Told,
 } from '../evidence/index.ts';
-import { type Doubt, doubt, type Quote } from '../problem.ts';
+import { type Doubt, doubt, type Problem, type Quote } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { distinct, durationText, listed, plural, sentence } from '../words.ts';
 import { type Known, type Sign, signsIn } from './normalRows.ts';
@@ -42,14 +42,16 @@ export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
   return [...aboutRows(known, quotes), ...(lines.length === 0 ? [] : [doubt(text)])];
 }
 
-/** The rows about frontends, compute nodes, colocate groups and consistency that are not normal. No problem tells of these. */
-export function unjudgedBeside(known: Known): readonly Doubt[] {
+/** The rows about frontends, compute nodes, colocate groups, consistency and tables that are not normal. No problem tells of these. */
+export function unjudgedBeside(known: Known, problems: readonly Problem[]): readonly Doubt[] {
   const latest = ['Role', 'ComputeNodeId', 'IsStable', 'InconsistentTabletNum'].flatMap(
     (name) => lastWith(known.sheets, name) ?? [],
   );
   const isOwn = ({ row, columns }: Quote) =>
     !has(row.sheet, 'DbId') || columns.some((name) => /^(?:Inconsistent|ErrorState)/i.test(name));
-  return aboutRows(known, latest.flatMap((sheet) => signsIn(sheet, known)).filter(isOwn));
+  const isTold = problems.some(({ cause }) => cause === 'schema-change');
+  const tables = known.sheets.filter((sheet) => !isTold && has(sheet, 'TableId', 'State'));
+  return aboutRows(known, [...latest, ...tables].flatMap((sheet) => signsIn(sheet, known)).filter(isOwn));
 }
 
 function aboutRows(known: Known, signs: readonly Sign[]): readonly Doubt[] {

@@ -22,6 +22,7 @@ import {
 import type { Examination } from '../forecast/examine.ts';
 import type { Quote } from '../problem.ts';
 import { throttlesIn } from '../problems/delays.ts';
+import { meanings } from '../problems/meanings.ts';
 import { reasonOf } from '../problems/obstacles.ts';
 import { REPORTED_MS, silentMsOf, zoneMsOf } from '../problems/reachability.ts';
 import { isUnfinished } from '../problems/snapshots.ts';
@@ -75,7 +76,7 @@ const views: readonly View[] = [
   [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], ofReplicas],
   [
     ['TableId', 'State'],
-    [[isUnaltered, 'a table is being altered or restored; if that lasts, its job may be stuck', 'TableName']],
+    [[isUnaltered, `a table is being altered or restored, so ${meanings.altering.advice}`, 'TableName']],
     /^State$/i,
   ],
   [

@@ -52,17 +52,16 @@ export function balanceProblems(evidence: Evidence, told: readonly Problem[]): r
     ({ stores, backendId, cluttered = -1 }) => !full.has(stores.length === 0 ? backendId : cluttered),
   );
   if (found.length === 0) return calledUneven(evidence);
-  const checks = ask.tableStates(evidence);
   return found.flatMap((uneven) => {
     const reason = reasonOf(evidence, uneven);
     if (reason === undefined) return [];
     const switches = reason.cause === 'balance-off' ? [evidence.settings.get(switchName) ?? []].flat() : [];
     const quotes = [...quotesOf(uneven.rows, columns), ...quotesOf(switches, 'Key|Value')];
-    return [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId], checks })];
+    return [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId] })];
   });
 }
 
-function problemOf(reason: Reason, shown: Pick<Problem, 'what' | 'quotes' | 'backends' | 'checks'>): Problem {
+function problemOf(reason: Reason, shown: Pick<Problem, 'what' | 'quotes' | 'backends'>): Problem {
   return { ...reason, ...shown, harm: 'uneven', why: `${rule} ${reason.why}`, clauses: ['R23', 'R25'] };
 }
 

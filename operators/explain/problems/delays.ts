@@ -46,7 +46,7 @@ const repeating = {
   },
   repaired: {
     harm: 'weakened',
-    why: 'Each clone succeeds, but the replica never catches up: loads outrun it, or its backend fails to store them.',
+    why: 'Each clone succeeds, and soon another is needed. The replica may never catch up: loads outrun it, or its backend fails or restarts.',
     advice: 'look for the tablet in be.WARNING of that backend, and pause its loads for the time of a clone',
   },
 } as const;

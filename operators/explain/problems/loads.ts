@@ -1,3 +1,4 @@
+import { grouped } from '../../../model/util/lists.ts';
 import {
   type Evidence,
   latestIn,
@@ -8,7 +9,7 @@ import {
   textsIn,
   type Unpublished,
 } from '../evidence/index.ts';
-import { type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
+import { advised, type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { agreeing, distinct, listed, plural, sentence, soMany } from '../words.ts';
 import { meanings } from './meanings.ts';
@@ -55,11 +56,10 @@ function lateTransactions({ sheets, backends, isCopied }: Evidence): readonly Ro
   const rows = rowsWith(sheets, 'TransactionId|TxnId', 'TransactionStatus|TxnStatus');
   const nowMs =
     latestIn([...rows, ...backends.map(({ row }) => row)], 'LastHeartbeat', 'PrepareTime', 'CommitTime') ?? 0;
-  return rows.filter((row) => {
-    const isLate =
-      (isCopied && row.text('ErrMsg') !== undefined) ||
-      nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS;
-    return row.text('TransactionStatus', 'TxnStatus') === 'COMMITTED' && isLate;
+  const committed = rows.filter((row) => row.text('TransactionStatus', 'TxnStatus') === 'COMMITTED');
+  return [...grouped(committed, (row) => row.id('TransactionId', 'TxnId') ?? row).values()].flatMap(([row, again]) => {
+    const isFailing = (isCopied ? row : again)?.text('ErrMsg') !== undefined;
+    return isFailing || nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS ? row : [];
   });
 }
 
@@ -86,5 +86,6 @@ function lateProblem(partitions: readonly Unpublished[], transactions: readonly 
     messages: textsIn(transactions, 'ErrMsg'),
     ...tabletRules['load-not-published'],
     outlook: untold,
+    remedies: partitions.length > 0 ? [] : advised('read the versions of partitions as a user who may see the table'),
   };
 }

@@ -192,7 +192,8 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     harm: 'weakened',
     what: 'a table is being altered, and other work on it has to wait',
     why: 'A table takes one change at a time, and most repairs wait for it too.',
-    advice: 'wait for the job that SHOW ALTER TABLE COLUMN or ROLLUP lists; its Msg says what holds it up',
+    advice:
+      'wait for the job that SHOW ALTER TABLE COLUMN, ROLLUP or OPTIMIZE, or SHOW RESTORE lists. If all have ended and the state stays, the table is stuck in it: keep the table, and copy its rows into a new one',
     followsFrom: ['schema-change'],
   },
   creation: {

@@ -5,6 +5,7 @@ import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined, Gap } from '../forecast/examine.ts';
 import type { Measure } from '../forecast/forecast.ts';
 import {
+  advice,
   asking,
   harms,
   type Outlook,
@@ -88,7 +89,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[],
     remedies:
       cause === 'source-on-dead-backend'
         ? [...remedies, salvage(evidence, examined, 'if that fails, ')]
-        : withLeader(evidence, group, remedies),
+        : withLastResort(evidence, group, remedies),
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
     checks: [...about(evidence, group, 'tableState', ask.tableState), ...ask.replicas(evidence, more)],
@@ -99,21 +100,30 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[],
   };
 }
 
-/** Where no replica at all has published, the backends may never have been told to. */
-function withLeader({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
-  const isUntold = ({ cause, cases: [{ replicas }] }: Examined) =>
-    cause === 'load-not-published' && replicas.every(({ version }) => version <= VISIBLE);
-  if (!group.some(isUntold)) return remedies;
-  const text =
-    'no replica at all has published, so look in fe.log whether the leader FE has discarded the task, and if so restart it, which sends the task anew';
+const ifStillInvisible = {
+  replace:
+    'if the load still waits, the replica may have been cloned without it and must be replaced: while all backends are alive, one is spare and drop_backend_after_decommission is off, decommission its backend, and cancel that once the load is visible',
+  resend:
+    'no replica of such a tablet has published, so look in fe.log whether the leader FE has discarded the task, and if so restart it, which sends the task anew',
+  copy: 'if the load still waits, as it does when its partition was dropped and recovered, keep the table, copy its rows into a new one, and load there what the copy lacks',
+};
+
+/** Where no replica has published, the backends may never have been told to. None may be replaced then: a clone would lack the load. */
+function withLastResort({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
+  if (group[0].cause !== 'load-not-published') return remedies;
+  const { replace, resend, copy } = ifStillInvisible;
+  if (group.every(({ cases: [{ replicas }] }) => replicas.some(({ version }) => version > VISIBLE)))
+    return remedies.map((steps) =>
+      steps[0]?.act === 'mend backends' ? [...steps, { act: 'mend backends', text: replace }] : steps,
+    );
   const place = messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length;
-  return remedies.toSpliced(place, 0, [{ act: 'restart leader', text }]);
+  return remedies.toSpliced(place, 0, [{ act: 'restart leader', text: resend }, advice(copy)]);
 }
 
 /** A load is published only after the one before it. So nothing shows whether those who have published the first still do. */
 function forLaterLoads(group: Group): readonly Step[] {
   const holders = group.flatMap(({ cause, cases: [{ replicas, waitingLoads }] }) =>
-    cause === 'load-not-published' && waitingLoads > 1 ? replicas.filter(({ version }) => version > VISIBLE) : [],
+    cause === 'load-not-published' && waitingLoads > 1 ? replicas.filter(({ version }) => version === VISIBLE + 1) : [],
   );
   const backends = distinct(holders.map(({ backendId }) => backendId));
   const text = `if a later load then waits, look for the error in be.WARNING of ${backendsText(backends)}, which had no chance to publish it yet`;
