@@ -9,7 +9,7 @@ import {
   snapshotsIn,
   type Told,
 } from './evidence/index.ts';
-import { type Examination, type Examined, examine } from './forecast/examine.ts';
+import { type Examined, examine, type Known } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
 import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
 import {
@@ -63,23 +63,21 @@ export interface Explanation {
 /** Says what is wrong with a cluster, why, and what would end it. Questions that the answers hold already are left out. */
 export function explain(told: Told): Explanation {
   const { tabletId } = told;
-  const evidence = narrowed(evidenceOf(told), tabletId);
+  const evidence = examine(narrowed(evidenceOf(told), tabletId));
   const snapshots = tabletId === undefined ? snapshotsIn(evidence, told.answers) : undefined;
-  const examination = examine(evidence);
-  const found = findingsIn(evidence, examination, snapshots, tabletId);
+  const found = findingsIn(evidence, snapshots, tabletId);
   const open = openIn(told, evidence);
   const ofViews = withMessages(evidence, found.filter(isProblem));
-  const sound = new Set([...examination.well].filter((id) => !examination.uncounted.has(id)));
-  const ofErrors = errorFindings(evidence, sound, ofViews);
+  const ofErrors = errorFindings(evidence, ofViews);
   const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
   const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, withThrottles(evidence, problem), open));
-  const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, ...examination }];
+  const own = [...found, ...ofErrors].filter(isDoubt);
   const doubts = [
-    ...(problems.length + own.length === 0 ? unseenIn(known, snapshots, told) : own),
+    ...(problems.length + own.length === 0 ? unseenIn(evidence, snapshots, told) : own),
     ...(problems.length === 0
-      ? unjudgedIn(known, told)
+      ? unjudgedIn(evidence, told)
       : tabletId === undefined
-        ? unjudgedBeside(known, problems)
+        ? unjudgedBeside(evidence, problems)
         : []),
   ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
   const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
@@ -89,7 +87,7 @@ export function explain(told: Told): Explanation {
     problems,
     doubts,
     seen: seenIn(evidence, snapshots),
-    notes: notesOn(evidence, told, problems, verdict === 'healthy'),
+    notes: notesOn(evidence, told, problems),
     ...(verdict === 'healthy' && checksOf(evidence, snapshots, told)),
   };
 }
@@ -109,15 +107,10 @@ function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
 /** Where these are told, tablets that are only counted may well have the same cause. */
 const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'heartbeat-refused', 'undecided'];
 
-function findingsIn(
-  evidence: Evidence,
-  examination: Examination,
-  snapshots: Snapshots | undefined,
-  tabletId: number | undefined,
-): readonly Finding[] {
-  const ofTablets = problemsOfTablets(evidence, examination);
+function findingsIn(evidence: Known, snapshots: Snapshots | undefined, tabletId?: number): readonly Finding[] {
+  const ofTablets = problemsOfTablets(evidence);
   const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
-  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination.well, told)];
+  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, told)];
   const ofLoads = loadFindings(evidence, ofTablets);
   const ofBackends = backendProblems(evidence, ofTablets);
   const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
@@ -130,13 +123,13 @@ function findingsIn(
     ...ofBackends,
     ...ofReach,
     ...ofDisks,
-    ...unexplainedTablets(evidence, examination.well, causes),
+    ...unexplainedTablets(evidence, causes),
     ...balanceProblems(evidence, [...ofTablets, ...ofDisks]),
     ...(snapshots === undefined ? [] : snapshotProblems(evidence, snapshots)),
   ];
 }
 
-function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): readonly Problem[] {
+function problemsOfTablets(evidence: Known): readonly Problem[] {
   const isColocated = colocatedIn(evidence);
   const obstacles = [...evidence.tasks.values()]
     .flatMap((tasks) => obstacleOf(evidence, tasks) ?? [])
@@ -145,7 +138,7 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
     );
   const byTablet = new Map(obstacles.map((obstacle) => [obstacle.task.tabletId, obstacle]));
   // What the model would repair, and the cluster does not, has a cause that only the tasks show.
-  const decided = unwell.filter(
+  const decided = evidence.unwell.filter(
     (each) => each.cause !== 'repair-under-way' || foresees(each, byTablet.get(each.tablet.id)),
   );
   const repairs = obstacles.filter(({ kind, task }) => !task.isMove || ofClones.includes(kind));
@@ -155,7 +148,7 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
   const { usual, problems: exceptions } = sortedOut(evidence, decided, isColocated);
   const ofReplicas = [...tabletProblems(evidence, usual, unseen), ...exceptions];
   const done = tabletsTold(ofReplicas);
-  const isOver = (id: number) => well.has(id) && !evidence.statistic.unhealthyIds.has(id);
+  const isOver = (id: number) => evidence.well.has(id) && !evidence.statistic.unhealthyIds.has(id);
   const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle) =>
     kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));
   const ofTasks = taskProblems(evidence, repairs.filter(isOpen));

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, expectTypeOf, test } from 'vitest';
 import { documentOf } from './document.ts';
-import { meanings } from './problems/meanings.ts';
+import { meanings } from './evidence/catalogue.ts';
 import { type Statement, withoutChanges } from './statements.ts';
 import { destructive, destructiveIn } from './testing/destructive.ts';
 import { explainedText } from './testing/reference.ts';

@@ -1,5 +1,5 @@
 import type { ClauseId } from '../../model/clauses.ts';
-import type { Row } from './evidence/index.ts';
+import type { Row } from './evidence/sheets.ts';
 import type { Reading, Statement } from './statements.ts';
 
 /** Every cause that is told apart. Scripts may rely on these names. `undecided`: the text shows a problem, but not its cause. */
@@ -159,7 +159,8 @@ export function isDoubt(finding: Finding): finding is Doubt {
 }
 
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
-export const untold: Outlook = { ends: 'unknown', text: 'The text does not tell whether it ends by itself.' };
+export const uncertain = (text: string): Outlook => ({ ends: 'unknown', text });
+export const untold = uncertain('The text does not tell whether it ends by itself.');
 
 /** @param columns their names, divided by bars. */
 export function quotesOf(shown: readonly (Row | { readonly row: Row })[], columns: string): readonly Quote[] {

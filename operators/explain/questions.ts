@@ -14,7 +14,7 @@ import {
   tableOf,
   UNNAMED,
 } from './evidence/index.ts';
-import type { Question } from './problem.ts';
+import { type Proviso, provided, type Question } from './problem.ts';
 
 /* Every question that is ever suggested, or sent to a cluster. Of the text that was read, only numbers and quoted names go into them. */
 
@@ -33,18 +33,9 @@ export const versions = asked(
   'SELECT DB_NAME, TABLE_NAME, PARTITION_NAME, PARTITION_ID, VISIBLE_VERSION, NEXT_VERSION FROM information_schema.partitions_meta',
   'whether a committed version waits to become visible',
 );
-export const jobs = asked(
-  'SELECT * FROM information_schema.cluster_snapshot_jobs',
-  'how the latest snapshot jobs have ended',
-);
-export const snapshots = asked(
-  'SELECT * FROM information_schema.cluster_snapshots',
-  'whether there is a snapshot to restore from',
-);
-export const frontends = asked(
-  'SHOW FRONTENDS',
-  'which frontend leads and since when, and by ReplayedJournalId whether a follower lags',
-);
+export const jobs = asked('SELECT * FROM information_schema.cluster_snapshot_jobs', 'how the latest jobs have ended');
+export const snapshots = asked('SELECT * FROM information_schema.cluster_snapshots', 'whether there is a snapshot');
+export const frontends = asked('SHOW FRONTENDS', 'which frontend leads and since when, and whether a follower lags');
 export const schedule = asked(
   'ADMIN SHOW AUTOMATED CLUSTER SNAPSHOT',
   'whether snapshots are switched on, and how often they are due. Older releases do not have this statement',
@@ -78,12 +69,9 @@ export function settings(like: string, tells: string): Question {
 }
 
 export function unhealthy({ statistic: { rows } }: Evidence): readonly Question[] {
-  if (rows.length === 0) return [statistic];
   const concerned = rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
-  return concerned.flatMap((row) => {
-    const id = row.id('DbId');
-    return id === undefined ? [statistic] : [proc(`/statistic/${id}`, 'which tablets are unhealthy')];
-  });
+  const lists = numbersIn(concerned, 'DbId').map((id) => proc(`/statistic/${id}`, 'which tablets are unhealthy'));
+  return rows.length === 0 || lists.length < concerned.length ? [...lists, statistic] : lists;
 }
 
 function homeQuestions(id: number): readonly Question[] {
@@ -163,10 +151,7 @@ export function anew(question: Question): Question {
 
 /** For an answer of which rows or columns may have been left out. */
 export function inFull(question: Question): Question {
-  return repeated(
-    question,
-    'if you copy all rows and columns, and the line that counts the rows, which mysql -vv prints too',
-  );
+  return repeated(question, 'if you copy all rows and columns, and their count, which mysql -vv prints too');
 }
 
 /** For an answer that is needed a second time. Where a tablet belongs does not change. */
@@ -200,4 +185,13 @@ export function behind(evidence: Evidence, sheet: Sheet, ids: readonly number[] 
 
 export function unseenBackends({ hasAllBackends }: Evidence): readonly Question[] {
   return hasAllBackends ? [] : [backends];
+}
+
+export function unseenOverviews(evidence: Evidence): readonly Question[] {
+  return [...unseenBackends(evidence), ...(evidence.statistic.tablets === undefined ? [statistic] : [])];
+}
+
+/** The proviso that a setting has this value, unless it was shown. */
+export function ifSet(evidence: Evidence, name: string, value: boolean): readonly Proviso[] {
+  return provided(`${name} is ${value}`, evidence.settings.has(name) ? [] : [settings(name, 'whether that is so')]);
 }

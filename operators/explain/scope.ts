@@ -48,6 +48,7 @@ export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, {
     passed: checks.flatMap(([isMade, passed]) => (isMade ? passed : [])),
     unchecked: [
       ...checks.flatMap(([isMade, , subject]) => (isMade ? [] : subject)),
+      ...(evidence.backends[0]?.row.sheet.isComplete === false ? ['whether the list lacks an empty backend'] : []),
       ...(isCut ? ['the loads and tables of some databases'] : []),
       ...unknown.map(({ line, sql }) => `most of the answer ${evidence.isCopied ? `at line ${line}` : `to ${sql}`}`),
       'the rows in tables, queries, compaction, most settings, and whether frontends and backends are of fitting releases',
@@ -59,12 +60,7 @@ export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, {
 const ofOpenLoads = [undefined, 'invisible', 'unwritable', 'publication', 'node lost', 'connection', 'no tablet'];
 
 /** Warnings, and where the kit's knowledge ends. */
-export function notesOn(
-  evidence: Evidence,
-  told: Told,
-  problems: readonly Problem[],
-  isHealthy: boolean,
-): readonly string[] {
+export function notesOn(evidence: Evidence, told: Told, problems: readonly Problem[]): readonly string[] {
   const { backends, version, messages, sheets } = evidence;
   const settings = rowsWith(sheets, 'Key', 'Value');
   const notes = [
@@ -80,12 +76,9 @@ export function notesOn(
     told.profile === undefined &&
       tooOld.test(version) &&
       `The kit does not know release ${version}, and has used the rules of 3.4.`,
-    !isHealthy &&
+    problems.length > 0 &&
       hasLabels(evidence) &&
       'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
-    isHealthy &&
-      backends[0]?.row.sheet.isComplete === false &&
-      'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
   ];
   return notes.filter((note) => note !== false);
 }

@@ -1,4 +1,4 @@
-import { counted } from '../../reports/text.ts';
+import { capitalized, counted } from '../../reports/text.ts';
 
 const NAMED = 4;
 
@@ -47,7 +47,7 @@ export function percentText(share: number): string {
 
 /** With a capital at its start and a full stop at its end. */
 export function sentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+  return `${capitalized(text)}.`;
 }
 
 export function distinct<T>(members: readonly T[]): readonly T[] {

@@ -128,3 +128,8 @@ export function stays({ alive, decommissioned }: Pick<SeenBackend, 'alive' | 'de
 export function deadIds(backends: readonly SeenBackend[]): readonly number[] {
   return backends.flatMap(({ id, alive }) => (alive ? [] : id));
 }
+
+/** How many replicas these backends have. */
+export function heldBy(backends: readonly SeenBackend[]): number {
+  return backends.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
+}

@@ -6,9 +6,9 @@ import { configItems, parsed } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import { copyWith } from '../../../model/util/copyWith.ts';
 import { idsOf } from '../words.ts';
-import { backendsIn, backendsSheet, disksIn, type SeenBackend, type SeenDisk } from './backends.ts';
+import { backendsIn, backendsSheet, disksIn, heldBy, type SeenBackend, type SeenDisk } from './backends.ts';
 import { type Catalog, catalogIn } from './homes.ts';
-import { type LooseLine, type Message, messagesIn, replicasInMessages } from './messages.ts';
+import { type LooseLine, type Message, messagesIn, refusalsIn, replicasInMessages } from './messages.ts';
 import { has, latestIn, type Row, rowsWith, type Sheet, sheetsIn } from './sheets.ts';
 import { type SeenReplica, type SeenTablet, type Statistic, statisticIn, tabletsIn } from './tablets.ts';
 import { type Scheduler, schedulerIn } from './tasks.ts';
@@ -50,20 +50,18 @@ export interface Evidence extends Scheduler {
 
 export function evidenceOf({ answers, loose = [], isCopied = false, profile }: Told): Evidence {
   const shown = sheetsIn(answers, isCopied);
-  const messages = messagesIn(answers, shown, loose, isCopied);
+  const messages = messagesIn(refusalsIn(answers, isCopied), shown, loose);
   const sheets = [...shown, ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
   const [version = ''] = rowsWith(sheets, 'Alive', 'Version').flatMap((row) => row.word('Version') ?? []);
   const settings = settingsIn(sheets);
-  const config = configWith(
-    profile ?? (tooOld.test(version) ? profiles['starrocks-3.4'] : profileOfRelease(version)),
-    settings,
-  );
+  const ofRelease = tooOld.test(version) ? profiles['starrocks-3.4'] : profileOfRelease(version);
+  const config = configWith(profile ?? ofRelease, settings);
   const [list, disks, catalog] = [backendsSheet(sheets), disksIn(sheets), catalogIn(sheets)];
   const backends = backendsIn(list, disks);
   const tablets = tabletsIn(sheets, catalog, config.defaultReplicationNum);
   const statistic = statisticIn(sheets);
   const isLegible = list?.isWhole === true && has(list, 'Alive') && list.rows.length === backends.length;
-  const hasAllBackends = isLegible && !liesElsewhere({ tablets, backends, statistic }, !list.isComplete);
+  const hasAllBackends = isLegible && !liesElsewhere({ sheets, tablets, backends, statistic }, !list.isComplete);
   const known = { sheets, version, config, settings, backends, hasAllBackends, disks, catalog, tablets, messages };
   const outdated = outdatedIn({ ...known, statistic }, answers, loose);
   // A client prints no columns for an empty list.
@@ -81,15 +79,11 @@ export const tooOld = /^(?:[12]\.\d|3\.[0-3]\.)/;
  *
  * @param mayBeCut nothing shows that the list is whole. Then a backend that it lacks is not taken to be dropped.
  */
-function liesElsewhere(
-  { tablets, backends, statistic }: Pick<Evidence, 'tablets' | 'backends' | 'statistic'>,
-  mayBeCut: boolean,
-): boolean {
+function liesElsewhere({ tablets, backends, statistic }: Shown, mayBeCut: boolean): boolean {
   const listed = new Set(idsOf(backends));
-  const held = backends.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
   // People filter the list for the backends that are dead.
   if (mayBeCut && !backends.some(({ alive }) => alive)) return true;
-  if (mayBeCut && held < statistic.replicas) return true;
+  if (mayBeCut && heldBy(backends) < statistic.replicas) return true;
   return [...tablets.values()].some(({ replicas }) =>
     replicas.some(({ backendId, liveness }) => (mayBeCut || liveness === 'alive') && !listed.has(backendId)),
   );

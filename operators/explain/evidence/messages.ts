@@ -21,15 +21,8 @@ const namedTablet = /\btablet(?:[_ ]?id)?(?: ?[:=] ?| \[?)(\d{1,15})\b/i;
 const listedReplica = /\b(\d{1,15}):(-?\d{1,15})\/(-?\d{1,15})\/(-?\d{1,15})(?:\/(-?\d{1,15}))?:([A-Z_]+):([A-Z]+)/g;
 
 /** The errors in a session: answers, cells, and other lines such as those of a log or of a driver. */
-export function messagesIn(
-  answers: readonly SessionAnswer[],
-  sheets: readonly Sheet[],
-  loose: readonly LooseLine[],
-  isCopied: boolean,
-): readonly Message[] {
-  return [...refusalsIn(answers, isCopied), ...errorsAmong(unreadCellsIn(sheets)), ...errorsAmong(loose)].map(
-    messageOf,
-  );
+export function messagesIn(refusals: Lines, sheets: readonly Sheet[], loose: Lines): readonly Message[] {
+  return [...refusals, ...errorsAmong(unreadCellsIn(sheets)), ...errorsAmong(loose)].map(messageOf);
 }
 
 function unwrapped(text: string): string {
@@ -67,7 +60,8 @@ export function tabletNamedIn(text: string): number | undefined {
 /** Clients and logs shorten long messages. A list is whole if neither a part of another replica nor dots follow it. */
 const endOfList = /:(?:ALIVE|DEAD|DECOMM|NIL),(?! ?(?:\d|\.\.|…|[[(<](?:\.\.|trunc|snip)))/;
 
-const columns = ['TabletId', 'BackendId', 'Version', 'LastFailedVersion', 'LastSuccessVersion', 'IsBad', 'State'];
+const ofStatus = ['TabletId', 'BackendId', 'Version', 'LastFailedVersion', 'LastSuccessVersion', 'IsBad', 'State'];
+const columns = [...ofStatus, 'Backend', 'CommittedVersion', 'MinReadableVersion'];
 
 /** The replicas that messages list, as if a view had shown them. */
 export function replicasInMessages(messages: readonly Message[]): readonly Sheet[] {
@@ -79,12 +73,7 @@ export function replicasInMessages(messages: readonly Message[]): readonly Sheet
       const own = [...cells.slice(0, 3), `${isBad}`, isBad ? 'NORMAL' : state];
       return [`${tabletId}`, backend, ...own, liveness, visible, oldest];
     });
-    return {
-      line,
-      columns: [...columns, 'Backend', 'CommittedVersion', 'MinReadableVersion'],
-      rows,
-      ...(endOfList.test(text) ? {} : { gap: 'the message was cut' }),
-    };
+    return { line, columns, rows, ...(endOfList.test(text) ? {} : { gap: 'the message was cut' }) };
   });
   return sheetsIn(answers.filter(({ rows }) => rows.length > 0));
 }
@@ -94,6 +83,8 @@ export interface LooseLine {
   readonly line: number;
   readonly text: string;
 }
+
+type Lines = readonly LooseLine[];
 
 const errorMark =
   /(?:error|exception)s?["']? ?[:=([#]|\berror (?:code|\d{4})|\b(?:sqlstate|errno)\b|\b(?:HY000|42000|08S01)\b|^\W*\d{4} - |"level" ?: ?"(?:error|warn)|\bmsg:|\bfail(?:ed)? to\b|错误|异常|失败/i;
@@ -114,7 +105,7 @@ export function isIdleError({ sql = '', error }: SessionAnswer, isCopied: boolea
 }
 
 /** The other errors that statements were answered with. Those of the switch of snapshots only tell how it stands. */
-function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): readonly LooseLine[] {
+export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): Lines {
   return answers.flatMap((answer) => {
     const text = answer.error?.message;
     if (text === undefined || isIdleError(answer, isCopied) || text.includes(IS_ON) || text.includes(IS_OFF)) return [];
@@ -129,7 +120,7 @@ const ofViews =
   'BackendId|BeId|TabletId|Alive|DbId|RootPath|Key|Item|Create Table|SNAPSHOT_NAME|DETAIL_INFO|TransactionStatus|PartitionName|PARTITION_NAME|UnhealthyTablets|GroupId|TableId';
 
 /** The cells that no rule reads. What only looks like a table, as the lines of a log may, is here as a whole. */
-function unreadCellsIn(sheets: readonly Sheet[]): readonly LooseLine[] {
+function unreadCellsIn(sheets: readonly Sheet[]): Lines {
   return sheets.flatMap((sheet) => {
     const [names, isView] = [[...sheet.places.keys()], has(sheet, ofViews)];
     if (isView && !has(sheet, errorColumns.join('|'))) return [];
@@ -139,7 +130,7 @@ function unreadCellsIn(sheets: readonly Sheet[]): readonly LooseLine[] {
 }
 
 /** The lines that are errors. What stands next to a known one is its wrapping: a stack trace, or the rest of a JSON document. */
-function errorsAmong(lines: readonly LooseLine[]): readonly LooseLine[] {
+function errorsAmong(lines: Lines): Lines {
   return paragraphsOf(lines.filter(isSaid)).flatMap((paragraph) => {
     const known = paragraph.filter(({ text }) => complaintIn(text) !== undefined);
     if (known.length > 0) return known;
@@ -161,7 +152,7 @@ function isSaid({ text }: LooseLine): boolean {
   return start.trim() !== '' && !chatter.test(start) && (!typed.test(start) || /\bERROR \d{4}|\bfailed[:,]/.test(text));
 }
 
-function paragraphsOf(lines: readonly LooseLine[]): readonly (readonly LooseLine[])[] {
+function paragraphsOf(lines: Lines): readonly Lines[] {
   const paragraphs: LooseLine[][] = [];
   lines.forEach((each, nth) => {
     if (each.line - 1 === lines[nth - 1]?.line) paragraphs.at(-1)?.push(each);

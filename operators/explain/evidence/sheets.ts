@@ -103,16 +103,8 @@ export function sheetsIn(answers: readonly SessionAnswer[], isCopied = false): r
     const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
     const isComplete = isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places))));
     const rows: Row[] = [];
-    const sheet = {
-      line,
-      sql,
-      path: procPathIn(sql ?? '')?.replace(/\/$/, ''),
-      names,
-      places,
-      rows,
-      isWhole,
-      isComplete,
-    };
+    const path = procPathIn(sql ?? '')?.replace(/\/$/, '');
+    const sheet = { line, sql, path, names, places, rows, isWhole, isComplete };
     for (const row of cells) rows.push(new Row(sheet, row));
     return cells.length === 0 && !isComplete ? [] : [sheet];
   });

@@ -88,15 +88,8 @@ function loadOf({ tables }: State, replicas: readonly CaseReplica[], version: nu
   const written = replicas.flatMap((replica, id) =>
     replica.lastFailedVersion < 0 || replica.version >= version ? id : [],
   );
-  const writes = [{ ordinal: 0, written }];
-  return {
-    id: version,
-    label: `l${version}`,
-    tableId: tables[0]?.id ?? 0,
-    partitions: [0],
-    writes,
-    versions: [version],
-  };
+  const place = { tableId: tables[0]?.id ?? 0, partitions: [0], writes: [{ ordinal: 0, written }] };
+  return { ...place, id: version, label: `l${version}`, versions: [version] };
 }
 
 /** What the clock of the model shows at the moment of the text. No backend has been silent for longer. */
@@ -171,6 +164,9 @@ function copyUpTo(backendId: number, version: number): Copy {
   return { backendId, version, rowsets };
 }
 
+/** Stands for disks of which nothing was shown. */
+export const emptySpace: Space = { totalBytes: plainDisk.totalBytes, freeBytes: plainDisk.totalBytes, dataBytes: 0 };
+
 /** What the model needs of a backend. */
 export type BackendState = Pick<SeenBackend, 'id' | 'alive' | 'decommissioned'> & Partial<SeenBackend>;
 
@@ -182,7 +178,6 @@ export type BackendState = Pick<SeenBackend, 'id' | 'alive' | 'decommissioned'> 
 export function backendOf(seen: BackendState, medium: Medium): KnownBackend {
   const { id, host, alive, decommissioned, downMs = NOW_MS, space, disks = [] } = seen;
   const shown = disks.map((disk, nth) => ({ ...diskOf(id, nth, disk, disk.medium ?? medium), online: disk.isOnline }));
-  const { totalBytes } = plainDisk;
   return {
     id,
     name: String(id),
@@ -192,16 +187,11 @@ export function backendOf(seen: BackendState, medium: Medium): KnownBackend {
     alive,
     decommissioned,
     lastHeartbeatMs: alive ? NOW_MS : NOW_MS - downMs,
-    disks: shown.length > 0 ? shown : [diskOf(id, 0, space ?? { totalBytes, freeBytes: totalBytes }, medium)],
+    disks: shown.length > 0 ? shown : [diskOf(id, 0, space ?? emptySpace, medium)],
   };
 }
 
-export function diskOf(
-  id: number,
-  nth: number,
-  { totalBytes, freeBytes }: Omit<Space, 'dataBytes'>,
-  medium: Medium,
-): Disk {
+export function diskOf(id: number, nth: number, { totalBytes, freeBytes }: Space, medium: Medium): Disk {
   const usedBytes = Math.max(0, totalBytes - freeBytes);
   return { path: `/data${nth}`, pathHash: `${id}:${nth}`, medium, totalBytes, usedBytes, online: true };
 }

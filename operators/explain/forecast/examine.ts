@@ -1,6 +1,6 @@
 import { ALTERING } from '../../../model/replication/scheduler.ts';
-import { concatMap, grouped } from '../../../model/util/lists.ts';
-import { memoized } from '../../../model/util/memo.ts';
+import { grouped } from '../../../model/util/lists.ts';
+import { memoized, memoizedByValue } from '../../../model/util/memo.ts';
 import {
   type Evidence,
   type Home,
@@ -14,7 +14,6 @@ import {
   type SeenReplica,
   type SeenTablet,
   says,
-  type Unpublished,
   versionOf,
 } from '../evidence/index.ts';
 import { type Cause, type Harm, harms } from '../problem.ts';
@@ -31,8 +30,8 @@ export interface Examined extends Readings {
   readonly harm: Harm;
 }
 
-/** What became of the tablets of which all replicas were shown. */
-export interface Examination {
+/** The evidence, and what became of the tablets of which all replicas were shown. */
+export interface Known extends Evidence {
   readonly unwell: readonly Examined[];
   readonly well: ReadonlySet<number>;
   /** Those of `well` that may lack a replica: neither their partition, their status nor the statistic tells. */
@@ -40,7 +39,7 @@ export interface Examination {
 }
 
 /** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
-export function examine(evidence: Evidence): Examination {
+export function examine(evidence: Evidence): Known {
   const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
   const outcomeOf = memoized((readings: Readings) => outcomeIn(readings.cases.map(forecast)));
   const unwell: Examined[] = [];
@@ -55,7 +54,7 @@ export function examine(evidence: Evidence): Examination {
     const isCounted = areAllHealthy || !readings.gaps.includes('replicationNum') || has(tablet.sheet, 'Status');
     if (well.has(tablet.id) && !isCounted) uncounted.add(tablet.id);
   }
-  return { unwell, well, uncounted };
+  return { ...evidence, unwell, well, uncounted };
 }
 
 /** It has no forecast if the first reading, which is the likeliest, is well. */
@@ -99,7 +98,7 @@ function keyOf(given: Case, kindOf: (backend: BackendState) => string): string {
 }
 
 /** What the text leaves open about a tablet. */
-export type Gap = 'backends' | 'replicationNum' | 'writeQuorum' | 'tableState';
+export type Gap = 'replicationNum' | 'writeQuorum' | 'tableState';
 
 /** The cases that the rows of a tablet may stand for. A cause is named only if all of them have it. */
 interface Readings {
@@ -107,11 +106,9 @@ interface Readings {
   readonly gaps: readonly Gap[];
 }
 
-interface Surroundings {
-  readonly partitions: readonly Placed[];
+interface Surroundings extends Pick<Evidence['catalog'], 'partitions' | 'unpublished'> {
   readonly writeQuorum: Case['writeQuorum'] | undefined;
   readonly tableState: string | undefined;
-  readonly unpublished: readonly Unpublished[];
 }
 
 /** Where there are more kinds of tablets, as on many backends, few are alike. */
@@ -119,13 +116,11 @@ const MOST_KEPT = 1_000;
 
 /** Finds the readings of tablets. Many have one home, which is looked up once. Tablets that are alike get the same object. */
 function createReadings(evidence: Evidence): (tablet: SeenTablet) => Readings {
-  const homes = new Map<string, Surroundings>();
-  const keyOf = memoized((home: Home) => JSON.stringify(home));
+  const aroundKey = memoizedByValue((key: string) => surroundingsOf(evidence, JSON.parse(key)));
+  const around = memoized((home: Home) => aroundKey(JSON.stringify(home)));
   const known = new Map<string, Readings>();
   return (tablet) => {
-    const around = homes.get(keyOf(tablet.home)) ?? surroundingsOf(evidence, tablet.home);
-    homes.set(keyOf(tablet.home), around);
-    const shown = shownOf(evidence, tablet, around);
+    const shown = shownOf(evidence, tablet, around(tablet.home));
     const key = JSON.stringify(shown);
     const readings = known.get(key) ?? readingsOf(evidence, shown);
     if (known.size < MOST_KEPT) known.set(key, readings);
@@ -146,14 +141,12 @@ function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
     partitions: mayLieElsewhere ? [] : partitions,
     writeQuorum: named(catalog.quorums).at(-1)?.writeQuorum,
     tableState: named(catalog.tables).at(-1)?.row.word('State'),
-    unpublished: at(catalog.unpublished ?? []),
+    unpublished: catalog.unpublished && at(catalog.unpublished),
   };
 }
 
 function isNamedIn(one: Home, other: Home): boolean {
-  return (
-    (one.table !== undefined && other.table !== undefined) || (one.tableId !== undefined && other.tableId !== undefined)
-  );
+  return (['table', 'tableId'] as const).some((part) => one[part] !== undefined && other[part] !== undefined);
 }
 
 function agreed<T>(values: readonly T[]): T | undefined {
@@ -176,7 +169,6 @@ function shownOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): 
   const shownNum = agreed(around.partitions.map(replicationNumOf));
   const wanted = tablet.missing > 0 ? tablet.replicas.length + tablet.missing : shownNum;
   const gaps: readonly (Gap | false)[] = [
-    !hasAllBackends && 'backends',
     wanted === undefined && 'replicationNum',
     around.writeQuorum === undefined && 'writeQuorum',
     around.tableState === undefined && 'tableState',
@@ -191,30 +183,19 @@ function shownOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): 
 }
 
 function readingsOf(evidence: Evidence, { given, numbers, unlisted, gaps }: Shown): Readings {
-  // Named one by one, because spreading takes several times the time and the memory.
-  const { replicas, writeQuorum, altering, medium, bytes, waitingLoads } = given;
-  const [first, ...others] = concatMap(numbers, (replicationNum) =>
-    clustersFor(evidence, unlisted).map((backends) => ({
-      replicas,
-      writeQuorum,
-      altering,
-      medium,
-      bytes,
-      waitingLoads,
-      backends,
-      replicationNum: Math.min(replicationNum, MOST_REPLICAS),
-    })),
-  );
+  const clusters = clustersFor(evidence, unlisted);
+  const [first, ...others] = numbers
+    .map((wanted) => Math.min(wanted, MOST_REPLICAS))
+    .flatMap((replicationNum) => clusters.map((backends) => ({ backends, replicationNum, ...given })));
   if (first === undefined) throw new RangeError('every tablet has a reading');
   return { cases: [first, ...others], gaps };
 }
 
 function caseOf(evidence: Evidence, tablet: SeenTablet, seen: readonly SeenReplica[], around: Surroundings) {
-  const visibleVersion = visibleVersionOf(tablet, seen, around);
+  const visibleVersion = visibleVersionOf(tablet, around);
   const task = evidence.tasks.get(tablet.id)?.at(-1);
   const saidAltering = task !== undefined && says(task, ALTERING);
   const medium = agreed(around.partitions.map(({ row }) => row.text('StorageMedium'))) ?? task?.row.text('Medium');
-  const isAhead = tablet.visibleVersion !== undefined && seen.some(({ version }) => version > visibleVersion);
   return {
     replicas: seen.map((replica) => caseReplica(replica, visibleVersion)),
     writeQuorum: around.writeQuorum ?? 'MAJORITY',
@@ -222,35 +203,28 @@ function caseOf(evidence: Evidence, tablet: SeenTablet, seen: readonly SeenRepli
     medium: mediumNamed(medium) ?? 'HDD',
     // Up to the next power of two, so that tablets of about one size are one case.
     bytes: 2 ** Math.ceil(Math.log2(Math.max(1, ...seen.map(({ row }) => row.bytes('DataSize') ?? 0)))),
-    waitingLoads:
-      evidence.catalog.unpublished === undefined
-        ? Number(isAhead)
-        : waitingLoadsOf(tablet, around, visibleVersion, isAhead),
+    waitingLoads: waitingLoadsOf(tablet, around, visibleVersion),
   };
 }
 
+function newestOf({ replicas }: SeenTablet): number {
+  return Math.max(1, ...replicas.map(({ state, version }) => (state === 'CLONE' ? 1 : version)));
+}
+
 /** Rows of a whole table do not name their partition. Then the version that waits must be theirs, and no other partition's. */
-function waitingLoadsOf(
-  { home }: SeenTablet,
-  { partitions, unpublished }: Surroundings,
-  visibleVersion: number,
-  isAhead: boolean,
-): number {
+function waitingLoadsOf(tablet: SeenTablet, { partitions, unpublished }: Surroundings, visibleVersion: number): number {
+  const isAhead = newestOf(tablet) > (tablet.visibleVersion ?? Infinity);
+  if (unpublished === undefined) return Number(isAhead);
   const own = unpublished.filter((each) => each.visibleVersion === visibleVersion);
   const alike = partitions.filter((each) => versionOf(each) === visibleVersion);
-  const isSure = home.partition !== undefined || isAhead || alike.length <= own.length;
+  const isSure = tablet.home.partition !== undefined || isAhead || alike.length <= own.length;
   return own[0] === undefined || !isSure ? 0 : Math.min(2, own[0].committedVersion - visibleVersion);
 }
 
 /** Loads go on between two statements. So a version that was shown later is believed only as far as a replica has it. */
-function visibleVersionOf(
-  tablet: SeenTablet,
-  seen: readonly SeenReplica[],
-  { partitions, unpublished }: Surroundings,
-): number {
-  const newest = Math.max(1, ...seen.map(({ version }) => version));
-  const shown =
-    agreed(partitions.map(versionOf)) ?? agreed(unpublished.map(({ visibleVersion }) => visibleVersion)) ?? newest;
+function visibleVersionOf(tablet: SeenTablet, { partitions, unpublished = [] }: Surroundings): number {
+  const newest = newestOf(tablet);
+  const shown = agreed(partitions.map(versionOf)) ?? agreed(unpublished.map(versionOf)) ?? newest;
   const wasEarlier = partitions.length > 0 && partitions.every(({ row }) => row.sheet.line < tablet.sheet.line);
   return tablet.visibleVersion ?? (wasEarlier ? shown : Math.min(shown, newest));
 }
@@ -273,10 +247,7 @@ function clustersFor({ backends, hasAllBackends }: Evidence, unlisted: Shown['un
     const holders = unlisted.flatMap(({ backendId, liveness }) =>
       holder(backendId, liveness === 'unavailable' ? meaning : liveness),
     );
-    return [
-      [...backends, ...holders],
-      [...backends, ...holders, ...spares],
-    ];
+    return [[], spares].map((free) => [...backends, ...holders, ...free]);
   });
 }
 

@@ -1,5 +1,4 @@
 import { queueMoves } from '../../../model/balancing/balance.ts';
-import { plainDisk } from '../../../model/plainCluster.ts';
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import type { Medium } from '../../../model/scenario.ts';
@@ -14,7 +13,7 @@ import {
   type Sheet,
   type Space,
 } from '../evidence/index.ts';
-import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cases.ts';
+import { backendOf, clusterOf, diskOf, emptySpace, opened, type StandIn } from './cases.ts';
 
 /** A disk, or all disks of a backend that have one medium. */
 export interface Store extends Space {
@@ -24,9 +23,6 @@ export interface Store extends Space {
   readonly medium: Medium | undefined;
   readonly replicas: number;
 }
-
-/** Stands for disks of which nothing was shown. */
-export const emptySpace: Space = { totalBytes: plainDisk.totalBytes, freeBytes: plainDisk.totalBytes, dataBytes: 0 };
 
 /** What the balancer works with. */
 export interface Layout {
@@ -141,7 +137,7 @@ function moved({ config, stores, altered }: Layout, pieces: readonly Piece[]): r
     ...backendOf({ id, alive: true, decommissioned: false }, 'HDD'),
     // What replicas take comes with their stand-ins.
     disks: own.map((store) => {
-      const space = { totalBytes: store.totalBytes, freeBytes: store.freeBytes + store.dataBytes };
+      const space = { ...store, freeBytes: store.freeBytes + store.dataBytes };
       return diskOf(id, stores.indexOf(store), space, store.medium ?? 'HDD');
     }),
   }));
@@ -168,14 +164,10 @@ const MOST_STORES = 48;
 /** Of a large cluster, stores at even distances from the emptiest to the fullest. */
 function sampleOf(stores: readonly Store[]): readonly Store[] {
   if (stores.length <= MOST_STORES) return stores;
-  const sorted = stores.toSorted(
-    (one, other) =>
-      one.dataBytes / one.totalBytes - other.dataBytes / other.totalBytes || one.replicas - other.replicas,
-  );
-  return Array.from(
-    { length: MOST_STORES },
-    (_, nth) => sorted[Math.round((nth * (sorted.length - 1)) / (MOST_STORES - 1))] ?? [],
-  ).flat();
+  const shareOf = ({ dataBytes, totalBytes }: Store) => dataBytes / totalBytes;
+  const sorted = stores.toSorted((one, other) => shareOf(one) - shareOf(other) || one.replicas - other.replicas);
+  const distance = (sorted.length - 1) / (MOST_STORES - 1);
+  return Array.from({ length: MOST_STORES }, (_, nth) => sorted[Math.round(nth * distance)] ?? []).flat();
 }
 
 /** One piece of each store is as small as a real replica: where most backends are alike, no larger one would be moved. */

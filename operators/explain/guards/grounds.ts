@@ -1,60 +1,43 @@
-import {
-  type Evidence,
-  has,
-  mayBeSame,
-  type SeenReplica,
-  type SeenTablet,
-  type Sheet,
-  type Snapshots,
-} from '../evidence/index.ts';
+import { type Evidence, has, mayBeSame, type SeenTablet, type Sheet, type Snapshots } from '../evidence/index.ts';
 import type { Cause, Problem, Question, Quote } from '../problem.ts';
 import { flawOf } from '../problems/tabletWords.ts';
 import * as ask from '../questions.ts';
 
 /* The one place that decides whether the answers are complete and current enough to name a cause. */
 
-type List = keyof ReturnType<typeof listsOf>;
-
-/** The lists in which one more row could overturn a cause. The other causes stand in the rows that are there. */
-const restsOnAllOf: Partial<Record<Cause, readonly List[]>> = {
-  'no-complete-replica': ['replicas'],
-  'source-on-dead-backend': ['replicas'],
-  'load-not-published': ['replicas'],
-  'too-few-backends': ['backends'],
-  'no-free-backend': ['backends', 'replicas'],
-  'no-room': ['backends', 'disks'],
-  'recycle-bin': ['backends'],
-  'slots-leaked': ['tasks'],
-  'below-threshold': ['backends', 'disks'],
-  'nothing-can-move': ['backends', 'disks'],
-  'other-medium': ['disks'],
-  'snapshot-jobs-fail': ['snapshots'],
-  'snapshot-job-hangs': ['snapshots'],
-  'snapshot-overdue': ['snapshots'],
-  'snapshots-off': ['snapshots'],
-};
+/** The causes that one more row in each of these lists could overturn. The other causes stand in the rows that are there. */
+const overturned: readonly (readonly [keyof ReturnType<typeof listsOf>, readonly Cause[]])[] = [
+  [
+    'backends',
+    ['too-few-backends', 'no-free-backend', 'no-room', 'recycle-bin', 'below-threshold', 'nothing-can-move'],
+  ],
+  ['replicas', ['no-complete-replica', 'source-on-dead-backend', 'load-not-published', 'no-free-backend']],
+  ['disks', ['no-room', 'below-threshold', 'nothing-can-move', 'other-medium']],
+  ['tasks', ['slots-leaked']],
+  ['snapshots', ['snapshot-jobs-fail', 'snapshot-job-hangs', 'snapshot-overdue', 'snapshots-off']],
+];
 
 /** A problem whose answers may be outdated or cut keeps its words under that condition, loses its cause, and asks for them again. */
 export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem): Problem {
   const behind = (sheet: Sheet) => ask.behind(evidence, sheet, problem.tablets);
-  const old = answersBehind(evidence, problem).find((sheet) => evidence.outdated.has(sheet));
-  if (old !== undefined) {
+  const { cause, harm, quotes } = problem;
+  const lists = listsOf(evidence, snapshots, problem);
+  const used = [...lists.backends, ...(cause === 'no-room' ? lists.disks : []), ...lists.replicas, ...sheetsOf(quotes)];
+  const old = used.find((sheet) => evidence.outdated.has(sheet));
+  if (old !== undefined && harm !== 'unrestorable') {
     const why = 'The text shows that the cluster has changed since one of these answers.';
     return conditional(problem, 'If the older answers still hold', why, behind(old).map(ask.anew));
   }
-  const unsure = tabletsOf(evidence, problem).find((tablet) => mayBeReadable(evidence, problem, tablet));
+  const unsure = tabletsOf(evidence, problem).find((tablet) => mayBeReadable(evidence, cause, tablet));
   if (unsure !== undefined) {
     const why = 'The text does not show the visible version.';
     const questions = ask.partition(evidence, unsure.id);
     return conditional(problem, 'If the newest version is the visible one', why, questions);
   }
-  const lists =
-    problem.cause === 'snapshots-off' && snapshots?.isOn === false ? [] : (restsOnAllOf[problem.cause] ?? []);
-  const cut = lists
-    .flatMap((list) => listsOf(evidence, snapshots, problem)[list])
-    .find(
-      ({ isComplete, sql = '' }) => !isComplete && !(problem.cause === 'snapshot-jobs-fail' && newestJobs.test(sql)),
-    );
+  if (cause === 'snapshots-off' && snapshots?.isOn === false) return problem;
+  const cut = overturned
+    .flatMap(([list, causes]) => (causes.includes(cause) ? lists[list] : []))
+    .find(({ isComplete, sql = '' }) => !isComplete && !(cause === 'snapshot-jobs-fail' && newestJobs.test(sql)));
   if (cut === undefined) return problem;
   const why = `Nothing shows that the answer at line ${cut.line} has all its rows.`;
   return conditional(problem, 'If no row was left out', why, behind(cut).map(ask.inFull));
@@ -64,17 +47,13 @@ export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, p
 const newestJobs = /_jobs\s+ORDER\s+BY\s+(?:created_time|job_id)\s+DESC\s+LIMIT\s+\d+$/i;
 
 /** A replica that is only behind another one can be read while the newer version is not visible. */
-function mayBeReadable(
-  evidence: Evidence,
-  { cause }: Problem,
-  { visibleVersion, home, replicas }: SeenTablet,
-): boolean {
+function mayBeReadable(evidence: Evidence, cause: Cause, { visibleVersion, home, replicas }: SeenTablet): boolean {
   if ((cause !== 'no-complete-replica' && cause !== 'source-on-dead-backend') || visibleVersion !== undefined)
     return false;
   const harmless = ['leaving', undefined, ...(cause === 'no-complete-replica' ? ['dead'] : [])];
-  const isSound = (replica: SeenReplica) =>
-    replica.state !== 'CLONE' && replica.lastFailedVersion <= 0 && harmless.includes(flawOf(evidence, replica, false));
-  return replicas.some(isSound) && !evidence.catalog.partitions.some((each) => mayBeSame(each.home, home));
+  const whole = replicas.filter(({ state, lastFailedVersion }) => state !== 'CLONE' && lastFailedVersion <= 0);
+  const hasSound = whole.some((replica) => harmless.includes(flawOf(evidence, replica, false)));
+  return hasSound && !evidence.catalog.partitions.some((each) => mayBeSame(each.home, home));
 }
 
 function conditional(problem: Problem, condition: string, why: string, questions: readonly Question[]): Problem {
@@ -92,12 +71,6 @@ function conditional(problem: Problem, condition: string, why: string, questions
 
 function tabletsOf({ tablets }: Evidence, problem: Problem): readonly SeenTablet[] {
   return problem.tablets?.flatMap((id) => tablets.get(id) ?? []) ?? [];
-}
-
-function answersBehind(evidence: Evidence, problem: Problem): readonly Sheet[] {
-  const { backends, disks, replicas } = listsOf(evidence, undefined, problem);
-  const all = [...backends, ...(problem.cause === 'no-room' ? disks : []), ...replicas, ...sheetsOf(problem.quotes)];
-  return problem.harm === 'unrestorable' ? [] : all;
 }
 
 function listsOf(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem) {

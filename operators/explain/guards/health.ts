@@ -13,17 +13,18 @@ import {
   sharesData,
   type Told,
 } from '../evidence/index.ts';
+import type { Known } from '../forecast/examine.ts';
 import { type Doubt, doubt, type Problem, type Quote } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { distinct, durationText, listed, plural, sentence } from '../words.ts';
-import { type Known, type Sign, signsIn } from './normalRows.ts';
+import { type Sign, signsIn } from './normalRows.ts';
 
 /* What makes the verdict unknown although no problem was found: a missing answer, or a sign of trouble. */
 
 /** What the text would have to show too: the nodes and all tablets or the snapshots, as they are now. */
 export function unseenIn(evidence: Known, snapshots: Snapshots | undefined, told: Told): readonly Doubt[] {
-  const unseen =
-    told.tabletId === undefined ? unseenCluster(evidence, snapshots, told) : unseenTablet(evidence, told.tabletId);
+  const ofCluster = snapshots ? unseenSnapshots(evidence, snapshots) : unseenStatistic(evidence, told);
+  const unseen = told.tabletId === undefined ? ofCluster : unseenTablet(evidence, told.tabletId);
   return [unseen ?? unseenNodes(evidence, snapshots) ?? outdatedAnswer(evidence, told) ?? []].flat();
 }
 
@@ -69,17 +70,10 @@ function unseenTablet(evidence: Known, id: number): Doubt | undefined {
   return doubt(`The replicas of tablet ${id} were not shown.`, ...ask.replicas(evidence, [id]));
 }
 
-function unseenCluster(evidence: Evidence, snapshots: Snapshots | undefined, { loose = [] }: Told): Doubt | undefined {
-  if (snapshots !== undefined) return unseenSnapshots(evidence, snapshots);
-  if (evidence.statistic.tablets !== undefined) return undefined;
-  const headless = loose.some(({ text }) => /\|.*\|/.test(text))
-    ? ' Rows can be read only below the names of their columns.'
-    : '';
-  return doubt(
-    `The text does not show whether all tablets are healthy.${headless}`,
-    ...ask.unseenBackends(evidence),
-    ask.statistic,
-  );
+function unseenStatistic(evidence: Evidence, { loose = [] }: Told): Doubt | undefined {
+  const hint = loose.some(({ text }) => /\|.*\|/.test(text)) ? ' Rows are read only below their column names.' : '';
+  const text = `The text does not show whether all tablets are healthy.${hint}`;
+  return evidence.statistic.tablets === undefined ? doubt(text, ...ask.unseenOverviews(evidence)) : undefined;
 }
 
 function unseenSnapshots({ config }: Evidence, seen: Snapshots): Doubt | undefined {
@@ -161,7 +155,7 @@ function unvouchedLines({ answers, loose = [], texts = [], isCopied = false }: T
 
 /** An empty answer to these is a sign of trouble: a table without rows or sound replicas, a backend without disks, no snapshot. */
 const needsRows =
-  /^$|^SELECT\b(?!.*information_schema)|snapshots\W*$|FROM [\w.`]+(?<!_meta|loads)$|[\w ]= ?['"]OK|backends\/\d|FRONTENDS|VOLUMES|statistic/i;
+  /^$|^SELECT\b(?!.*information_schema)|snapshots\W*$|(?:TABLET?S?|PARTITIONS|STATUS|DISTRIBUTION|DATA) FROM [\w.`]+$|be_tablets$|[\w ]= ?['"]OK|backends\/\d|FRONTENDS|VOLUMES|statistic/i;
 
 function isHarmless(answer: SessionAnswer, isCopied: boolean): boolean {
   const { sql = '', ok, error, gap } = answer;

@@ -9,7 +9,7 @@ const cells: readonly (readonly [columns: RegExp, normal: RegExp])[] = [
   [/^(?:(?:Unhealthy|Inconsistent|ErrorState)Tablets|Err(?:or)?_?(?:Msg|Message))$/i, /^(?:\[ ?\]|N\/A|)$/],
   [
     /^(?:(?:\w+_|Job|Txn|Transaction)?Stat(?:e|us)|StatusCode)$/i,
-    /^(?:\[?OK\]?|NORMAL|ONLINE|RUNNING|FINISHED|SUCCESS|VISIBLE|\{(?:"lastSuccessReportTabletsTime": ?"(?:[\d :-]{19}|N\/A)")?\})$/,
+    /^(?:\[?OK\]?|NORMAL|ONLINE|RUNNING|FINISHED|SUCCESS|VISIBLE|\{(?:"lastSuccessReportTabletsTime": ?"(?:[\d :-]{19}|N\/A)")?\})$/i,
   ],
   [/^Role$/i, /^(?:LEADER|MASTER|FOLLOWER|OBSERVER)$/],
   [/^DataCacheMetrics$/i, /^(?:N\/A$|Status: (?:Normal|Disabled))/i],

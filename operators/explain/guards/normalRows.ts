@@ -2,13 +2,15 @@ import { grouped } from '../../../model/util/lists.ts';
 import { memoized } from '../../../model/util/memo.ts';
 import {
   byAge,
-  type Evidence,
   type Home,
   has,
+  heldBy,
   isOpen,
   lastWith,
   latestIn,
   mayBeSame,
+  meanings,
+  type Placed,
   placed,
   type Row,
   rowsWith,
@@ -19,28 +21,20 @@ import {
   versionOf,
   ZONES_MS,
 } from '../evidence/index.ts';
-import type { Examination } from '../forecast/examine.ts';
+import type { Known } from '../forecast/examine.ts';
 import type { Quote } from '../problem.ts';
 import { throttlesIn } from '../problems/delays.ts';
-import { meanings } from '../problems/meanings.ts';
-import { reasonOf } from '../problems/obstacles.ts';
+import { needless, reasonOf } from '../problems/obstacles.ts';
 import { REPORTED_MS, silentMsOf, zoneMsOf } from '../problems/reachability.ts';
 import { isUnfinished } from '../problems/snapshots.ts';
 import { hostsLeft } from '../problems/tabletWords.ts';
 import { normalIn } from './normalCells.ts';
 
-/** What rows are judged by. */
-export type Known = Evidence & Pick<Examination, 'well' | 'uncounted'>;
-
 /** A test of a row, what it means if the row fails it, and the columns that show why. */
 type Test = readonly [passes: Passes, sign: string, shown: string];
 type Passes = (row: Row, known: Known) => boolean;
 
-/** The columns that tell a view, its tests, and the columns that only these judge. */
-type View = readonly [columns: readonly string[], tests: readonly Test[], judged?: RegExp];
-
 const room: Test = [hasRoom, 'less than a tenth of the space is free', 'AvailCapacity|TotalCapacity'];
-const hosts: Test = [hasHosts, 'more replicas are wanted than there are hosts', 'ReplicationNum|Table'];
 
 const ofNodes: readonly Test[] = [
   room,
@@ -61,48 +55,32 @@ const ofSnapshots: readonly Test[] = [
   [isOnListedVolume, 'the volume of a snapshot is not listed', 'STORAGE_VOLUME'],
 ];
 
-/** The first that fits counts. Of any other view only single cells are checked. */
-const views: readonly View[] = [
-  [['Alive', 'BackendId|ComputeNodeId|Role'], ofNodes],
-  [['RootPath', 'State', 'AvailCapacity', 'TotalCapacity'], [room]],
-  [['UnhealthyTabletNum'], [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum']]],
-  [['UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|Balanced|current_version()'], []],
-  [['Graph|CapCoeff'], [[ifCopied(isOfListedBackend), 'a backend is not in the list of backends', 'ReplicaNum']]],
-  [
-    ['TabletId', 'State', 'Type|ErrMsg|DestBe|OrigPrio'],
-    [[isHarmlessTask, 'a task has not succeeded', 'Finished']],
-    /^(?:State|Status|ErrMsg)$/i,
-  ],
-  [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], ofReplicas],
-  [
-    ['TableId', 'State'],
-    [[isUnaltered, `a table is being altered or restored, so ${meanings.altering.advice}`, 'TableName']],
-    /^State$/i,
-  ],
-  [
-    ['TransactionStatus'],
-    [[ifCopied(isUnderWay), 'a load has failed or is not visible', '']],
-    /^(?:TransactionStatus|ErrMsg)$/i,
-  ],
-  [['ReplicationNum|Create Table'], [hosts]],
-  [
-    ['VISIBLE_VERSION', 'NEXT_VERSION'],
-    [[ifCopied(isPublished), 'a version is not visible yet', 'VISIBLE_VERSION|NEXT_VERSION']],
-  ],
-  [['Key', 'Value'], [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']]],
-  [['AvailSlots', 'TotalSlots'], [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']]],
-  [['Item', 'Number'], [[countsNoWork, 'the scheduler has tasks or hints', 'Number']]],
-  [
-    ['SNAPSHOT_NAME|JOB_ID', 'STATE'],
-    [[isHarmlessJob, 'a job has not succeeded', 'CREATED_TIME']],
-    /^(?:STATE|ERROR_MESSAGE|DETAIL_INFO)$/i,
-  ],
-  [['SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME'], ofSnapshots],
-  [['now()|current_timestamp()'], [[fitsHeartbeats, 'no time zone explains the age of the heartbeats', 'now()']]],
-];
+const ofStates = 'State|STATE|Status|TransactionStatus|ErrMsg|ERROR_MESSAGE|DETAIL_INFO';
+const altered = `a table is being altered or restored, so ${meanings.altering.advice}`;
 
-function viewOf(sheet: Sheet): View | undefined {
-  return views.find(([columns]) => has(sheet, ...columns));
+/** The tests of each view, by its columns. The first view that fits counts. Of any other view only single cells are checked. */
+const views: Readonly<Record<string, readonly Test[]>> = {
+  'Alive,BackendId|ComputeNodeId|Role': ofNodes,
+  'RootPath,State,AvailCapacity,TotalCapacity': [room],
+  UnhealthyTabletNum: [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum']],
+  'UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|Balanced|current_version()': [],
+  'Graph|CapCoeff': [[ifCopied(isOfListedBackend), 'a backend is not in the list of backends', 'ReplicaNum']],
+  'TabletId,State,Type|ErrMsg|DestBe|OrigPrio': [[isHarmlessTask, 'a task has not succeeded', ofStates]],
+  'BackendId,Version,LastFailedVersion|LstFailedVersion': ofReplicas,
+  'TableId,State': [[shows('State', /^(?:NORMAL|N\/A|)$/), altered, `TableName|${ofStates}`]],
+  TransactionStatus: [[ifCopied(shows('TransactionStatus', /^(?:PREPARE|VISIBLE)$/)), 'a load is not done', ofStates]],
+  'ReplicationNum|Create Table': [[hasHosts, 'more replicas are wanted than there are hosts', 'ReplicationNum|Table']],
+  'VISIBLE_VERSION,NEXT_VERSION': [[ifCopied(isPublished), 'a version is not visible', 'VISIBLE_VERSION|NEXT_VERSION']],
+  'Key,Value': [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']],
+  'AvailSlots,TotalSlots': [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']],
+  'Item,Number': [[countsNoWork, 'the scheduler has tasks or hints', 'Number']],
+  'SNAPSHOT_NAME|CREATED_TIME,STATE': [[isHarmlessJob, 'a job has not succeeded', ofStates]],
+  'SNAPSHOT_NAME,SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME': ofSnapshots,
+  'now()|current_timestamp()': [[fitsHeartbeats, 'no time zone explains the age of the heartbeats', 'now()']],
+};
+
+function viewOf(sheet: Sheet): readonly Test[] | undefined {
+  return Object.entries(views).find(([columns]) => has(sheet, ...columns.split(',')))?.[1];
 }
 
 /** Whether it has rows of a view for which there are no rules. */
@@ -120,7 +98,7 @@ function mayHideRows(sheet: Sheet): boolean {
   const plain = /^(?:SHOW (?:\w+|COMPUTE NODES|PROC ?\S+)|SELECT [\w`*, ]+ FROM \S+(?: ORDER BY \w+(?: \w+SC)?)?)$/i;
   const { names, places, isWhole, sql } = sheet;
   const isPlain = isWhole && names.length === places.size && (!sql || plain.test(sql.replace(/\s+/g, ' ')));
-  return !isPlain && has(sheet, 'Alive|UnhealthyTabletNum|SNAPSHOT_NAME|JOB_ID');
+  return !isPlain && has(sheet, 'Alive|UnhealthyTabletNum|SNAPSHOT_NAME|CREATED_TIME');
 }
 
 const secret = /^value$|secret|passw|pwd|token|credential|.key$|params|properties/i;
@@ -130,10 +108,12 @@ export type Sign = Quote & { readonly sign: string };
 
 /** The signs of trouble in an answer. Each row has its first cell and those that show the sign. */
 export function signsIn(sheet: Sheet, known: Known): readonly Sign[] {
-  const [, ofRows = [], judged] = viewOf(sheet) ?? [];
+  const ofRows = viewOf(sheet) ?? [];
+  // A test that shows the states also judges them.
+  const judged = ofRows.some(([, , shown]) => shown.endsWith(ofStates)) ? RegExp(`^(?:${ofStates})$`, 'i') : undefined;
   const ofCells = sheet.names.flatMap((name): Test[] => {
     const normal = judged?.test(name) ? undefined : normalIn(name);
-    return normal ? [[(row) => normal.test(row.text(name) ?? ''), `${name} has an unusual value`, name]] : [];
+    return normal ? [[shows(name, normal), `${name} has an unusual value`, name]] : [];
   });
   const isWhole = !mayHideRows(sheet);
   const tests: readonly Test[] = [...ofCells, ...ofRows, [() => isWhole, 'the list is filtered or cut', '']];
@@ -146,13 +126,8 @@ export function signsIn(sheet: Sheet, known: Known): readonly Sign[] {
   });
 }
 
-/** A view has no state. */
-function isUnaltered(row: Row): boolean {
-  return /^(?:NORMAL|N\/A|)$/.test(row.text('State') ?? '');
-}
-
-function isUnderWay(row: Row): boolean {
-  return /^(?:PREPARE|VISIBLE)$/.test(row.text('TransactionStatus') ?? '');
+function shows(column: string, normal: RegExp): Passes {
+  return (row) => normal.test(row.text(column) ?? '');
 }
 
 function hasAllSlots(row: Row): boolean {
@@ -200,6 +175,9 @@ function hasReported(row: Row, { backends, isCopied }: Known): boolean {
   return sharesData(backends) || Math.abs(silentMsOf(row, isCopied ? 0 : zoneMsOf(row.sheet))) < REPORTED_MS;
 }
 
+/** So few may well be empty, or belong to one dropped table. */
+const FEW_REPLICAS = 10;
+
 const showsData = memoized(({ sheets }: Known) =>
   rowsWith(sheets, 'RowCount|DataUsedCapacity').some((row) => row.bytes('RowCount', 'DataUsedCapacity')),
 );
@@ -208,23 +186,19 @@ const showsData = memoized(({ sheets }: Known) =>
 function holdsData(row: Row, known: Known): boolean {
   const bytes = row.bytes('DataUsedCapacity');
   if (bytes === undefined || sharesData(known.backends)) return true;
-  return bytes === 0 ? !showsData(known) : row.id('TabletNum') !== 0;
+  return bytes === 0 ? Number(row.id('TabletNum')) < FEW_REPLICAS || !showsData(known) : row.id('TabletNum') !== 0;
 }
 
 /** Each tablet has a replica, each replica a host of its own, and each clone a task. */
 function addsUp(row: Row, known: Known): boolean {
   const { backends, tasks } = known;
   if (backends.length === 0 || sharesData(backends)) return true;
-  const [tablets = 0, replicas = tablets, cloning = 0] = ['TabletNum', 'ReplicaNum', 'CloningTabletNum'].map((name) =>
-    row.id(name),
-  );
-  const held = backends.reduce((sum, each) => sum + (each.replicas ?? replicas), 0);
+  const [tablets = 0, replicas = tablets] = [row.id('TabletNum'), row.id('ReplicaNum')];
+  if (replicas < tablets || replicas > tablets * hostsLeft(known)) return false;
+  if ((row.id('CloningTabletNum') ?? 0) > tasks.size) return false;
+  if (row.text('DbId') !== 'Total' || backends.some((each) => each.replicas === undefined)) return true;
   // Backends also count what lies in the recycle bin, which is seldom as much as the rest.
-  const isMost =
-    row.text('DbId') !== 'Total' || backends.some((each) => each.replicas === undefined) || held <= 2 * replicas;
-  return (
-    isMost && tablets <= replicas && replicas <= Math.min(held, tablets * hostsLeft(known)) && cloning <= tasks.size
-  );
+  return replicas <= heldBy(backends) && heldBy(backends) <= 2 * replicas + FEW_REPLICAS;
 }
 
 /** Time zones differ by half hours, and a few minutes pass between two statements. */
@@ -260,23 +234,17 @@ function isWellReplica(row: Row, { well }: Known): boolean {
 
 const partitionsIn = memoized(({ sheets }: Known) => {
   const partitions = rowsWith(sheets, 'VisibleVersion|VISIBLE_VERSION').map(placed);
-  return memoized((home: Home) =>
-    grouped(
-      partitions.filter((each) => mayBeSame(each.home, home)),
-      versionOf,
-    ),
-  );
+  const versionAt = (home: Home) => (each: Placed) => (mayBeSame(each.home, home) ? versionOf(each) : undefined);
+  return memoized((home: Home) => grouped(partitions, versionAt(home)));
 });
 
 /** Loads between two statements look the same as replicas that have all missed them, and an old count of rows as rows that are lost. */
 function fitsPartitions(row: Row, known: Known): boolean {
   const byVersion = partitionsIn(known)(known.tablets.get(tabletIdOf(row))?.home ?? {});
-  const mayHold = (partition: Row): boolean =>
+  const mayHold = ({ row: partition }: Placed): boolean =>
     (partition.id('RowCount', 'ROW_COUNT') ?? Infinity) >= (row.id('RowCount') ?? 0) &&
     (partition.id('ReplicationNum', 'REPLICATION_NUM') ?? twinsOf(row).length) === twinsOf(row).length;
-  return (
-    byVersion.size === 0 || (byVersion.get(row.id('Version') ?? Number.NaN) ?? []).some((each) => mayHold(each.row))
-  );
+  return byVersion.size === 0 || (byVersion.get(row.id('Version') ?? Number.NaN) ?? []).some(mayHold);
 }
 
 const twinsIn = memoized(({ rows }: Sheet) => grouped(rows, (row) => `${tabletIdOf(row)} ${row.id('Version')}`));
@@ -288,10 +256,8 @@ function twinsOf(row: Row): readonly Row[] {
 /** Rows may differ until compaction has merged their keys, or the next statistic has come. But so they do when some are lost. */
 function isLikeTwins(row: Row): boolean {
   const [first = row] = twinsOf(row);
-  return (
-    areAlike([row, first], 'RowCount', 'Checksum') &&
-    !(row.id('RowCount') && /^0[.0]* ?B?$/.test(`${row.text('DataSize')}`))
-  );
+  const hasNoSize = /^0[.0]* ?B?$/.test(`${row.text('DataSize')}`);
+  return areAlike([row, first], 'RowCount', 'Checksum') && !(row.id('RowCount') && hasNoSize);
 }
 
 function areAlike([one, other]: readonly [Row, Row], ...names: readonly string[]): boolean {
@@ -308,7 +274,7 @@ function isHarmlessTask(row: Row, { tasks, isCopied }: Known): boolean {
     return false;
   if (isOpen(task)) return task.isMove && task.ageMs < HOUR_MS && ['none', 'slots'].includes(reasonOf(task));
   const isMadeGood = own.at(-1)?.state === 'FINISHED' && /^$|replica is deleted$/.test(own.at(-1)?.message ?? '');
-  return !isCopied || isMadeGood || task.message === 'tablet is healthy' || task.agoMs > HOUR_MS;
+  return !isCopied || isMadeGood || needless.test(task.message) || task.agoMs > HOUR_MS;
 }
 
 function isHarmlessSetting(row: Row, known: Known): boolean {

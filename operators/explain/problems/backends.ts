@@ -6,7 +6,9 @@ import {
   deadIds,
   type Evidence,
   heardAtMs,
+  heldBy,
   isOpen,
+  meanings,
   type Row,
   replicationNumOf,
   type SeenBackend,
@@ -14,26 +16,16 @@ import {
   sharesData,
   ZONES_MS,
 } from '../evidence/index.ts';
-import {
-  asking,
-  endedBy,
-  type Problem,
-  type Proviso,
-  provided,
-  quotesOf,
-  type Reason,
-  type Remedy,
-  stuck,
-} from '../problem.ts';
+import { asking, endedBy, type Problem, provided, quotesOf, type Reason, type Remedy, stuck } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, keeping, revival, settingStep } from '../remedies.ts';
+import { causedBy } from '../rules.ts';
 import { backendsText, backendsThat, durationText, idsOf } from '../words.ts';
 import { hasColocation } from './beyond.ts';
 import { objectionIn } from './heartbeats.ts';
-import { meanings } from './meanings.ts';
 import { loadsEnd } from './obstacles.ts';
 import { backendColumns } from './tablets.ts';
-import { causedBy, hostsLeft, shortageText } from './tabletWords.ts';
+import { hostsLeft, shortageText } from './tabletWords.ts';
 
 /** Dead and leaving backends, unless a problem with tablets has told of them. */
 export function backendProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
@@ -43,16 +35,10 @@ export function backendProblems(evidence: Evidence, told: readonly Problem[]): r
   const empty = others.filter(({ decommissioned, replicas }) => decommissioned && replicas === 0);
   const leaving = others.filter(({ decommissioned, replicas }) => decommissioned && replicas !== 0);
   const shortage = evidence.tablets.size === 0 ? shortageProblem(evidence, [...dead, ...leaving]) : undefined;
-  const each = [
-    ...[...grouped(dead, ({ row }) => objectionIn(row.text('ErrMsg'))?.what ?? '')].map(([objection, same]) =>
-      objection === '' ? deadProblem(evidence, same) : objectingProblem(evidence, same, objection),
-    ),
-    ...(leaving.length > 0 ? [leavingProblem(evidence, leaving, told)] : []),
-  ];
-  return [
-    ...(shortage === undefined ? each : [shortage]),
-    ...(empty.length > 0 ? [emptiedProblem(evidence, empty)] : []),
-  ];
+  const byObjection = grouped(dead, ({ row }) => objectionIn(row.text('ErrMsg'))?.what ?? '');
+  const each = [...byObjection].map(([objection, same]) => deadProblem(evidence, same, objection));
+  if (leaving.length > 0) each.push(leavingProblem(evidence, leaving, told));
+  return [...(shortage ? [shortage] : each), ...(empty.length > 0 ? [emptiedProblem(evidence, empty)] : [])];
 }
 
 function shownBy(backends: readonly SeenBackend[]) {
@@ -105,8 +91,9 @@ function replicasEach(row: Row): number {
   return tablets === 0 ? 0 : Math.floor(replicas / tablets);
 }
 
-function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem {
+function deadProblem(evidence: Evidence, dead: readonly SeenBackend[], objection: string): Problem {
   const shown = shownBy(dead);
+  const running = `${dead.length > 1 ? 'each of the ' : ''}${backendsText(shown.backends)} runs, but ${objection}`;
   const downMs = dead[0]?.downMs;
   const since = downMs === undefined || dead.length > 1 ? '' : `, and has been silent for ${durationText(downMs)}`;
   const toleranceMs = evidence.config.backendDownToleranceMs;
@@ -123,20 +110,15 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
     outlook: { ...stuck, text: 'The frontend does not start a backend, and keeps a dead one on its list.' },
     remedies: [[revival(evidence, shown.backends)]],
     questions: holdsSome && evidence.tablets.size === 0 ? ask.unhealthy(evidence) : [],
+    ...(objection && { cause: 'heartbeat-refused', what: running, why: meanings.heartbeat.why, outlook: stuck }),
   };
-}
-
-function objectingProblem(evidence: Evidence, objecting: readonly SeenBackend[], objection: string): Problem {
-  const them = `${objecting.length > 1 ? 'each of the ' : ''}${backendsText(idsOf(objecting))}`;
-  const [what, { why }] = [`${them} runs, but ${objection}`, meanings.heartbeat];
-  return { ...deadProblem(evidence, objecting), cause: 'heartbeat-refused', what, why, outlook: stuck };
 }
 
 const leaves = 'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
 
 function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
   const shown = shownBy(leaving);
-  const left = leaving.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
+  const left = heldBy(leaving);
   const still = left === 0 ? '' : `, with ${counted(left, 'replica')} still there`;
   const what = `${backendsThat(shown.backends, 'is')} being decommissioned${still}`;
   const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
@@ -193,7 +175,7 @@ function stayedMsIn({ messages, backends }: Evidence, ids: readonly number[]): n
 /** Whether the statistic is the later answer, and the backends that stay have as many replicas as it counts. */
 function areAllElsewhere({ backends, statistic, outdated }: Evidence): boolean {
   const [list, sheet] = [backends[0]?.row.sheet, statistic.rows[0]?.sheet];
-  const held = backends.reduce((sum, { decommissioned, replicas = 0 }) => sum + (decommissioned ? 0 : replicas), 0);
+  const held = heldBy(backends.filter(({ decommissioned }) => !decommissioned));
   return sheet !== undefined && !outdated.has(sheet) && sheet.line > (list?.line ?? 0) && held >= statistic.replicas;
 }
 
@@ -207,7 +189,7 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
   const provisos = [
     ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : ask.unhealthy(evidence)),
-    ...ifDropped(evidence),
+    ...ask.ifSet(evidence, dropping, true),
     // A load that is open shows in no view until a task waits for it.
     ...(told.some((each) => each.provisos?.some((proviso) => loadsEnd.includes(proviso))) ? [] : loadsEnd),
   ];
@@ -215,11 +197,6 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
 }
 
 const dropping = 'drop_backend_after_decommission';
-
-function ifDropped({ settings }: Evidence): readonly Proviso[] {
-  const questions = settings.has(dropping) ? [] : [ask.settings(dropping, 'whether that is so')];
-  return provided(`${dropping} is true`, questions);
-}
 
 function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
   const shown = shownBy(empty);
@@ -231,5 +208,5 @@ function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Prob
     return { ...base, cause: 'backend-kept', outlook: stuck, remedies };
   const inMs = evidence.config.statisticsIntervalMs;
   const outlook = { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` } as const;
-  return { ...base, cause: 'decommission-under-way', outlook, provisos: ifDropped(evidence) };
+  return { ...base, cause: 'decommission-under-way', outlook, provisos: ask.ifSet(evidence, dropping, true) };
 }

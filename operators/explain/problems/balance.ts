@@ -14,6 +14,7 @@ import {
   type SeenTask,
   sharesData,
 } from '../evidence/index.ts';
+import { emptySpace } from '../forecast/cases.ts';
 import {
   type Hindrance,
   hindrancesIn,
@@ -22,7 +23,7 @@ import {
   switchesIn,
   switchName,
 } from '../forecast/hindrances.ts';
-import { balanced, emptySpace, type Layout, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
+import { balanced, type Layout, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
 import {
   advice,
   asking,
@@ -361,7 +362,7 @@ function betweenDisks(stores: readonly Store[]): readonly Unevenness[] {
   return spreadOf(stores, (least, most) => {
     const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
     const what = `${on}the disk ${most.path} is ${fullText(most)} full, and ${least.path} only ${fullText(least)}`;
-    return { between: 'disks', what: what, stores, backendId: most.backendId };
+    return { between: 'disks', what, stores, backendId: most.backendId };
   });
 }
 

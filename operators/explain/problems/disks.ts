@@ -3,7 +3,7 @@ import type { Config } from '../../../model/replication/state.ts';
 import { roomWithin } from '../../../model/replication/usage.ts';
 import { counted } from '../../../reports/text.ts';
 import { type Evidence, isDiskless, type Row, type SeenBackend, sharesData } from '../evidence/index.ts';
-import { asking, backendsTold, endedBy, type Outlook, type Problem, quotesOf, stuck } from '../problem.ts';
+import { asking, backendsTold, endedBy, type Problem, quotesOf, stuck, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { diskReturn, roomOn } from '../remedies.ts';
 import {
@@ -35,13 +35,12 @@ const columns = 'BackendId|RootPath|State|UsedPct|MaxDiskUsedPct|TotalUsedPct|Ot
 
 /** Disks that are full or offline, unless a problem with tablets has told of them. */
 export function diskProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+  const { disableBalance } = evidence.config;
   const [known, silent] = [backendsTold(told, 'no-room'), backendsTold(told, 'no-room', 'reports-missing')];
   const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
   const diskless = evidence.backends.filter((backend) => isDiskless(backend) && !silent.has(backend.id));
   return [
-    ...fullProblems(evidence, known).map((each) =>
-      evidence.config.disableBalance ? { ...each, outlook: stuck } : each,
-    ),
+    ...fullProblems(evidence, known).map((each) => (disableBalance ? { ...each, outlook: stuck } : each)),
     ...(offline.length === 0 ? [] : [offlineProblem(offline)]),
     ...(diskless.length === 0 || sharesData(evidence.backends) ? [] : [disklessProblem(diskless)]),
   ];
@@ -71,12 +70,10 @@ function ownersOf(disks: readonly Filled[]): readonly number[] {
 function filledIn({ disks, backends }: Evidence): readonly Filled[] {
   const shown = disks
     .filter(({ isOnline, totalBytes }) => isOnline && totalBytes > 0)
-    .map(({ row, path, backendId, totalBytes, freeBytes }) => ({
-      row,
-      path,
-      totalBytes,
-      share: 1 - freeBytes / totalBytes,
-      backend: backends.find(({ id }) => id === backendId),
+    .map((disk) => ({
+      ...disk,
+      share: 1 - disk.freeBytes / disk.totalBytes,
+      backend: backends.find(({ id }) => id === disk.backendId),
     }));
   const fullest = backends.flatMap((backend) => {
     const { row, space, alive } = backend;
@@ -104,29 +101,20 @@ function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {
   return share >= limit.share && roomWithin(limit, (1 - share) * totalBytes, totalBytes) <= 0;
 }
 
-const onlyByMoves: Outlook = {
-  ends: 'unknown',
-  text: 'It ends by itself only if balancing moves replicas from there to an emptier disk of the same medium.',
-};
-
 function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 'new replicas'): Problem {
   const backends = ownersOf(disks);
   const beyond =
     limit.reserveBytes === 0
       ? 'has no room'
       : `is more than ${percentText(limit.share)} full and has less than ${gigabytesText(limit.reserveBytes)} free`;
-  const stops =
-    stopped === 'loads'
-      ? 'A load is refused when one disk that it would write to'
-      : 'No new replica is put on a disk that';
   return {
     cause: 'disk-full',
     harm: stopped === 'loads' ? 'unwritable' : 'weakened',
     what: `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full, above the limit for ${stopped}${wholeText(disks)}`,
     quotes: quotesOf(disks, columns),
-    why: `${stops} ${beyond}. The limit holds for each disk, however much room the others have.`,
+    why: `No ${stopped} are written to a disk that ${beyond}. The limit holds for each disk, however much room the others have.`,
     clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
-    outlook: onlyByMoves,
+    outlook: uncertain('It ends by itself only if balancing moves replicas to an emptier disk of the same medium.'),
     remedies: [[roomOn(backends)]],
     questions: ownersOf(disks.filter(({ path }) => path === undefined)).map(ask.disks),
     backends,

@@ -1,14 +1,23 @@
 import { counted } from '../../../reports/text.ts';
-import { type Complaint, type Evidence, type Message, rowsWith, type SeenTablet } from '../evidence/index.ts';
-import { advised, type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
+import {
+  type Complaint,
+  type Evidence,
+  type Message,
+  meanings,
+  numbersIn,
+  rowsWith,
+  type SeenTablet,
+} from '../evidence/index.ts';
+import type { Known } from '../forecast/examine.ts';
+import { advised, type Finding, type Problem, type Question, quotesOf, tabletsTold, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { mending } from '../remedies.ts';
+import { tabletRules, writable } from '../rules.ts';
 import { agreeing, backendsText, backendsThat, distinct, idsOf, soMany, tabletsText } from '../words.ts';
 import { hasLabels } from './beyond.ts';
-import { meanings } from './meanings.ts';
 import { problemMeaning, refusalProblems } from './refusals.ts';
 import { replicaColumns } from './tablets.ts';
-import { flawOf, isUsable, tabletRules, writable } from './tabletWords.ts';
+import { flawOf, isUsable } from './tabletWords.ts';
 
 /** Loads that were refused although the tablet has its quorum, because sound replicas on living backends did not store the rows. */
 export function writeProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
@@ -29,10 +38,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
       messages: refusals.map(({ text }) => text),
       why: `${writable} Only the backend knows why it has failed.`,
       clauses: ['R02', 'R03'],
-      outlook: {
-        ends: 'unknown',
-        text: 'The next load shows whether the fault lasts.',
-      },
+      outlook: uncertain('The next load shows whether the fault lasts.'),
       remedies: [[mending(backends)]],
       backends,
     },
@@ -70,29 +76,23 @@ export function withMessages({ messages, backends }: Evidence, problems: readonl
 }
 
 /** Whether an answer shows that what an error complains of has passed. For a tablet it must stand below the error. */
-function isOver({ tablets, catalog }: Evidence, well: ReadonlySet<number>, message: Message): boolean {
+function isOver({ tablets, catalog, well, uncounted }: Known, message: Message): boolean {
   const { complaint, tabletId = -1, line } = message;
   if (complaint === 'invisible') return catalog.unpublished?.length === 0;
   const isOfReplicas = complaint === 'unreadable' || complaint === 'unwritable';
-  return isOfReplicas && well.has(tabletId) && (tablets.get(tabletId)?.sheet.line ?? 0) > line;
+  return (
+    isOfReplicas && well.has(tabletId) && !uncounted.has(tabletId) && (tablets.get(tabletId)?.sheet.line ?? 0) > line
+  );
 }
 
 /** What the errors say that no problem accounts for. None is passed over, not even one that seems to be of the past. */
-export function errorFindings(
-  evidence: Evidence,
-  well: ReadonlySet<number>,
-  problems: readonly Problem[],
-): readonly Finding[] {
+export function errorFindings(evidence: Known, problems: readonly Problem[]): readonly Finding[] {
   const told = new Set(problems.flatMap(({ messages = [] }) => messages));
   const left = evidence.messages.filter(({ text }) => !told.has(text));
-  const present = left.filter((message) => !isOver(evidence, well, message));
-  const past = left.find((message) => isOver(evidence, well, message));
+  const present = left.filter((message) => !isOver(evidence, message));
+  const past = left.find((message) => isOver(evidence, message));
   const unknown = present.find(({ complaint }) => complaint === undefined);
-  const questions = [
-    ...ask.unseenBackends(evidence),
-    ...(evidence.statistic.tablets === undefined ? [ask.statistic] : []),
-    ...ask.replicas(evidence, [unknown?.tabletId ?? []].flat()),
-  ];
+  const questions = [...ask.unseenOverviews(evidence), ...ask.replicas(evidence, [unknown?.tabletId ?? []].flat())];
   // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
     past &&
@@ -115,7 +115,7 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
   );
   const last = rows.at(-1);
   if (last === undefined) return [];
-  const tablets = distinct(rows.flatMap((row) => row.id('TabletId') ?? []));
+  const tablets = distinct(numbersIn(rows, 'TabletId'));
   const text =
     'run the query on the leader FE; if it works there, the frontend that failed lags, which ReplayedJournalId in SHOW FRONTENDS shows';
   return [
@@ -125,7 +125,7 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
       what: `${tabletsText([last.id('TabletId') ?? 0])} is readable only from version ${last.id('MinReadableVersion')} on, above the visible version ${last.id('CommittedVersion')}`,
       why: 'Compaction has merged away the version that the query asked for. The data is there, and the checker sees nothing to repair. The kit has no rules for why the query had so old a version.',
       clauses: ['R10'],
-      outlook: { ends: 'unknown', text: 'It ends when queries ask for a newer version.' },
+      outlook: uncertain('It ends when queries ask for a newer version.'),
       remedies: advised(text),
       tablets,
     },
@@ -136,19 +136,14 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
 const failures: readonly Complaint[] = ['unreadable', 'unwritable'];
 
 /** Tablets that something calls unwell, and that no other problem accounts for. */
-export function unexplainedTablets(
-  evidence: Evidence,
-  well: ReadonlySet<number>,
-  told: readonly Problem[],
-): readonly Finding[] {
+export function unexplainedTablets(evidence: Known, told: readonly Problem[]): readonly Finding[] {
   const { statistic, messages } = evidence;
   const [explained, quoted] = [tabletsTold(told), new Set(told.flatMap((problem) => problem.messages ?? []))];
   const flawed = [...evidence.tablets.values()].filter(
     (tablet) => !tablet.isWhole && !explained.has(tablet.id) && isFlawed(evidence, tablet),
   );
   const errors = messages.filter(
-    (message) =>
-      !explained.has(message.tabletId ?? -1) && !quoted.has(message.text) && !isOver(evidence, well, message),
+    (message) => !explained.has(message.tabletId ?? -1) && !quoted.has(message.text) && !isOver(evidence, message),
   );
   const failingWith = (wanted: Complaint): readonly number[] =>
     distinct(errors.flatMap(({ complaint, tabletId }) => (complaint === wanted ? (tabletId ?? []) : [])));
@@ -156,7 +151,7 @@ export function unexplainedTablets(
   const named = distinct([...failing, ...idsOf(flawed), ...statistic.unhealthyIds]).filter((id) => !explained.has(id));
   const count = Math.max(named.length, statistic.unhealthy - explained.size);
   if (count <= 0) return [];
-  const questions = questionsOf(evidence, named, well);
+  const questions = questionsOf(evidence, named);
   const text = `${soMany(count, explained.size > 0 ? 'more tablet' : 'tablet', 'is')} unhealthy. The cause may be the same, but the replicas were not all shown.`;
   if (told.length > 0 && failing.length === 0) return [{ text, questions }];
   const rows = statistic.rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
@@ -186,7 +181,8 @@ function isFlawed(evidence: Evidence, { replicas, missing, rows, visibleVersion 
 }
 
 /** Where all replicas look well, one is missing, or is bad in a view that does not say so, or lies on a backend that was not shown. */
-function questionsOf(evidence: Evidence, named: readonly number[], well: ReadonlySet<number>): readonly Question[] {
+function questionsOf(evidence: Known, named: readonly number[]): readonly Question[] {
+  const { well } = evidence;
   const [seeming, unseen] = [named.filter((id) => well.has(id)), named.filter((id) => !well.has(id))];
   const sheetOf = (id: number) => evidence.tablets.get(id)?.sheet;
   const hidden = seeming.filter((id) => sheetOf(id)?.sql === undefined || !sheetOf(id)?.places.has('isbad'));

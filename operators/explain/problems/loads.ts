@@ -3,6 +3,7 @@ import {
   type Evidence,
   latestIn,
   mayBeSame,
+  meanings,
   type Row,
   rowsWith,
   tabletNamedIn,
@@ -11,9 +12,8 @@ import {
 } from '../evidence/index.ts';
 import { advised, type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
 import * as ask from '../questions.ts';
+import { tabletRules } from '../rules.ts';
 import { agreeing, distinct, listed, plural, sentence, soMany } from '../words.ts';
-import { meanings } from './meanings.ts';
-import { tabletRules } from './tabletWords.ts';
 
 /** Publishing takes moments, or the five seconds that a slow backend is waited for. */
 const SLOW_MS = 60_000;

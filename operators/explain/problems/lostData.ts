@@ -10,7 +10,7 @@ import {
   type SeenTablet,
   tableOf,
 } from '../evidence/index.ts';
-import { advice, type Problem, type Remedy, type Step } from '../problem.ts';
+import { advice, type Problem, type Remedy, type Step, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { diskReturn, revival } from '../remedies.ts';
 import type { Statement } from '../statements.ts';
@@ -42,7 +42,7 @@ export function aboutLost(evidence: Evidence, tablets: readonly SeenTablet[]): P
   return {
     remedies: [[...signs, ...unmarking(tablets), ...salvage(evidence, tablets)]],
     questions: [...ask.unseenBackends(evidence), ...(wait ? again : []), ...unseen],
-    ...(wait && { outlook: { ends: 'unknown', text: 'It may still end by itself.' } }),
+    ...(wait && { outlook: uncertain('It may still end by itself.') }),
   };
 }
 

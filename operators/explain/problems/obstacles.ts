@@ -43,7 +43,7 @@ const reasons = [
 ] as const;
 
 /** With these a task is cancelled because it is no longer needed (scheduler.md#outdated-tasks). */
-const needless = /^tablet is healthy|does not exist|is dropped/;
+export const needless = /^tablet is healthy|does not exist|is dropped/;
 
 /** What stands in the way of a tablet by its tasks; undefined when they are all of the past. */
 export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[]): Obstacle | undefined {

@@ -10,7 +10,7 @@ import {
   sharesData,
   ZONES_MS,
 } from '../evidence/index.ts';
-import { advised, type Problem, quotesOf, untold } from '../problem.ts';
+import { advised, type Problem, quotesOf, uncertain, untold } from '../problem.ts';
 import { agreeing, backendsThat, durationText, idsOf } from '../words.ts';
 
 /* Backends that answer their heartbeat, while their other connections fail. */
@@ -19,10 +19,7 @@ export const blocklisted = {
   cause: 'backend-blocklisted',
   harm: 'unreadable',
   why: 'A frontend puts a node on its blocklist when a query cannot reach it, even while its heartbeat works. The kit has no rules for why it cannot.',
-  outlook: {
-    ends: 'unknown',
-    text: 'The frontend takes it off the list once it can be reached steadily, unless an operator has put it there.',
-  },
+  outlook: uncertain('It leaves the list once it can be reached steadily, unless an operator has put it there.'),
   remedies: advised(
     'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
   ),

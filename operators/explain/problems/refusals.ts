@@ -7,14 +7,15 @@ import {
   type Evidence,
   isBefore4,
   isDiskless,
+  type Meaning,
   type Message,
+  meanings,
 } from '../evidence/index.ts';
 import { advised, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, revival, roomOn } from '../remedies.ts';
 import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
 import { objectionIn } from './heartbeats.ts';
-import { type Meaning, meanings } from './meanings.ts';
 import { blocklisted } from './reachability.ts';
 import { hostsLeft } from './tabletWords.ts';
 
@@ -33,9 +34,9 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
 }
 
 /** A problem that no row shows. */
-export function problemMeaning({ cause = 'undecided', harm, what, why, advice: text }: Meaning): Problem {
+export function problemMeaning({ cause = 'undecided', harm, what, why, advice }: Omit<Meaning, 'says'>): Problem {
   const isLasting = cause !== 'undecided' && cause !== 'outside-model' && cause !== 'schema-change';
-  return { cause, harm, what, why, outlook: isLasting ? stuck : untold, remedies: text ? advised(text) : [] };
+  return { cause, harm, what, why, outlook: isLasting ? stuck : untold, remedies: advice ? advised(advice) : [] };
 }
 
 function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readonly number[]): readonly Question[] {
@@ -45,8 +46,9 @@ function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readon
     if (each === 'replicas')
       return tablets.slice(0, 1).flatMap((id) => [...ask.replicas(evidence, [id]), ...ask.partition(evidence, id)]);
     if (each === 'disks') return living.slice(0, 3).map(ask.disks);
-    if (each === ask.backends) return ask.unseenBackends(evidence);
-    return each === ask.computeNodes && computeNodesIn(sheets).length > 0 ? [] : [each];
+    if (each === 'backends') return ask.unseenBackends(evidence);
+    if (each === 'pending' || each === 'history') return ask.tasks(each);
+    return each === 'computeNodes' && computeNodesIn(sheets).length > 0 ? [] : ask[each];
   });
 }
 
@@ -56,7 +58,7 @@ const details: Partial<Record<Complaint, Detail>> = {
   placement: placementDetail,
   'node not found': nodeDetail,
   'running loads': (evidence, _message, { why }) => {
-    const dead = idsOf(evidence.backends.filter(({ alive }) => !alive));
+    const dead = deadIds(evidence.backends);
     const waiting = `${why} Those that need a dead backend for their quorum wait for it, and ${backendsThat(dead, 'is')} dead.`;
     return dead.length === 0 ? {} : { why: waiting, remedies: [[revival(evidence, dead)]] };
   },
@@ -151,9 +153,8 @@ function nodeDetail(evidence: Evidence, { text }: Message, { what, questions = [
   const [dead, blocked] = [hostsWhere(2, 'false'), hostsWhere(3, 'true')];
   const were = (hosts: readonly string[]) => `${what}: ${listed(hosts)} ${agreeing(hosts.length, 'was')}`;
   const isCompute = /compute node not found/i.test(text);
-  const lists = questions.filter(
-    (question) => question === (isCompute || evidence.hasNoBackend ? ask.computeNodes : ask.backends),
-  );
+  const list = isCompute || evidence.hasNoBackend ? ask.computeNodes : ask.backends;
+  const lists = questions.filter((question) => question === list);
   if (dead.length > 0) {
     const text =
       'start the node if it is still down; be.out or cn.out and the log of the kernel tell why it has stopped';

@@ -15,6 +15,7 @@ import {
   quotesOf,
   type Step,
   stuck,
+  uncertain,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { agreeing, durationText } from '../words.ts';
@@ -98,7 +99,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
     outlook:
       failed.length > 1
         ? { ...stuck, text: `${every}, and fails too while the error lasts.` }
-        : { ends: 'unknown', text: `${every}. It ends with the next one, unless the error lasts.` },
+        : uncertain(`${every}. It ends with the next one, unless the error lasts.`),
     remedies: advised(text),
     questions: listed === undefined && newest === undefined ? [ask.snapshots] : [],
   };
@@ -129,10 +130,7 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
     messages: [job.text('ERROR_MESSAGE') ?? ''],
     why: 'Only one job runs at a time. So no new snapshot is made until this one ends.',
     clauses: ['S03', 'S09'],
-    outlook: {
-      ends: 'unknown',
-      text: 'It ends by itself only if the checkpoint or the upload does. fe.log of the leader shows which it waits for.',
-    },
+    outlook: uncertain('It ends only if the checkpoint or the upload does. fe.log shows which it waits for.'),
     remedies: advised(text, 'restart leader'),
   };
 }
@@ -228,7 +226,7 @@ function firstJobOutlook({ config }: Evidence, { intervalMs }: Snapshots): Outlo
   const text = `Snapshots are on, so the next job starts within ${durationText(inMs)}`;
   return config.firstJobAfter === 'on'
     ? { ends: 'by itself', inMs, text: `${text}.` }
-    : { ends: 'unknown', text: `${text}, unless the leader FE restarts or changes before that.` };
+    : uncertain(`${text}, unless the leader FE restarts or changes before that.`);
 }
 
 function ofInterval({ isIntervalShown, intervalMs }: Snapshots): readonly Proviso[] {
@@ -253,5 +251,5 @@ function lateProblem(seen: Snapshots, ageMs: number): Problem {
     'see in fe.log whether the leader FE restarts more often than the interval; if it does not, its scheduler hangs, so restart it';
   const text = 'It ends by itself only if the leader was down or has changed, and now stays for a whole interval.';
   const remedies = advised(restart, 'restart leader');
-  return { ...late, cause: 'snapshot-overdue', outlook: { ends: 'unknown', text }, remedies };
+  return { ...late, cause: 'snapshot-overdue', outlook: uncertain(text), remedies };
 }

@@ -3,7 +3,7 @@ import { counted } from '../../../reports/text.ts';
 import { type Evidence, type SeenReplica, stays } from '../evidence/index.ts';
 import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined } from '../forecast/examine.ts';
-import type { Cause, Harm, Problem } from '../problem.ts';
+import type { Harm } from '../problem.ts';
 import { agreeing, backendsText, backendsThat, distinct, idsOf, tabletsText } from '../words.ts';
 
 /** Tablets with one cause, the worst first. */
@@ -140,58 +140,4 @@ export function flawOf(
 export function isUsable(evidence: Evidence, replica: SeenReplica, visibleVersion = 0): boolean {
   const flaw = flawOf(evidence, replica, replica.version < visibleVersion);
   return replica.state !== 'CLONE' && (flaw === undefined || flaw === 'leaving');
-}
-
-type Rule = Pick<Problem, 'why' | 'clauses'>;
-
-export const readable =
-  'Queries and clones use only a replica that has missed no load, is not bad, and lies on a living backend.';
-
-export const writable =
-  'A load succeeds only if as many replicas of each tablet store it as the write quorum asks for. Replicas that are bad, have missed a load or lie on a dead backend do not count.';
-
-/** What stands behind the causes that keep a tablet from being well. These are words for people: the model decides. */
-export const tabletRules = {
-  'no-complete-replica': {
-    why: `${readable} There is none, so no replica can be read, and none can be cloned from.`,
-    clauses: ['R10'],
-  },
-  'source-on-dead-backend': { why: `${readable} The only ones that would do lie on dead backends.`, clauses: ['R10'] },
-  'too-few-backends': {
-    why: 'Each replica of a tablet needs a backend of its own, on a host of its own, that is alive and not being decommissioned. So the repairs find no destination.',
-    clauses: ['R01', 'R08'],
-  },
-  'no-free-backend': {
-    why: 'A new replica needs a backend that has none of the tablet, not even a bad one. Every backend that could take it has one, and the rules remove none of these first.',
-    clauses: ['R08', 'R11'],
-  },
-  'no-room': {
-    why: 'A new replica needs a working disk with room, on a backend that has no replica of the tablet yet. So the repairs find no destination.',
-    clauses: ['R08'],
-  },
-  'schema-change': {
-    why: 'While a table is being altered, only replicas that lag are repaired. Every other repair waits.',
-    clauses: ['R09'],
-  },
-  'load-not-published': {
-    why: 'A committed load becomes visible when as many replicas of each tablet have published it as the write quorum asks for. Later loads of the partition wait behind it, and fill the limit of running transactions, so that a higher limit does not help. It is never given up.',
-    clauses: ['R02', 'R03'],
-  },
-  'backend-dead': {
-    why: 'Replicas on a dead backend are neither read nor written, and no repair can replace these.',
-    clauses: ['R08'],
-  },
-  'repair-under-way': {
-    why: 'The checker finds each unhealthy tablet. A replica that lags gets the missing versions, and one that is lost or has to leave is cloned to another backend.',
-    clauses: ['R07', 'R08'],
-  },
-  undecided: {
-    why: 'A repair needs a complete replica to copy from, and a new replica needs a free backend with room. The text does not show which of these is lacking, if any.',
-    clauses: ['R08', 'R10'],
-  },
-} as const satisfies Partial<Record<Cause, Rule>>;
-
-export function causedBy(cause: Cause): Rule & Pick<Problem, 'cause'> {
-  const rules: Partial<Record<Cause, Rule>> = tabletRules;
-  return { cause, ...(rules[cause] ?? tabletRules.undecided) };
 }

@@ -13,20 +13,21 @@ import {
   type Proviso,
   provided,
   type Question,
-  type Quote,
   quotesOf,
   type Remedy,
   type Step,
   stuck,
+  uncertain,
   untold,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { stepOf } from '../remedies.ts';
+import { causedBy } from '../rules.ts';
 import { backendsText, distinct, durationText, idsOf } from '../words.ts';
 import { ofColocation } from './beyond.ts';
 import { aboutLost, salvage } from './lostData.ts';
 import { ifLoadsEnd } from './obstacles.ts';
-import { causedBy, type Group, whatOf } from './tabletWords.ts';
+import { type Group, whatOf } from './tabletWords.ts';
 
 export const replicaColumns = 'TabletId|BackendId|Version|LastFailedVersion|LstFailedVersion|IsBad|Status';
 export const backendColumns = 'BackendId|Alive|SystemDecommissioned|TabletNum|LastHeartbeat';
@@ -46,10 +47,13 @@ export function tabletProblems(
   const groups = [...grouped(worstFirst, ({ cause }) => cause).values()];
   const alike = grouped(unseen, wordsOf);
   const said = groups.map((group) => distinct(tasksOf(evidence, group).flatMap((task) => wordsOf(task) ?? [])));
+  // A load needs all its tablets, so one without a known remedy may hold it up after the others are well.
+  const open = unwell.find(({ cause, cases: [{ waitingLoads }] }) => cause === 'undecided' && waitingLoads > 0);
+  const further = `if the load still waits, look into tablet ${open?.tablet.id}, whose cause is not known`;
   return groups.map((group, nth) => {
     const own = said[nth]?.filter((words) => said.every((others, at) => at === nth || !others.includes(words))) ?? [];
     const more = own.flatMap((words) => alike.get(words) ?? []);
-    return problemOf(evidence, group, more, forOtherTablets(group, unwell));
+    return problemOf(evidence, group, more, group[0].cause === 'load-not-published' && open ? [advice(further)] : []);
   });
 }
 
@@ -68,6 +72,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[],
   const [tablets, more] = [idsOf(examined), alike.map(({ tabletId }) => tabletId)];
   const cures = curesOf(group);
   const backends = distinct([...cures.flat().flatMap((measure) => measure.backends), ...failingHolders(group)]);
+  const named = evidence.backends.filter(({ id }) => backends.includes(id));
   const remedies = cures.map((cure) => [
     ...cure.map((measure) => stepOf(evidence, measure, examined)),
     ...forLaterLoads(group),
@@ -78,21 +83,15 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[],
   return {
     harm,
     what: whatOf(evidence, group, cures.flat().find(({ act }) => act === 'free disks')?.backends ?? []),
-    quotes: quotesFor(evidence, group, backends, tasks),
-    messages: [
-      ...tasks.map(({ message }) => message),
-      ...evidence.backends.flatMap(({ id, row }) => (backends.includes(id) ? (row.text('ErrMsg') ?? []) : [])),
-    ],
+    quotes: quotesFor(named, group, tasks),
+    messages: [...tasks.map(({ message }) => message), ...named.flatMap(({ row }) => row.text('ErrMsg') ?? [])],
     ...rule,
     why: `${rule.why}${others}`,
     outlook: outlookOf(evidence, group),
-    remedies:
-      cause === 'source-on-dead-backend'
-        ? [...remedies, salvage(evidence, examined, 'if that fails, ')]
-        : withLastResort(evidence, group, remedies),
+    remedies: withLastResort(evidence, group, remedies),
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
-    checks: [...about(evidence, group, 'tableState', ask.tableState), ...ask.replicas(evidence, more)],
+    checks: [...about(evidence, group, 'tableState'), ...ask.replicas(evidence, more)],
     tablets,
     alike: more,
     backends,
@@ -109,14 +108,16 @@ const ifStillInvisible = {
 };
 
 /** Where no replica has published, the backends may never have been told to. None may be replaced then: a clone would lack the load. */
-function withLastResort({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
-  if (group[0].cause !== 'load-not-published') return remedies;
+function withLastResort(evidence: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
+  const [{ cause, tablet }] = group;
+  if (cause === 'source-on-dead-backend') return [...remedies, salvage(evidence, [tablet], 'if that fails, ')];
+  if (cause !== 'load-not-published') return remedies;
   const { replace, resend, copy } = ifStillInvisible;
   if (group.every(({ cases: [{ replicas }] }) => replicas.some(({ version }) => version > VISIBLE)))
     return remedies.map((steps) =>
       steps[0]?.act === 'mend backends' ? [...steps, { act: 'mend backends', text: replace }] : steps,
     );
-  const place = messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length;
+  const place = evidence.messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length;
   return remedies.toSpliced(place, 0, [{ act: 'restart leader', text: resend }, advice(copy)]);
 }
 
@@ -130,15 +131,6 @@ function forLaterLoads(group: Group): readonly Step[] {
   return backends.length === 0 ? [] : [{ act: 'mend backends', backends, text }];
 }
 
-/** A load needs all its tablets, so one without a known remedy may hold it up after the others are well. */
-function forOtherTablets([first]: Group, unwell: readonly Examined[]): readonly Step[] {
-  const open = unwell.find(({ cause, cases: [{ waitingLoads }] }) => cause === 'undecided' && waitingLoads > 0);
-  if (first.cause !== 'load-not-published' || open === undefined) return [];
-  return [
-    { act: 'other', text: `if the load still waits, look into tablet ${open.tablet.id}, whose cause is not known` },
-  ];
-}
-
 function failingHolders(group: Group): readonly number[] {
   return group.flatMap(({ cases: [{ backends, replicas }] }) => {
     const holders = backends.filter(({ id }) => replicas.some(({ backendId }) => backendId === id));
@@ -146,15 +138,10 @@ function failingHolders(group: Group): readonly number[] {
   });
 }
 
-function quotesFor(
-  { backends }: Evidence,
-  [{ tablet, cause }]: Group,
-  ids: readonly number[],
-  tasks: readonly SeenTask[],
-): readonly Quote[] {
+function quotesFor(backends: Evidence['backends'], [{ tablet, cause }]: Group, tasks: readonly SeenTask[]) {
   const columns = cause === 'no-room' ? 'BackendId|Alive|AvailCapacity|MaxDiskUsedPct' : backendColumns;
   return [
-    ...quotesOf(backends.filter(({ id }) => ids.includes(id)).slice(0, 3), columns),
+    ...quotesOf(backends.slice(0, 3), columns),
     ...quotesOf(tablet.rows, replicaColumns),
     ...quotesOf(tasks.slice(0, 2), taskColumns),
   ];
@@ -194,19 +181,19 @@ function outlookOf({ config }: Evidence, group: Group): Outlook {
   return { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}. ${copying}` };
 }
 
-function questionsOf(evidence: Evidence, [{ tablet, gaps }]: Group): readonly Question[] {
+function questionsOf(evidence: Evidence, group: Group): readonly Question[] {
   return [
-    ...(gaps.includes('backends') ? [ask.backends] : []),
-    ...(gaps.includes('replicationNum') ? ask.partition(evidence, tablet.id) : []),
+    ...ask.unseenBackends(evidence),
+    ...about(evidence, group, 'replicationNum'),
     ...ask.unseenTasks(evidence, 'pending', 'history'),
   ];
 }
 
-type Asking = (evidence: Evidence, id: number) => readonly Question[];
-
-function about(evidence: Evidence, group: Group, gap: Gap, questionsFor: Asking): readonly Question[] {
+/** The questions that would close a gap, if one of the tablets has it. */
+function about(evidence: Evidence, group: Group, gap: Gap): readonly Question[] {
+  const questions = { replicationNum: ask.partition, writeQuorum: ask.quorum, tableState: ask.tableState };
   const lacking = group.find(({ gaps }) => gaps.includes(gap));
-  return lacking === undefined ? [] : questionsFor(evidence, lacking.tablet.id);
+  return lacking === undefined ? [] : questions[gap](evidence, lacking.tablet.id);
 }
 
 /** What could be otherwise without the text showing it, and would change the outcome. */
@@ -216,14 +203,13 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
   const heals = cause === 'repair-under-way';
   const makesReplica =
     heals && group.some(({ forecasts }) => forecasts.some(({ status }) => status !== 'VERSION_INCOMPLETE'));
-  const unless = (gap: Gap, questionsFor: Asking) => about(evidence, group, gap, questionsFor);
   const replicas = counted(cases[0].replicationNum, 'replica');
   return [
     ...provided('the backends are alive', ask.unseenBackends(evidence)),
     ...provided('the clones succeed', heals ? cloneQuestions(evidence) : []),
-    ...provided(`the partition asks for ${replicas}`, unless('replicationNum', ask.partition)),
-    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : unless('writeQuorum', ask.quorum)),
-    ...provided('the table is not being altered', makesReplica ? unless('tableState', ask.tableState) : []),
+    ...provided(`the partition asks for ${replicas}`, about(evidence, group, 'replicationNum')),
+    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : about(evidence, group, 'writeQuorum')),
+    ...provided('the table is not being altered', makesReplica ? about(evidence, group, 'tableState') : []),
     ...(makesReplica ? ifLoadsEnd(evidence) : []),
     ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
   ];
@@ -251,7 +237,7 @@ const LONG_MS = 3_600_000;
 const waitsForLoad = {
   cause: 'waits-for-loads',
   why: 'A clone copies only what is visible. These replicas have missed a load that is committed and not visible yet.',
-  outlook: { ends: 'unknown', text: 'It ends by itself once that load has become visible.' },
+  outlook: uncertain('It ends by itself once that load has become visible.'),
 } as const;
 
 /** The tablets for which the forecast of the model holds, and the problems of those for which the text speaks against it. */
@@ -267,9 +253,9 @@ export function sortedOut(evidence: Evidence, unwell: readonly Examined[], isCol
   return {
     usual: unwell.filter((each) => !apart.has(each)),
     problems: [
-      ...undecided(evidence, colocated, `The table belongs to one of the colocate groups. ${ofColocation}`),
+      ...undecided(evidence, colocated, { why: `The table belongs to one of the colocate groups. ${ofColocation}` }),
       ...(first === undefined ? [] : overdueProblems(evidence, overdue, first.tablet.id, waitedMs(first))),
-      ...undecided(evidence, heldUp, waitsForLoad.why).map((problem) => ({ ...problem, ...waitsForLoad })),
+      ...undecided(evidence, heldUp, waitsForLoad),
     ],
   };
 }
@@ -300,15 +286,10 @@ function overdueProblems(evidence: Evidence, overdue: readonly Examined[], id: n
     ...ask.tableState(evidence, id),
     ask.colocation,
   ];
-  return undecided(evidence, overdue, why, ...questions);
+  return undecided(evidence, overdue, { why, questions });
 }
 
-function undecided(evidence: Evidence, examined: readonly Examined[], why: string, ...questions: readonly Question[]) {
+function undecided(evidence: Evidence, examined: readonly Examined[], reason: Partial<Problem>): readonly Problem[] {
   const withoutCause = examined.map((each): Examined => ({ ...each, cause: 'undecided' }));
-  return tabletProblems(evidence, withoutCause, []).map((each) => ({
-    ...each,
-    why,
-    remedies: [],
-    ...asking(...questions),
-  }));
+  return tabletProblems(evidence, withoutCause, []).map((each) => ({ ...each, remedies: [], ...asking(), ...reason }));
 }

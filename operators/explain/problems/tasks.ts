@@ -3,7 +3,7 @@ import { referenceRules } from '../../../model/replication/rules.ts';
 import { isAvailable } from '../../../model/replication/state.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
-import { allTasks, type Evidence, lastWith, type Row, stays } from '../evidence/index.ts';
+import { allTasks, type Evidence, lastWith, meanings, stays } from '../evidence/index.ts';
 import { backendOf, clusterOf, opened } from '../forecast/cases.ts';
 import {
   asking,
@@ -14,20 +14,19 @@ import {
   type Question,
   type Quote,
   quotesOf,
-  type Remedy,
   type Step,
   stuck,
   untold,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
+import { causedBy, readable, tabletRules } from '../rules.ts';
 import { agreeing, backendsText, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
-import { meanings } from './meanings.ts';
 import { ifLoadsEnd, loadsEnd, type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
 import { problemMeaning } from './refusals.ts';
 import { taskColumns } from './tablets.ts';
-import { causedBy, hostsLeft, readable, shortageText, tabletRules } from './tabletWords.ts';
+import { hostsLeft, shortageText } from './tabletWords.ts';
 
 type Obstacles = readonly [Obstacle, ...Obstacle[]];
 
@@ -134,10 +133,7 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
     what: shortageText(evidence, { ids, replicas: `at least ${wanted} replicas` }),
     ...causedBy('too-few-backends'),
     remedies: shortageRemedies(evidence, wanted),
-    provisos: provided(
-      'each backend that stays has a working disk, and so a replica of these tablets already',
-      questions,
-    ),
+    provisos: provided('each backend that stays has a replica of these tablets already', questions),
     backends: failing,
   };
 }
@@ -204,10 +200,7 @@ function underWayProblem(evidence: Evidence, ids: readonly number[], obstacles: 
 }
 
 function quoting(obstacles: Obstacles, columns: string): readonly Quote[] {
-  return quotesOf(
-    obstacles.slice(0, 3).map(({ task }) => task),
-    columns,
-  );
+  return obstacles.slice(0, 3).flatMap(({ task }) => quotesOf([task], columns));
 }
 
 function areMoves(obstacles: Obstacles): boolean {
@@ -236,11 +229,6 @@ function overdueProblem(_evidence: Evidence, ids: readonly number[], obstacles: 
 /** So many failures, and no success beside them, are no accident, even if each tablet has had only one. */
 const MANY = 10;
 
-const triedAgain: Outlook = {
-  ends: 'not by itself',
-  text: 'It is tried again without end, and fails again until the backend is fixed.',
-};
-
 function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: Obstacles): Said {
   const quotes = quoting(obstacles, 'TabletId|State|SrcBe|DestBe|Timeout|Finished');
   const failed = obstacles.flatMap((obstacle) => obstacle.failed);
@@ -259,14 +247,11 @@ function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: O
   if (failed.length === obstacles.length && (failed.length < MANY || hasSuccess))
     return { ...base, ...asking(ask.repeated(ask.tasks('history'), 'if you ask again in some minutes')) };
   const text = `if clones go on failing, do the same at their other end, on ${backendsText(others)}`;
-  const steps: Remedy = [
-    mending(backends),
-    ...(others.length === 0 ? [] : [{ act: 'mend backends', backends: others, text } as const]),
-  ];
+  const steps = [mending(backends), ...(others.length === 0 ? [] : [{ ...mending(others), text }])];
   return {
     ...base,
     cause: timesOut ? 'clones-time-out' : 'clones-fail',
-    outlook: triedAgain,
+    outlook: { ...stuck, text: 'It is tried again without end, and fails again until the backend is fixed.' },
     remedies: [timesOut ? [...steps, moreTime(evidence, obstacles[0].task.timeoutMs)] : steps],
     questions:
       backends.length === 0 ? [{ ...ask.tasks('history'), tells: 'which backends the clones go from and to' }] : [],
@@ -279,10 +264,9 @@ function moreTime({ config }: Evidence, timeoutMs = config.cloneTimeoutMinMs): S
   const text = 'if the copying is only slow, give it more time';
   const stepFor = (bound: 'min' | 'max'): Step =>
     settingStep(text, `tablet_sched_${bound}_clone_task_timeout_sec`, Math.ceil(longerMs / 1000));
-  const [greatest, least] = [stepFor('max'), stepFor('min')];
-  if (timeoutMs >= config.cloneTimeoutMaxMs) return greatest;
-  if (longerMs <= config.cloneTimeoutMaxMs) return least;
-  return { ...greatest, statements: [greatest, least].flatMap(({ statements = [] }) => statements) };
+  const greatest = longerMs > config.cloneTimeoutMaxMs ? [stepFor('max')] : [];
+  const steps = timeoutMs < config.cloneTimeoutMaxMs ? [...greatest, stepFor('min')] : greatest;
+  return { ...stepFor('max'), statements: steps.flatMap(({ statements = [] }) => statements) };
 }
 
 /** The backends that had a part in every one of these clones; all that had any, if there is none. And the others. */
@@ -297,7 +281,9 @@ function slotsProblem(evidence: Evidence, ids: readonly number[], obstacles: Obs
     'A clone takes one slot on the disk of its source, and one on that of its destination. A task that finds none waits.';
   const waiting = `the repair of ${tabletsText(ids)} waits for a clone slot`;
   const running = allTasks(evidence).filter(({ state }) => state === 'RUNNING');
-  const leaked = evidence.lists.get('running')?.isWhole === true && running.length === 0 ? fullPaths(evidence) : [];
+  const slots = lastWith(evidence.sheets, 'AvailSlots', 'TotalSlots')?.rows ?? [];
+  const taken = slots.filter((row) => (row.whole('AvailSlots') ?? 1) <= 0);
+  const leaked = evidence.lists.get('running')?.isWhole === true && running.length === 0 ? taken : [];
   const base = { what: waiting, why: rule, clauses: ['R29', 'R30'] } as const;
   if (leaked.length > 0) {
     const quotes = [
@@ -309,23 +295,12 @@ function slotsProblem(evidence: Evidence, ids: readonly number[], obstacles: Obs
     return { ...base, cause: 'slots-leaked', what, quotes, why, ...endedBy([restartLeader]) };
   }
   if (running.length === 0) return { ...base, ...asking(...ask.unseenTasks(evidence, 'running'), ask.slots) };
-  const more = referenceRules.clampSlots(2 * (slotRows(evidence)[0]?.id('TotalSlots') ?? evidence.config.slotsPerPath));
+  const more = referenceRules.clampSlots(2 * (slots[0]?.id('TotalSlots') ?? evidence.config.slotsPerPath));
   const text = 'allow more clones at a time, which puts more load on the disks';
   const remedies = [[settingStep(text, 'tablet_sched_slot_num_per_path', more)]];
   const provisos = provided('the clones succeed', ask.unseenTasks(evidence, 'history'));
   const outlook = byPace(evidence, obstacles.length + running.length);
   return { ...base, cause: 'slots-busy', outlook, remedies, provisos };
-}
-
-function slotRows({ sheets }: Evidence): readonly Row[] {
-  return lastWith(sheets, 'AvailSlots', 'TotalSlots')?.rows ?? [];
-}
-
-function fullPaths(evidence: Evidence): readonly Row[] {
-  return slotRows(evidence).filter(
-    (row) =>
-      !referenceRules.hasFreeSlot({ available: row.whole('AvailSlots') ?? 1, total: row.whole('TotalSlots') ?? 1 }),
-  );
 }
 
 /** When so many tasks will be done, at the pace that the history of the last hour shows. */
