@@ -49,6 +49,7 @@ describe('what operators bring', () => {
     ['misleading/unknown-for-kubectl-namespace-first', 0, /found no problem/],
     ['misleading/unknown-for-balanced-balance-stat', 0, /found no problem/],
     ['cluster/healthy', 0, /Checked:.*no unhealthy tablet.*Not checked:.*committed loads/s],
+    ['cluster/one-tablet', 0, /found no problem/],
     ['cluster/just-started', 0, /All backends have just started/],
     ['cluster/dead-with-errors', 1, /13543 cannot be read or repaired: backend 10002 is dead/],
   ])('%s ends with %i, and claims no more than was checked', async (name, expected, said) => {

@@ -89,6 +89,9 @@ test.each([
   ['Backend node\nnot found. backend: [be1 alive: true inBlacklist: true]', 'backend-blocklisted'],
   ['no queryable replica found in tablet=50 replica=1:7/9/7/0:NORMAL:ALIVE,2:9/-1/...', TABLET],
   ['Tablet lost replicas. tablet_id: 50, replicas: 1:3/-1/3/0:NORMAL:DEAD,2:2/-1/2/0:NORMAL:ALIVE,.', TABLET],
+  ['get_applied_rowsets(version 314) failed tablet:50 #version:1', TABLET],
+  ["{'label':'l2', 'status':'COMMITTED', 'txnId':'5'}", ask.versions.statement],
+  ['Table[t] is under SCHEMA_CHANGE but job does not exits.', 'schema-change'],
 ])('%j tells no more than it says', (error, answer) => {
   expect(answerOf(explainedText(error))).toBe(answer);
 });
@@ -135,4 +138,11 @@ test.each([
   expect(JSON.stringify(documentOf(explainedText(line), { redact: (text) => text, hasLines: true }))).not.toContain(
     'hush',
   );
+});
+
+test.each([
+  ['Failed to truncate table t, no queryable replica found in tablet 50', 'may destroy data], no queryable replica'],
+  ['Label [a1] has already been used.', 'Never send a load again'],
+])('the answer to %j has %j', (line, said) => {
+  expect(JSON.stringify(documentOf(explainedText(line), { redact: (text) => text, hasLines: true }))).toContain(said);
 });

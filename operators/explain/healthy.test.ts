@@ -58,6 +58,7 @@ const withRows = (cells: string): string =>
     'PartitionName,State,VisibleVersion,ReplicationNum,RowCount',
     `p,NORMAL,9,${cells}`,
   );
+const lagging = tablets.slice(0, tablets.indexOf('mysql> SHOW PROC')) + replicas('50,10013,7,9,NORMAL,3');
 const verdictOf = (text: string) => explainedText(text).verdict;
 
 describe('a cluster is healthy', () => {
@@ -86,6 +87,9 @@ describe('a cluster is healthy', () => {
     ['with a column of a newer release', tablets.replace('BrpcPort', 'ArrowSql')],
     ['without unsound replicas', tablets + answer("ADMIN SHOW REPLICA STATUS FROM t WHERE STATUS != 'OK'", '')],
     ['with a clock of another time zone', answer('SELECT NOW()', 'now()', '2026-03-04 15:29:00') + tablets],
+    ['without any job', tablets + answer('SHOW ROUTINE LOAD FROM shop', '')],
+    ['with a load', tablets + answer('SELECT * FROM information_schema.loads LIMIT 1', 'JOB_ID,STATE', '1,FINISHED')],
+    ['with a task of a dropped table', tablets + tasks('50,REPAIR,CANCELLED,2026-03-04 09:59:00,tbl does not exist')],
     ['with no task', tablets + answer("SHOW PROC '/cluster_balance/pending_tablets'", '')],
     [
       'between the words of the client',
@@ -211,6 +215,7 @@ describe('a cluster is not called healthy', () => {
     ['a table that is gone', "mysql> SELECT 1 FROM orders;\nERROR 5502 (42602): Unknown table 'shop.orders'\n"],
     ['a view that was forbidden', 'mysql> SHOW FRONTENDS;\nERROR 5203 (42000): Access denied; you need OPERATE\n'],
     ['a statement that hangs', 'mysql> INSERT INTO orders VALUES (1);\n^C\n'],
+    ['a load without an answer', 'mysql> INSERT INTO t VALUES (1);\nERROR 2006 (HY000): MySQL server has gone away\n'],
     ['a statement without an answer', 'mysql> SHOW FRONTENDS;\n'],
     ['a change', 'mysql> ALTER SYSTEM ADD FOLLOWER "fe4:9010";\nQuery OK, 0 rows affected\n'],
     ['a calm sentence', 'Yesterday half of the orders vanished.\n'],
@@ -306,11 +311,34 @@ test('a replica that is repaired again and again is a problem without a time, un
       'TabletId,Type,State,DestBe,Finished,ErrMsg',
       ...minutes.map((minute) => `50,REPAIR,FINISHED,10013,2026-03-04 ${hour}:${minute}:00,`),
     );
-  const lagging = tablets.slice(0, tablets.indexOf('mysql> SHOW PROC')) + replicas('50,10013,7,9,NORMAL,3');
   const endsOf = (text: string) => explainedText(text).problems.map(({ outlook }) => outlook.ends);
   expect(endsOf(lagging + history('09', 59))).toEqual(['by itself']);
   expect(endsOf(lagging + history('09', 55, 57, 59))).toEqual(['unknown', 'unknown']);
+  const running = answer("SHOW PROC '/cluster_balance/running_tablets'", 'TabletId,Type,State', '50,REPAIR,RUNNING');
+  expect(endsOf(lagging + history('08', 10, 55) + running)).toEqual(['unknown', 'unknown']);
   expect(verdictOf(tablets + history('06', 55, 57, 59))).toBe('healthy');
+});
+
+test('a tablet that is moved to and fro is a problem, and one whose replicas are each moved once is not', () => {
+  const moves = (...ways: readonly string[]) =>
+    answer(
+      "SHOW PROC '/cluster_balance/history_tablets'",
+      'TabletId,Type,State,SrcBe,DestBe,Finished',
+      ...ways.map((way, nth) => `50,BALANCE,FINISHED,${way},2026-03-04 09:5${nth}:30`),
+    );
+  expect(verdictOf(tablets + moves('1,2', '2,1', '1,2'))).toBe('problem');
+  expect(verdictOf(tablets + moves('1,4', '2,5', '3,6'))).toBe('healthy');
+});
+
+test.each([
+  ['mysql> ADMIN SET FRONTEND CONFIG ("tablet_sched_slot_num_per_path" = "1");\nQuery OK, 0 rows affected\n', true],
+  ['max_scheduling_tablets = 0\n', true],
+  ['max_download_speed_kbps=100\n', true],
+  ['# max_scheduling_tablets = 0\n', false],
+  ['max_download_speed_kbps=90000\n', false],
+])('%j throttles repairs: %s', (text, throttles) => {
+  const [problem] = explainedText(`${text}\n${lagging}`).problems;
+  expect([problem?.why.includes('throttled'), problem?.outlook.inMs === undefined]).toEqual([throttles, throttles]);
 });
 
 test('a tablet is not called sound while its number of replicas is in doubt', () => {

@@ -65,6 +65,7 @@ export function notesOn(evidence: Evidence, told: Told, problems: readonly Probl
   const settings = rowsWith(sheets, 'Key', 'Value');
   const notes = [
     (problems.some(({ harm }) => harm === 'invisible') ||
+      told.loose?.some(({ text }) => /\blabel\b|stream.?load|INSERT INTO/i.test(text)) ||
       messages.some(({ complaint }) => ofOpenLoads.includes(complaint))) &&
       'Never send a load again before you have looked up its label, at /api/DATABASE/get_load_state?label=LABEL on the leader. Unless it is ABORTED, it may be committed, and under a new label its rows would be stored twice.',
     settings.findLast((row) => row.text('Key') === 'recover_with_empty_tablet')?.flag('Value') === true &&

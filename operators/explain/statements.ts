@@ -31,7 +31,7 @@ const changes = [
 
 /** A statement may follow an escaped line end. It ends with its sentence, or where the cause of its failure begins. */
 const changing = new RegExp(
-  String.raw`(?:\b|(?<=\\[nrt]))(?:${changes.map(({ source }) => source.replaceAll(' ', String.raw`(?:\s|\\+[nrt])+`)).join('|')}).*?(?=[.;:] |,? (?:failed|because|due to|err\w*|reason)\b|[.;]?$)`,
+  String.raw`(?:\b|(?<=\\[nrt]))(?:${changes.map(({ source }) => source.replaceAll(' ', String.raw`(?:\s|\\+[nrt])+`)).join('|')}).*?(?=[.;:] |, [a-z]+ [a-z]|,? (?:failed|because|due to|err\w*|reason)\b|[.;]?$)`,
   'gi',
 );
 

@@ -53,13 +53,11 @@ function flowing(text: string): string {
 function problemLines(problem: ShownProblem): readonly string[] {
   const { rows, messages, why, links, outlook, ends, remedies, holdsIf } = problem;
   const holds = holdsIf.length === 0 ? [] : [flowing(`This holds if ${listed(holdsIf)}.`)];
+  const quotations = messages.map((text) => flowing(`"${text}"`));
   const first = ends === 'by itself' ? 'sooner' : 'remedy';
   return [
     ...labelled('rows', rows.flatMap(rowLines)),
-    ...labelled(
-      'quoted',
-      messages.map((text) => flowing(`"${text}"`)),
-    ),
+    ...labelled('quoted', quotations),
     ...labelled('why', [flowing(why), ...links]),
     ...labelled('outlook', [flowing(outlook), ...holds]),
     ...remedies.flatMap((steps, nth) => labelled(nth === 0 ? first : 'or', steps.flatMap(stepLines))),

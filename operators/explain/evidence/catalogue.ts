@@ -78,7 +78,7 @@ const catalogue = {
     asks: ['backends', 'replicas', 'statistic'],
   },
   invisible: {
-    says: /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed/,
+    says: /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed|wait for publishing partition|'status' ?: ?'COMMITTED|transactions in the COMMITTED state/,
     harm: 'invisible',
     what: 'a load was committed, and was not visible yet when its client was answered',
     why: tabletRules['load-not-published'].why,
@@ -100,7 +100,7 @@ const catalogue = {
     asks: ['backends', 'replicas', 'statistic'],
   },
   'missed versions': {
-    says: /version already been compacted|fail(?:ed)? to find path in version_graph|missed_versions|version is invalid\. tablet|replica's version is stale|capture_consistent_versions/,
+    says: /version already been compacted|fail(?:ed)? to find path in version_graph|missed_versions|version is invalid\. tablet|replica's version is stale|capture_consistent_versions|get_applied_rowsets.{0,40}failed|version not found/,
     harm: 'unreadable',
     what: 'a backend does not have the version of a tablet that it was asked for',
     why: 'Either its replica lags, or compaction has merged that version away. The kit has no rules for compaction.',
@@ -213,7 +213,7 @@ const catalogue = {
     asks: ['backends', 'history', 'pending', 'replicas', 'statistic'],
   },
   altering: {
-    says: /state is not NORMAL|in alter process|schema change operation is in progress|is under \w+ but job does not/,
+    says: /state(?:\(\w+\))? is not NORMAL|in alter process|schema change operation is in progress|is under \w+ but job does not/,
     cause: 'schema-change',
     harm: 'weakened',
     what: 'a table is being altered, and other work on it has to wait',
@@ -262,9 +262,9 @@ const catalogue = {
     followsFrom: ['no-complete-replica', 'source-on-dead-backend'],
   },
   task: {
-    says: /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|(?:clone|storage migrate) fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone/,
+    says: /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|(?:clone|storage migrate) fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone|cloning existing tablet skipped/,
     harm: 'weakened',
-    what: 'a task of the tablet scheduler has had to wait, or has failed',
+    what: 'a task of the tablet scheduler has had to wait, has failed or has changed nothing',
     why: 'It is tried again. The lists of tasks show whether that goes on.',
     asks: ['backends', 'history', 'pending', 'replicas'],
     followsFrom: ['slots-busy', 'slots-leaked', 'clones-fail', 'clones-time-out', 'waits-for-loads'],

@@ -51,7 +51,9 @@ export interface Evidence extends Scheduler {
 export function evidenceOf({ answers, loose = [], isCopied = false, profile }: Told): Evidence {
   const shown = sheetsIn(answers, isCopied);
   const messages = messagesIn(refusalsIn(answers, isCopied), shown, loose);
-  const sheets = [...shown, ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
+  const done = [...answers.flatMap(({ line, sql: text = '', error }) => (error ? [] : { line, text })), ...loose];
+  const written = [...replicasInMessages(messages), ...sheetsIn(done.flatMap(assignmentIn))];
+  const sheets = [...shown, ...written].sort((one, other) => one.line - other.line);
   const [version = ''] = rowsWith(sheets, 'Alive', 'Version').flatMap((row) => row.word('Version') ?? []);
   const settings = settingsIn(sheets);
   const ofRelease = tooOld.test(version) ? profiles['starrocks-3.4'] : profileOfRelease(version);
@@ -63,7 +65,7 @@ export function evidenceOf({ answers, loose = [], isCopied = false, profile }: T
   const isLegible = list?.isWhole === true && has(list, 'Alive') && list.rows.length === backends.length;
   const hasAllBackends = isLegible && !liesElsewhere({ sheets, tablets, backends, statistic }, !list.isComplete);
   const known = { sheets, version, config, settings, backends, hasAllBackends, disks, catalog, tablets, messages };
-  const outdated = outdatedIn({ ...known, statistic }, answers, loose);
+  const outdated = outdatedIn({ ...known, statistic }, done);
   // A client prints no columns for an empty list.
   const hasNoBackend =
     !list &&
@@ -87,6 +89,14 @@ function liesElsewhere({ tablets, backends, statistic }: Shown, mayBeCut: boolea
   return [...tablets.values()].some(({ replicas }) =>
     replicas.some(({ backendId, liveness }) => (mayBeCut || liveness === 'alive') && !listed.has(backendId)),
   );
+}
+
+const assignment = /(?:^\s*|\bFRONTEND\s+CONFIG\s*\(\s*["'])([a-z]+_\w+)["']?\s*=\s*["']?(-?[\d.]+|true|false)\b/i;
+
+/** A setting in a statement or in a line of `fe.conf` or `be.conf`, as if a view had shown it. */
+function assignmentIn({ line, text }: LooseLine): readonly SessionAnswer[] {
+  const [, name, value = ''] = assignment.exec(text.slice(0, 300)) ?? [];
+  return name === undefined ? [] : [{ line, columns: ['Key', 'Value'], rows: [[name, value]] }];
 }
 
 function settingsIn(sheets: readonly Sheet[]): ReadonlyMap<string, Row> {
@@ -120,11 +130,7 @@ export function isBefore4({ version }: Evidence): boolean {
 type Shown = Pick<Evidence, 'sheets' | 'backends' | 'tablets' | 'statistic'>;
 
 /** The answers in a text are of different moments. They are taken to stand in the order in which they were given. */
-function outdatedIn(shown: Shown, answers: readonly SessionAnswer[], loose: readonly LooseLine[]): ReadonlySet<Sheet> {
-  const done = [
-    ...answers.flatMap(({ line, sql: text = '', error }) => (error === undefined ? [{ line, text }] : [])),
-    ...loose,
-  ];
+function outdatedIn(shown: Shown, done: readonly LooseLine[]): ReadonlySet<Sheet> {
   const lastLine = (pattern: RegExp) =>
     done.reduce((last, { line, text }) => (pattern.test(text.slice(0, 300)) ? Math.max(last, line) : last), 0);
   const [changed, configured] = [Math.max(lastLine(change), changeOfBackends(shown)), lastLine(configuration)];

@@ -100,7 +100,7 @@ const typed = /^\W*(?:[\w ()[\]@:.~/-]{0,80}[>$#] *)?(?:(?:ADMIN|SHOW|SELECT|ALT
 /** Whether an error says nothing of the cluster. The kit's own questions are refused by releases that do not have the view. */
 export function isIdleError({ sql = '', error }: SessionAnswer, isCopied: boolean): boolean {
   return isCopied
-    ? /^(?:Getting syntax error|\w+ server has gone away)/.test(error?.message ?? '')
+    ? /^(?:Getting syntax error|\w+ server has gone away)/.test(error?.message ?? '') && !/^INSERT/i.test(sql)
     : /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i.test(sql);
 }
 

@@ -1,33 +1,46 @@
 import { profiles } from '../../../model/profile.ts';
 import { configOf } from '../../../model/replication/config.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { allTasks, type Evidence, settingOf } from '../evidence/index.ts';
-import { advised, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
+import { type Evidence, isOpen, type Row, rowsWith, type SeenTask, settingOf } from '../evidence/index.ts';
+import { advice, advised, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
 import { settingStep } from '../remedies.ts';
 import { backendsText, distinct, listed, tabletsText } from '../words.ts';
 
 /* What keeps repairs and moves from ending, although each of their tasks succeeds. */
 
-/** Copies of one tablet to one disk are no accident if there are so many within an hour, and the last is recent. */
-const REPEATED = { times: 3, withinMs: 3_600_000, lastMs: 600_000 };
+/** Like copies of one tablet are no accident if there are so many within some hours, and the last is recent or under way. */
+const REPEATED = { times: 3, withinMs: 6 * 3_600_000, lastMs: 600_000 };
 
-/** Adds the tablets that are copied to the same disk again and again. No problem with those is said to end by itself. */
+/** What makes copies alike: their destination, or the two disks between which they go to and fro. */
+const likenesses = [
+  ({ row, isMove }: SeenTask) => `${isMove} ${diskIn(row, 'Dest')}`,
+  ({ row, isMove }: SeenTask) => (isMove ? [diskIn(row, 'Src'), diskIn(row, 'Dest')].sort().join() : undefined),
+];
+const diskIn = (row: Row, end: 'Src' | 'Dest') => `${row.text(`${end}Be`)} ${row.text(`${end}Path`)}`;
+
+/** The copies among the tasks of a tablet that repeat. */
+function repeatsAmong(tasks: readonly SeenTask[]): readonly SeenTask[] {
+  const { times, withinMs, lastMs } = REPEATED;
+  const copies = tasks.filter(
+    ({ state, agoMs, destination }) => state === 'FINISHED' && agoMs < withinMs && destination,
+  );
+  const repeats = (same: readonly SeenTask[]) => {
+    const all = [...same, ...tasks.filter((task) => isOpen(task) && task.status === same[0]?.status)];
+    return all.length >= times && all.some(({ agoMs }) => agoMs < lastMs);
+  };
+  return distinct(likenesses.flatMap((keyOf) => [...grouped(copies, keyOf).values()].filter(repeats).flat()));
+}
+
+/** Adds the tablets that are copied again and again. No problem with those is said to end by itself. */
 export function withRepeats(evidence: Evidence, problems: readonly Problem[]): readonly Problem[] {
   const explained = tabletsTold(problems.filter(({ outlook }) => outlook.ends === 'not by itself'));
-  const copies = grouped(allTasks(evidence), ({ state, agoMs, tabletId, isMove, destination, row }) =>
-    state === 'FINISHED' && agoMs < REPEATED.withinMs && destination !== undefined && !explained.has(tabletId)
-      ? [tabletId, isMove, destination, row.text('DestPath')].join()
-      : undefined,
-  );
-  const series = [...copies.values()].filter(
-    (same) => same.length >= REPEATED.times && same.some(({ agoMs }) => agoMs < REPEATED.lastMs),
-  );
-  const repeats = [...grouped(series.flat(), ({ isMove }) => (isMove ? 'moved' : 'repaired'))].map(
+  const series = [...evidence.tasks].flatMap(([id, tasks]) => (explained.has(id) ? [] : repeatsAmong(tasks)));
+  const repeats = [...grouped(series, ({ isMove }) => (isMove ? 'moved' : 'repaired'))].map(
     ([verb, tasks]): Problem => {
       const tablets = distinct(tasks.map(({ tabletId }) => tabletId));
       const backends = distinct(tasks.flatMap(({ destination }) => destination ?? []));
       const { harm, why, advice } = repeating[verb];
-      const what = `within an hour the scheduler has ${verb} ${tabletsText(tablets)} ${tasks.length} times, on ${backendsText(backends)}`;
+      const what = `within a few hours the scheduler has ${verb} ${tabletsText(tablets)} ${tasks.length} times, on ${backendsText(backends)}`;
       const quotes = quotesOf(tasks.slice(-3), 'TabletId|Type|SrcBe|DestBe|Finished|VisibleVer');
       return { ...asking(), harm, what, why, quotes, remedies: advised(advice), tablets, backends };
     },
@@ -64,15 +77,26 @@ export function throttlesIn({ settings, config }: Evidence) {
   return throttles.flatMap(([name, direction]) => {
     const [row, usual] = [settings.get(name), Number(settingOf(configOf(profiles[config.name]), name))];
     const value = row?.whole('Value') ?? usual;
-    return row !== undefined && Math.sign(value - usual) === direction ? { name, row, value, usual } : [];
+    const step = settingStep('restore the default', name, usual);
+    return row !== undefined && Math.sign(value - usual) === direction ? { name, row, value, step } : [];
   });
+}
+
+const [SPEED, USUAL_SPEED] = ['max_download_speed_kbps', 50_000];
+
+/** A lowered limit of backends for the speed of clones. */
+function speedLimitIn({ sheets }: Evidence) {
+  const row = rowsWith(sheets, 'Key|NAME', 'Value').findLast((each) => each.text('Key', 'NAME') === SPEED);
+  const value = row?.id('Value') || USUAL_SPEED;
+  const step = advice(`set ${SPEED} of the backends back to ${USUAL_SPEED}`);
+  return value < USUAL_SPEED ? [{ name: SPEED, value, step }] : [];
 }
 
 const ofRepairs: readonly Cause[] = ['repair-under-way', 'slots-busy', 'decommission-under-way', 'undecided'];
 
 /** A problem that waits for repairs names the settings that throttle them, and promises no time. */
 export function withThrottles(evidence: Evidence, problem: Problem): Problem {
-  const found = throttlesIn(evidence);
+  const found = [...throttlesIn(evidence), ...speedLimitIn(evidence)];
   const { cause, harm, outlook, why, quotes = [], remedies = [] } = problem;
   if (found.length === 0 || !ofRepairs.includes(cause) || harm === 'uneven' || quotes.length === 0) return problem;
   const ends = outlook.ends === 'by itself' && found.some(({ value }) => value <= 0) ? 'unknown' : outlook.ends;
@@ -80,6 +104,6 @@ export function withThrottles(evidence: Evidence, problem: Problem): Problem {
     ...problem,
     why: `${why} Repairs are throttled: ${listed(found.map(({ name, value }) => `${name} is ${value}`))}.`,
     outlook: ends === 'not by itself' ? outlook : { ends, text: 'No time can be told while repairs are throttled.' },
-    remedies: [...remedies, found.map(({ name, usual }) => settingStep('restore the default', name, usual))],
+    remedies: [...remedies, found.map(({ step }) => step)],
   };
 }

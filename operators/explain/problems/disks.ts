@@ -112,7 +112,7 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
     harm: stopped === 'loads' ? 'unwritable' : 'weakened',
     what: `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full, above the limit for ${stopped}${wholeText(disks)}`,
     quotes: quotesOf(disks, columns),
-    why: `No ${stopped} are written to a disk that ${beyond}. The limit holds for each disk, however much room the others have.`,
+    why: `StarRocks refuses ${stopped} that would go to a disk that ${beyond}. The limit holds for each disk, however much room the others have.`,
     clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
     outlook: uncertain('It ends by itself only if balancing moves replicas to an emptier disk of the same medium.'),
     remedies: [[roomOn(backends)]],

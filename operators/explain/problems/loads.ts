@@ -37,9 +37,12 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   const questions = [
     ...ask.replicas(evidence, named),
     ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
+    ask.versions,
   ];
+  const isHidden = !evidence.isCopied && lasting.length === 0;
+  const remedies = isHidden ? advised('ask again as a user who may see the table') : [];
   if (lasting.length + said.length > 0)
-    return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, ask.versions] }];
+    return [{ ...lateProblem(lasting, transactions), remedies, tablets: named, questions }];
   if (waiting.length === 0) return [];
   const again = ask.repeated(ask.versions, 'if you ask again after some seconds');
   return [
@@ -86,6 +89,5 @@ function lateProblem(partitions: readonly Unpublished[], transactions: readonly 
     messages: textsIn(transactions, 'ErrMsg'),
     ...tabletRules['load-not-published'],
     outlook: untold,
-    remedies: partitions.length > 0 ? [] : advised('read the versions of partitions as a user who may see the table'),
   };
 }

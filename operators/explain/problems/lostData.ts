@@ -78,9 +78,7 @@ function unmarking(tablets: readonly SeenTablet[]): readonly Step[] {
       each.setBadForce ? `"tablet_id" = "${id || '<id>'}", "backend_id" = "${each.backendId}"` : [],
     ),
   );
-  const statements = marked.map(
-    (replica): Statement => `ADMIN SET REPLICA STATUS PROPERTIES (${replica}, "status" = "ok")`,
-  );
+  const statements = marked.map((each): Statement => `ADMIN SET REPLICA STATUS PROPERTIES (${each}, "status" = "ok")`);
   const text = 'take back what an operator has said of these replicas, unless they are known to be damaged';
   return marked.length === 0 ? [] : [{ act: 'mark as ok', text, statements }];
 }
