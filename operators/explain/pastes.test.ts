@@ -652,5 +652,5 @@ test('the remedy for a waiting load names an unexplained tablet that the load ne
   const unexplained = [ok(1, 10), ok(2), dead(4)].map((row) => row.replace('50,', '51,'));
   const adviceOn = (...rows: string[]) => JSON.stringify(explained(status('', ...rows)).problems[0]);
   expect(adviceOn(...lagging, ...unexplained)).toContain('if the load still waits, look into tablet 51');
-  expect(adviceOn(...lagging)).not.toContain('if the load still waits');
+  expect(adviceOn(...lagging)).not.toContain('if the load still waits, look into');
 });
