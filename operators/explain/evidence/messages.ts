@@ -99,9 +99,9 @@ const typed = /^\W*(?:[\w ()[\]@:.~/-]{0,80}[>$#] *)?(?:(?:ADMIN|SHOW|SELECT|ALT
 
 /** Whether an error says nothing of the cluster. The kit's own questions are refused by releases that do not have the view. */
 export function isIdleError({ sql = '', error }: SessionAnswer, isCopied: boolean): boolean {
-  return isCopied
-    ? /^(?:Getting syntax error|\w+ server has gone away)/.test(error?.message ?? '') && !/^INSERT/i.test(sql)
-    : /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i.test(sql);
+  if (!isCopied) return /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i.test(sql);
+  const said = error?.message ?? '';
+  return said.startsWith('Getting syntax error') || (/^\w+ server has gone away/.test(said) && !/^INSERT/i.test(sql));
 }
 
 /** The other errors that statements were answered with. Those of the switch of snapshots only tell how it stands. */

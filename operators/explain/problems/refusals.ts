@@ -48,7 +48,8 @@ function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readon
     if (each === 'disks') return living.slice(0, 3).map(ask.disks);
     if (each === 'backends') return ask.unseenBackends(evidence);
     if (each === 'pending' || each === 'history') return ask.tasks(each);
-    return each === 'computeNodes' && computeNodesIn(sheets).length > 0 ? [] : ask[each];
+    if (each === 'computeNodes') return computeNodesIn(sheets).length > 0 ? [] : ask.computeNodes;
+    return { statistic: ask.statistic, versions: ask.versions, volumes: ask.volumes, jobs: ask.jobs }[each];
   });
 }
 
