@@ -64,6 +64,9 @@ function scenariosOf(options: CampaignOptions): readonly Scenario[] {
 
 /** Whether the target can run a stored scenario. */
 export function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
+  // Waits and statements suit both kinds of cluster, so the commands of a scenario do not always tell which it needs.
+  const hasSharedData = adapter.topology?.sharedData !== undefined || adapter.capabilities.has('enableSnapshots');
+  if (topology.sharedData !== undefined && !hasSharedData) return false;
   // A stepped system can have a neighbour in its bucket, or none.
   const free = adapter.stepping && { neighbour: undefined };
   const shape = ({ backends, sharedData }: Topology): string =>
