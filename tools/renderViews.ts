@@ -15,7 +15,7 @@ interface DocumentedView {
   readonly columns: Readonly<Record<string, DocumentedColumn>>;
 }
 
-const intro = `A target must show these columns, and may have others between them. Columns marked "releases" are absent in \`documented-3.4\`.
+const intro = `A target must show these columns, and may have others between them, since the kit finds columns by name. Columns marked "releases" are absent in \`documented-3.4\`.
 
 A text may be NULL. A type with a question mark may be NULL or \`N/A\`: \`documented-3.4\` shows a missing time as \`N/A\`, and releases show NULL.
 Times have the form \`yyyy-MM-dd HH:mm:ss\`. A task's \`Timeout\` is in seconds in \`documented-3.4\`, and in milliseconds in releases.`;

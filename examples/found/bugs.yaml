@@ -484,7 +484,7 @@
     - { name: SC-24-repair-stays-on-a-full-disk, harm: healed }
 
 - title: Every repair goes to a disk that other files have filled
-  upstream: Capacity is counted so since [#734](https://github.com/StarRocks/starrocks/pull/734)
+  upstream: Capacity has excluded other files since [#734](https://github.com/StarRocks/starrocks/pull/734)
   cause: scheduler.md#choosing-a-destination
   fixtures:
     - { name: SC-24-full-disk-looks-empty, harm: healed }
