@@ -61,7 +61,8 @@ describe('a system with one subject', { tags: 'long' }, () => {
     expect(out).toMatch(new RegExp(`^${subject} +pass `, 'm'));
     expect(out.match(/^\w+ +not checked$/gm)).toHaveLength(4);
     expect(out).not.toContain('--runs');
-    expect(code).toBe(subject === 'balancing' ? 2 : 0);
+    expect(out.match(/to check more/g)).toHaveLength(1);
+    expect(code).toBe(0);
     const examined = await tabletproof(['doctor', '--target', target]);
     expect(examined.code, examined.out).toBe(0);
   });

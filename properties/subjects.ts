@@ -1,5 +1,13 @@
 import type { Scenario } from '../model/scenario.ts';
-import { type BaseSuite, type Property, type SubjectName, type Suite, suiteNames, suites } from './questions/index.ts';
+import {
+  type BaseSuite,
+  type Property,
+  type SubjectName,
+  type Suite,
+  subjectNames,
+  suiteNames,
+  suites,
+} from './questions/index.ts';
 
 /** One of the five things that the kit is about. */
 interface SubjectDefinition {
@@ -86,12 +94,27 @@ export function isInSuites({ id, suite }: Member, chosen: readonly Suite[]): boo
 }
 
 /**
- * What a certificate asks of a property. A subject asks for its main promises, which nothing excuses, and takes the rest as far as a
- * target has them. A base suite asks for each of its MUSTs, unless the user leaves that out.
+ * What a certificate asks of a property. A subject asks for its `main` promises, which nothing excuses, and the rest is `optional`.
+ * A base suite asks for each of its MUSTs as `usual`, unless the user leaves that out. `balancing` is both: where only whole subjects
+ * were chosen, it asks for its other MUSTs `if possible` on the target.
+ *
+ * @param among all properties of the run.
  */
-export function demandOn(property: Member, chosen: readonly Suite[]): 'main' | 'usual' | 'optional' {
-  if (chosen.some((each) => !isBaseSuite(each) && subjectDefinitions[each].main.includes(property.id))) return 'main';
-  return !chosen.includes(property.suite) && isInSuites(property, chosen) ? 'optional' : 'usual';
+export function demandOn(
+  property: Member,
+  chosen: readonly Suite[],
+  among: readonly Member[],
+): 'main' | 'usual' | 'if possible' | 'optional' {
+  const named = subjectNames.filter((each) => chosen.includes(each));
+  const hasPromises = (suite: Suite): boolean =>
+    named.some(
+      (each) => each === suite && subjectDefinitions[each].main.every((id) => among.some((other) => other.id === id)),
+    );
+  const subjects = named.filter((each) => !isBaseSuite(each) || chosen.every(hasPromises));
+  if (subjects.some((each) => subjectDefinitions[each].main.includes(property.id))) return 'main';
+  if (!isInSuites(property, subjects)) return 'usual';
+  if (!chosen.includes(property.suite)) return 'optional';
+  return subjects.some((each) => each === property.suite) ? 'if possible' : 'usual';
 }
 
 /** The clauses that the test vectors of these subjects are about. Base suites have none here: their scenarios name them. */

@@ -5,7 +5,7 @@ import type { CampaignResult } from '../engine/index.ts';
 import { isPassing, type PropertyResult, subjectResults } from '../engine/index.ts';
 import type { Lack } from '../properties/prerequisites.ts';
 import { type RowKind, rowDefinitions, rowKinds } from '../properties/rowKinds.ts';
-import { isBaseSuite, subjectDefinitions } from '../properties/subjects.ts';
+import { subjectDefinitions } from '../properties/subjects.ts';
 
 /** What gives a running cluster a capability, besides a program for a fault. */
 const means: Readonly<Partial<Record<Capability, string>>> = {
@@ -59,7 +59,7 @@ function placesOf(kinds: readonly RowKind[]): string {
 }
 
 function subjectsToChoose(result: CampaignResult): readonly string[] {
-  const passed = subjectResults(result).filter(({ subject, verdict }) => verdict === 'pass' && !isBaseSuite(subject));
+  const passed = subjectResults(result).filter(({ verdict }) => verdict === 'pass');
   return passed.length === 0
     ? []
     : [`to certify what the target has, use --suite ${passed.map(({ subject }) => subject).join()}`];

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import { profiles } from '../../model/profile.ts';
-import { properties } from '../../properties/catalog.ts';
+import { properties, propertiesOf } from '../../properties/catalog.ts';
 import { idsWithPrerequisites } from '../../properties/prerequisites.ts';
-import { subjectNames, suites } from '../../properties/questions/index.ts';
+import { type Suite, subjectNames, suites } from '../../properties/questions/index.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
 import { type Gathered, nothingGathered, resultOf } from './result.ts';
 import { sumOf, tallyOf } from './tally.ts';
@@ -51,4 +51,20 @@ test('subjects and prerequisites name properties that exist, and a main promise 
     const musts = properties.filter((each) => each.level === 'must' && isInSuites(each, [subject])).map(({ id }) => id);
     expect(musts).toEqual(expect.arrayContaining([...subjectDefinitions[subject].main]));
   }
+});
+
+test('balancing by itself excuses what a target lacks, but no main promise and no short run', () => {
+  const all = propertiesOf(['balancing']);
+  const adapter = { target: 'mine', capabilities: new Set(allCapabilities.filter((each) => each !== 'laws')) };
+  const verdictOf = (chosen: readonly Suite[], idle = '', seen: Partial<Gathered> = {}, own = all) =>
+    resultOf(
+      { adapter, profile: profiles['documented-3.4'], suites: chosen, properties: own, seed: 1, runs: 1 },
+      { ...nothingGathered(), exercised: new Map(own.map(({ id }) => [id, Number(id !== idle)])), ...seen },
+    ).verdict;
+  expect(verdictOf(['balancing'])).toBe('conforms');
+  expect(verdictOf(['balancing', 'replication'])).toBe('unknown');
+  expect(verdictOf(['balancing'], 'LB-18')).toBe('unknown');
+  expect(verdictOf(['balancing'], 'LB-10', { unshown: ['moves'], commands: 10_000 })).toBe('unknown');
+  const handPicked = all.filter(({ id }) => id === 'LB-1' || id === 'LB-8');
+  expect(verdictOf(['balancing'], '', {}, handPicked)).toBe('unknown');
 });

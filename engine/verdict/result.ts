@@ -1,7 +1,7 @@
 import { holdsIn } from '../../model/editions.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
-import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
+import { isSafety, missingFor, type Property } from '../../properties/questions/index.ts';
 import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
@@ -152,7 +152,7 @@ function propertyResult(
       ? {}
       : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
     ...(open === undefined || judged.verdict === 'fail'
-      ? { ...judged, ...standingOf(options, gathered, property, judged.verdict) }
+      ? { ...judged, ...standingOf(options, gathered, property, judged) }
       : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(notes.length === 0 ? {} : { notes }),
@@ -161,15 +161,16 @@ function propertyResult(
 
 /** What a subject makes of a property that was not checked. */
 function standingOf(
-  { suites }: Campaign,
+  { suites, properties }: Campaign,
   { interrupted }: Gathered,
   property: Property,
-  verdict: Verdict,
+  { verdict, unable, unshown }: Judged,
 ): Pick<PropertyResult, 'isMain' | 'tolerated'> {
-  const demand = demandOn(property, suites);
+  const demand = demandOn(property, suites, properties);
   if (demand === 'main') return { isMain: true };
   const isOpen = verdict === 'unknown' || verdict === 'vacuous';
-  return demand === 'optional' && isOpen && interrupted === undefined ? { tolerated: true } : {};
+  const isExcused = demand === 'optional' || (demand === 'if possible' && (unable ?? unshown) !== undefined);
+  return isExcused && isOpen && interrupted === undefined ? { tolerated: true } : {};
 }
 
 function mostFrequentFirst({ skipped }: Gathered, id: string): readonly (readonly [reason: string, times: number])[] {
