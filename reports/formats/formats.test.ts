@@ -2,6 +2,8 @@ import { createRequire } from 'node:module';
 import { Ajv } from 'ajv';
 import { beforeAll, expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
+import { propertiesOf } from '../../properties/catalog.ts';
+import { type Suite, suites } from '../../properties/questions/index.ts';
 import type { Findings } from '../findings.ts';
 import { reportPage } from '../html/page.ts';
 import { hostile, told } from '../testing/planted.ts';
@@ -38,7 +40,9 @@ test('SARIF passes the schema of OASIS, with clauses as rules', { tags: 'long' }
   } = createRequire(import.meta.url)('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json');
   const log = JSON.parse(sarifJson(findings, '.', '1.0.0'));
   expect(errorsOf(schema, log)).toBeNull();
-  const [{ results, tool }] = log.runs;
+  const [{ results, tool, properties }] = log.runs;
+  expect(properties.summary).toHaveLength(5);
+  expect(properties.subjects).toContainEqual(expect.objectContaining({ verdict: 'fail' }));
   expect(findings.stories[0]?.counterexample.clauses).toContain(tool.driver.rules[results[0].ruleIndex].id);
   const counterexamples = findings.result.counterexamples.map((each) => ({ ...each, tolerated: true as const }));
   const known = JSON.parse(sarifJson(told({ ...findings.result, counterexamples }), '.', '1.0.0'));
@@ -75,6 +79,12 @@ test('a table named <script> is text in page and summary', () => {
   expect(jobSummary(findings)).not.toMatch(/<script|<img/);
 });
 
-test('the badge tells the verdict', () => {
-  expect(badgeSvg(findings.result)).toContain('<title>tabletproof documented-3.4: violates</title>');
+test('the badge tells the verdict, and the subjects of a run that was not about all', () => {
+  const badgeOf = (chosen: readonly Suite[]): string =>
+    badgeSvg({
+      ...findings.result,
+      properties: propertiesOf(chosen).map((each) => ({ ...each, verdict: 'fail', exercised: 1 })),
+    });
+  expect(badgeOf(suites)).toContain('<title>tabletproof documented-3.4: violates</title>');
+  expect(badgeOf(['quorum'])).toContain('<title>tabletproof documented-3.4, quorum: violates</title>');
 });

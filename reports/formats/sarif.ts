@@ -1,12 +1,14 @@
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } from 'node-sarif-builder';
+import { subjectResults } from '../../engine/index.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { checkOf } from '../../properties/incidents.ts';
 import type { FiledStory, Findings } from '../findings.ts';
 import { type Citation, citationsOf } from '../story/citations.ts';
 import { headingOf } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
+import { subjectLines } from '../subjects.ts';
 import { plain } from '../text.ts';
 import { fromRoot, locationOf } from './location.ts';
 
@@ -28,6 +30,8 @@ export function sarifJson(findings: Findings, root: string, version: string): st
       ...(known.length === 0 ? {} : { toolExecutionNotifications: known.map(notificationOf) }),
     },
   ];
+  // Not in `automationDetails`: GitHub's uploader gives a run its category only where that is absent.
+  run.run.properties = { summary: subjectLines(findings.result), subjects: subjectResults(findings.result) };
   // A finding may rest on a clause that is not its property's.
   const cited = stories.flatMap(({ citations }) => citations.map(({ clause }) => clause));
   for (const citation of citationsOf([...new Set([...properties.flatMap(({ clauses }) => clauses), ...cited])].sort()))
