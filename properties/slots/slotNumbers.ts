@@ -25,13 +25,14 @@ const ofSteps = { ...described, form: 'step', of: 'all' } as const;
 /** Properties of how many slots there are (R29, R30; clones.md#slots, clones.md#disks-that-come-back). */
 export const slotNumberProperties: readonly Property[] = [
   {
-    ...ofSteps,
+    ...described,
     id: 'SL-5',
     title: 'an attempt to schedule a task that fails leaves every slot as it was',
     clauses: ['R29'],
     basis: implied('Resource control', 'only clones take slots, and a task that could not be scheduled is none'),
     occasions: ['stallClones'],
-    judge: judgeFailedAttempts,
+    form: 'eventually',
+    start: watchFailedAttempts,
   },
   {
     ...described,
@@ -83,18 +84,39 @@ function usedSlots(step: Step, path: SlotsRow): number {
   return Slots.takersOf(path, step.after.running, step).length;
 }
 
-function judgeFailedAttempts(step: Step, say: Say): void {
-  if (!step.after.pending.some((task) => wasPutBack(step, task))) return;
-  for (const path of step.after.slots) {
-    say.exercised();
-    const used = usedSlots(step, path);
-    if (path.AvailSlots < path.TotalSlots - used)
-      about(say, path).violated(
-        Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : 'slot lost in an attempt',
-        `${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${used} clones, after a task could not be scheduled`,
-        Slots.factsOf(step, path),
-      );
-  }
+/** A slot that went missing as a clone ended may have been kept by that clone, which is for SL-2 and SL-4 to say. */
+function watchFailedAttempts(): Watcher {
+  const keptByClones = new Map<string, number>();
+  return (step, say) => {
+    const { slots, ended, pending } = step.after;
+    for (const path of ended.length + keptByClones.size > 0 ? slots : []) {
+      const missing = path.TotalSlots - usedSlots(step, path) - path.AvailSlots;
+      const name = Slots.pathName(path);
+      if (missing <= 0) keptByClones.delete(name);
+      else
+        keptByClones.set(
+          name,
+          Math.min(missing, (keptByClones.get(name) ?? 0) + Slots.takersOf(path, ended, step).length),
+        );
+    }
+    if (pending.some((task) => wasPutBack(step, task)))
+      for (const path of slots) judgeFailedAttempt(step, say, path, keptByClones);
+  };
+}
+
+function judgeFailedAttempt(step: Step, say: Say, path: SlotsRow, keptByClones: ReadonlyMap<string, number>): void {
+  const used = usedSlots(step, path);
+  const missing = path.TotalSlots - used - path.AvailSlots;
+  const isByMoves = missing > 0 && Slots.areTakenByMoves(step, path, used);
+  if (missing > 0 && !isByMoves && missing === keptByClones.get(Slots.pathName(path)))
+    return void say.skipped?.('a clone that has ended may have kept the slot');
+  say.exercised();
+  if (missing > 0)
+    about(say, path).violated(
+      isByMoves ? Slots.takenByMoves : 'slot lost in an attempt',
+      `${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${used} clones, after a task could not be scheduled`,
+      Slots.factsOf(step, path),
+    );
 }
 
 /** A program need not count its attempts. Then a task that has waited through a round of the scheduler shows one. */

@@ -78,7 +78,7 @@ describe('conformance()', () => {
   test('fails for what a planted fault breaks, with a trace and a fixture that can be replayed', async () => {
     const failed = testsOf('faulty', 'failed');
     // Whether SL-9 sees the lost slot as well depends on what is drawn.
-    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['SL-5', 'nothing']);
+    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['nothing']);
     expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('SL-4: ');
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
