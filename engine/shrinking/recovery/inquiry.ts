@@ -1,5 +1,5 @@
 import type { Profile } from '../../../model/profile.ts';
-import type { Command, Scenario } from '../../../model/scenario.ts';
+import type { Command, CommandKind, Scenario } from '../../../model/scenario.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 
 /** Something that is still wrong when the faults have long ended. */
@@ -20,6 +20,8 @@ export type Tell = (symptoms: readonly Symptom[]) => void;
 
 /** How one kind of cluster is given the chance to recover, and is then examined. */
 export interface Inquiry {
+  /** The kinds of commands among its loads and reads. */
+  readonly questions: readonly CommandKind[];
   /** How long a correct system needs to recover. */
   recoveryMs(profile: Profile): number;
   /** Ends whatever the scenario may have left in force. A command that finds nothing to end is refused, which does no harm. */

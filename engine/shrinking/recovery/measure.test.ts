@@ -8,6 +8,9 @@ import { crash, createTable, fault, load, replicaOn, replicate, wait } from '../
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { properties } from '../../../properties/catalog.ts';
+import { newJudge } from '../../running/checker/judge.ts';
+import { runSync } from '../../running/execute.ts';
 import { measureHarm } from './measure.ts';
 
 const profile = profiles['documented-3.4'];
@@ -111,4 +114,22 @@ test('nothing is claimed of a target whose time passes by itself', async () => {
   const reference = memoryAdapter(profile);
   const capabilities = new Set([...reference.capabilities].filter((each) => each !== 'virtualTime'));
   expect(await measureHarm({ ...reference, capabilities }, underFaults, profile)).toBeUndefined();
+});
+
+test('a target whose replicas cannot be read may be stuck, but is not said to have healed', async () => {
+  const levelOf = async (name: string) => {
+    const faulty = memoryAdapter(profile, mutantNamed(name));
+    const capabilities = new Set([...faulty.capabilities].filter((each) => each !== 'readReplica'));
+    return (await measureHarm({ ...faulty, capabilities }, caseOf(name), profile))?.level;
+  };
+  expect([await levelOf('lagging-replica-read'), await levelOf('slot-kept-on-timeout')]).toEqual([undefined, 'stuck']);
+});
+
+test.each([
+  ['failed-load-published-in-part', 'stuck'],
+  ['lagging-replica-read', 'healed'],
+])('by whether its property still fails, %s is %s', async (name, level) => {
+  const [faulty, judge] = [memoryAdapter(profile, mutantNamed(name)), newJudge(properties, profile)];
+  runSync(faulty, caseOf(name), judge);
+  expect((await measureHarm(faulty, caseOf(name), profile, judge.failures[0]))?.level).toBe(level);
 });

@@ -5,8 +5,9 @@ import { wait } from '../../../model/commands/script.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
+import { properties } from '../../../properties/catalog.ts';
 import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
-import { type Judge, newJudge } from '../../running/checker/judge.ts';
+import { type Failure, type Judge, newJudge } from '../../running/checker/judge.ts';
 import { interruption, runAsync, runSync } from '../../running/execute.ts';
 import { type Counterexample, type Finding, harmLevels, type LastingHarm } from '../../running/findings.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
@@ -28,7 +29,7 @@ const JOINING_MS = 15_000;
 interface Continued {
   readonly scenario: Scenario;
   readonly waited: number;
-  /** An incident that must have stopped by that wait. */
+  /** An incident or failure that must have stopped by that wait. */
   readonly incident?: Finding | undefined;
 }
 
@@ -47,11 +48,25 @@ export async function measureHarm(
 ): Promise<LastingHarm | undefined> {
   if (!adapter.capabilities.has('virtualTime') || !adapter.capabilities.has('advance')) return undefined;
   const check = finding && checkOf(finding);
-  if (check === undefined) return harmOfRecovery(adapter, scenario, profile);
+  // The scenarios of a stepped frontend have pauses, under which most properties do not hold.
+  if (check === undefined && adapter.stepping !== undefined) return harmOfRecovery(adapter, scenario, profile);
+  if (check === undefined) return harmOfFailure(adapter, scenario, profile, finding);
   if (check === 'deadlock' || check === 'leak') return harmOfBlockage(adapter, scenario);
   return isAboutReplay(check)
     ? harmOfRestart(adapter, scenario, profile, check)
     : harmOfRecovery(adapter, scenario, profile, finding);
+}
+
+/** A target that cannot be asked every question is not known to have healed. */
+async function harmOfFailure(
+  adapter: Adapter,
+  scenario: Scenario,
+  profile: Profile,
+  finding: Finding | undefined,
+): Promise<LastingHarm | undefined> {
+  const harm = await harmOfRecovery(adapter, scenario, profile, finding);
+  const wasAskedAll = inquiryInto(scenario).questions.every((kind) => adapter.capabilities.has(kind));
+  return wasAskedAll || harm?.level !== 'healed' ? harm : undefined;
 }
 
 /** A usual run frees such locks to save the process, and would show a recovery that no cluster has. */
@@ -190,12 +205,19 @@ async function symptomsOf(
   const examiner = inquiryInto(scenario).examiner(waited, scenario.commands.length - 1, (told) => {
     symptoms = hasMaterializedView(scenario) ? told.filter(({ restsOnReplicaReads }) => !restsOnReplicaReads) : told;
   });
-  const judge = unperturbed(newJudge([examiner, ...(incident === undefined ? [] : incidentProperties)], profile));
+  const broken = properties.filter(({ id }) => id === incident?.property);
+  const late: string[] = [];
+  const hear = ({ property, kind, index }: Failure): void => {
+    if (index >= waited && kind === incident?.kind && property === broken[0]?.id)
+      late.push(`it still happens (${kind})`);
+  };
+  const watched = incident === undefined ? [] : [...broken, ...incidentProperties];
+  const judge = unperturbed(newJudge([examiner, ...watched], profile, { hear }));
   const interrupted = await interruption(async () =>
     adapter.mode === 'sync' ? runSync(adapter, scenario, judge) : runAsync(adapter, scenario, judge),
   );
   if (interrupted !== undefined) return undefined;
-  const [text] = recurrences(judge, incident, waited);
+  const [text] = [...recurrences(judge, incident, waited), ...late];
   return text === undefined ? symptoms : [{ key: 'incident', text }, ...(symptoms ?? [])];
 }
 

@@ -7,6 +7,7 @@ import { namesIn, Owed, type OwedRows } from './owed.ts';
 
 /** The inquiry into a cluster with shared data. */
 export const sharedDataInquiry: Inquiry = {
+  questions: ['writeTable', 'readTable'],
   recoveryMs: ({ snapshotIntervalMs }) => 3 * snapshotIntervalMs,
   endsOfFaults: () => [heal, restartFrontend, { do: 'holdPublish', on: false }],
   loads: (scenario, label) => tablesOf(scenario).map((table) => write(label(), table)),

@@ -8,6 +8,7 @@ import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
 
 /** The inquiry into a cluster that keeps replicated tablets. */
 export const tabletInquiry: Inquiry = {
+  questions: ['load', 'query', 'readReplica'],
   recoveryMs: (profile) => settleMs(profile, profile.cloneTimeoutMinMs),
   endsOfFaults: ({ commands }) => [
     heal,
