@@ -153,6 +153,13 @@ export const schedulingMutants: readonly Mutant[] = [
     rules: withFault({ versionAfterClone: (copied, visible) => Math.max(copied, visible) }),
   },
   {
+    name: 'clone-stops-one-version-short',
+    clauses: ['R10', 'R11'],
+    expected: ['CL-6'],
+    story: 'A clone is taken as finished, and leaves its replica one version behind its source.',
+    rules: withFault({ versionAfterClone: (copied) => copied - 1 }),
+  },
+  {
     name: 'failed-attempt-keeps-slot',
     clauses: ['R29'],
     expected: ['SL-5', 'SL-2'],
