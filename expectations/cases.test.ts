@@ -203,10 +203,11 @@ describe('drawn scenarios', { tags: 'long' }, () => {
   });
 
   test('pass on sound systems', () => {
-    const variants = soundVariants.filter(({ clauses }) => clauses.some((id) => id.startsWith('R')));
-    const failed = cases.filter(
-      (each, nth) => (isWhole || nth % 4 === 0) && !passes(variedAdapter(profile, variants.slice(nth, nth + 1)), each),
-    );
+    const systemFor = (each: Case, nth: number): SyncAdapter => {
+      const variants = soundVariants.filter(({ clauses }) => clauses.some((id) => id[0] === each.clauses[0]?.[0]));
+      return variedAdapter(profile, variants.slice(nth % variants.length).slice(0, 1));
+    };
+    const failed = cases.filter((each, nth) => (isWhole || nth % 4 === 0) && !passes(systemFor(each, nth), each));
     expect(failed).toEqual([]);
   });
 
@@ -214,12 +215,16 @@ describe('drawn scenarios', { tags: 'long' }, () => {
     ['lagging-replica-read', 'a query lacks a load that was acknowledged'],
     ['failed-load-published-in-part', 'a query shows a load that has failed or is still open'],
     ['leaving-backend-never-emptied', 'a tablet was not repaired'],
+    ['one-job-and-no-more', 'no new snapshot was finished'],
+    ['old-snapshots-never-removed', 'files of a replaced snapshot stay'],
+    ['stale-image-uploaded', 'an image is not that of the listed FE_JOURNAL_ID'],
     ['more-than-n-is-healthy', 'a tablet keeps a replica too many'],
     ['new-copy-removed-after-move', 'a move has lost its new copy and kept the old one'],
   ])('find %s: %s', ([name = '', wrong]) => {
     const faulty = memoryAdapter(profile, mutantNamed(name));
     const finds = (each: Case): boolean =>
       'scenario' in each &&
+      each.never?.some((rule) => rule.wrong === wrong) === true &&
       !passes(faulty, { ...each, never: each.never?.filter((rule) => rule.wrong === wrong) ?? [] });
     expect(cases.some(finds)).toBe(true);
   });

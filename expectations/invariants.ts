@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { plainDisk } from '../model/plainCluster.ts';
 import type { Command, Scenario } from '../model/scenario.ts';
+import { snapshotParts } from '../model/snapshot/commands.ts';
 import type { Match, Pattern } from './expectation.ts';
-import { restingAt } from './rest.ts';
+import { restingAt, snapshotRestIn } from './rest.ts';
 
 /** Rows that no sound system shows after any command, wherever it has put its replicas and however quick it is. */
 export interface Invariant {
@@ -145,6 +146,7 @@ const ofTaskRows: readonly Rule[] = [
   ...['pending', 'clones'].map(
     (view): Rule => ['SQL-24', 'a task was visited before it was made', view, { Create: { above: 'LstVisit' } }],
   ),
+  ['SQL-24', 'an idle scheduler visits no waiting task', 'pending', { Type: 'REPAIR', unvisitedMs: { min: 600_000 } }],
   ['SQL-24', 'a task was scheduled after its last visit', 'clones', { LstSched: { above: 'LstVisit' } }],
   ...['LstSched', 'LstVisit', 'VisibleVer'].map(
     (column): Rule => ['SQL-24', `a running task has no ${column}`, 'running', { [column]: { not: { min: 0 } } }],
@@ -295,6 +297,9 @@ const replacesJobs = anyOf('restore', 'damageSnapshot', 'copyVolume', 'createVol
 const givesUp = (command: Command): boolean => command.do === 'disableSnapshots' || replacesJobs(command);
 const done = ['FINISHED', 'EXPIRED', 'DELETED'];
 
+/** Only the files of StarRocks' own layout are named after journal ids. Their order is open. */
+const usualLayout: Match = snapshotParts.map((_, nth) => ({ with: { [`${nth}.path`]: 'VERSION' } }));
+
 const ofJobs: readonly Rule[] = [
   [
     'SJ-1',
@@ -356,7 +361,35 @@ const ofJobs: readonly Rule[] = [
     },
     (command) => givesUp(command) || anyOf('failStore', 'breakStore', 'crashFrontend', 'changeLeader')(command),
   ],
+  ...Object.entries({ feJournalId: 'FE_JOURNAL_ID', starmgrJournalId: 'STARMGR_JOURNAL_ID' }).map(
+    ([id, column]): Rule => [
+      'SP-3',
+      `an image is not that of the listed ${column}`,
+      'jobs',
+      { newest: true, 'folder.files': usualLayout, [`folder.${id}`]: { unlike: `snapshot.${column}` } },
+      givesUp,
+    ],
+  ),
   ['SJ-10', 'a snapshot was given up without a successor', 'jobs', { 'was.newest': true, finishedJobs: 0 }, givesUp],
+];
+
+const hasFiles: Pattern = { STATE: done, 'folder.isIntact': [true, false] };
+const isOld: Pattern = { CREATED_TIME: { below: 'step.sinceMs' } };
+
+/** These hold after some intervals without faults, whatever came before. */
+const ofRestWhileOn: readonly Rule[] = [
+  ['SN-1', 'no new snapshot was finished', 'jobs', { restMs: { min: 4_000_000 } }],
+  ['SN-6', 'the newest snapshot is not listed', 'jobs', { newest: true, listed: false }],
+  ['SP-3', 'the newest snapshot is not whole', 'jobs', { newest: true, 'folder.isIntact': { not: true } }],
+  ['SP-7', 'files of a replaced snapshot stay', 'jobs', { ...isOld, ...hasFiles }],
+  ['SN-4', 'a replaced snapshot stays listed', 'jobs', { ...isOld, listed: true }],
+];
+
+/** These hold long after OFF. */
+const ofRestWhileOff: readonly Rule[] = [
+  ['SN-8', 'files of a snapshot stay after OFF', 'jobs', hasFiles],
+  ['SN-8', 'a snapshot stays listed after OFF', 'jobs', { listed: true }],
+  ['SN-11', 'a job has begun while OFF', 'jobs', { CREATED_TIME: { above: 'step.sinceMs' } }],
 ];
 
 /** The invariants of a scenario, each for as long as nothing happens there that might excuse a system. */
@@ -368,12 +401,13 @@ export function invariantsOf(scenario: Scenario): readonly Invariant[] {
     const until = commands.findIndex((command) => endsAt?.(command, scenario));
     return until === 0 ? [] : [{ wrong, view, where, property, ...(until < 0 ? {} : { until }) }];
   });
-  const from = topology.sharedData === undefined ? restingAt(scenario) : undefined;
-  if (from === undefined) return lasting;
-  return [
-    ...lasting,
-    ...ofRest
+  const after = (from: number | undefined, resting: readonly Rule[]): readonly Invariant[] =>
+    resting
       .filter(([, , , , endsAt]) => !commands.some((command) => endsAt?.(command, scenario)))
-      .map(([property, wrong, view, where]) => ({ wrong, view, where, property, from, until: from + 1 })),
-  ];
+      .flatMap(([property, wrong, view, where]) =>
+        from === undefined ? [] : [{ wrong, view, where, property, from, until: from + 1 }],
+      );
+  if (topology.sharedData === undefined) return [...lasting, ...after(restingAt(scenario), ofRest)];
+  const waits = snapshotRestIn(scenario);
+  return [...lasting, ...after(waits?.on, ofRestWhileOn), ...after(waits?.off, ofRestWhileOff)];
 }

@@ -95,12 +95,23 @@ function tabletViews(shown: WireObservation, before: Linked, sinceMs: number): L
   const removed = (before.replicas ?? [])
     .filter((was) => !replicas.some(({ ReplicaId }) => ReplicaId === was.ReplicaId))
     .map((was) => ({ ...was, tablet: tabletWith(was.TabletId), backend: backendWith(was.BackendId) }));
-  const [pending, running, history] = [shown.pending.map(linked), shown.running.map(linked), shown.history.map(linked)];
+  const [running, history] = [shown.running.map(linked), shown.history.map(linked)];
+  const pending = shown.pending.map((task) => ({ ...linked(task), unvisitedMs: unvisitedMs(task, shown, sinceMs) }));
   return {
     ...{ backends, tablets, replicas, removed, pending, running, history, clones: [...running, ...history] },
     slots: remembering(slotRows(shown), before.slots, 'BeId', 'PathHash'),
     statistics: statisticRows(shown, replicas, sinceMs),
   };
+}
+
+/** How long a task has waited within this command while nothing ran, if no waiting task was ever visited. */
+function unvisitedMs(
+  { Create }: WireTask,
+  { pending, running, history, nowMs }: WireObservation,
+  sinceMs: number,
+): number {
+  if (running.length > 0 || pending.some(({ LstVisit }) => LstVisit !== null)) return 0;
+  return nowMs - Math.max(sinceMs, Create ?? 0, ...history.map(({ Finished }) => Finished ?? 0));
 }
 
 /** Whether a backend would take a replica in any system. */
@@ -175,6 +186,7 @@ function sharedDataViews({ sharedData, nowMs }: Exclude<WireShown, WireObservati
   const rows = jobs.map((row) => ({
     ...row,
     folder: bucket.folders.find(({ name, files }) => name === row.SNAPSHOT_NAME && files.length > 0),
+    snapshot: snapshots.find(({ SNAPSHOT_NAME }) => SNAPSHOT_NAME === row.SNAPSHOT_NAME),
     listed: snapshots.some(({ SNAPSHOT_NAME }) => SNAPSHOT_NAME === row.SNAPSHOT_NAME),
     newest: row.STATE === 'FINISHED' && finished.every((other) => (other.CREATED_TIME ?? 0) <= (row.CREATED_TIME ?? 0)),
     finishedJobs: finished.length,

@@ -1,7 +1,22 @@
+import { isDeepStrictEqual } from 'node:util';
+import { heal, snapshotsOff, snapshotsOn } from '../model/commands/script.ts';
 import type { Command, Scenario } from '../model/scenario.ts';
 
 /** Twice the time that the judge gives repairs. */
 const REST_SECONDS = 900;
+
+/** More than three default intervals: time for a new snapshot, and for deletions that are only tried again with the next ones. */
+const someIntervals: Command = { do: 'advance', seconds: 6_000 };
+
+/** By its first wait any system has replaced all snapshots that it had, and by its second it has deleted the new ones. */
+export const snapshotRest: readonly Command[] = [heal, snapshotsOn, someIntervals, snapshotsOff, someIntervals];
+
+/** The places of those two waits, if a scenario ends so. */
+export function snapshotRestIn({ commands }: Scenario): { readonly on: number; readonly off: number } | undefined {
+  const start = commands.length - snapshotRest.length;
+  if (!isDeepStrictEqual(commands.slice(start), snapshotRest)) return undefined;
+  return { on: start + snapshotRest.indexOf(someIntervals), off: commands.length - 1 };
+}
 
 /** No repair waits for these settings. */
 const harmless = /slot_num_per_path$|disable_balance$|max_balancing_tablets$|high_water$/;

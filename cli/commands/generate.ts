@@ -135,8 +135,9 @@ function isOfBaseSuite({ scenario, properties }: Fixture, chosen: readonly Suite
   return bases.some((each) => each === scenario.suite) || propertiesOf(bases).some(({ id }) => properties.includes(id));
 }
 
-/** A random scenario is about repairs, whose slots it watches too. */
+/** A random scenario is about retention, or about repairs, whose slots it watches too. */
 function isAboutSubjects(fixture: Fixture, chosen: readonly Suite[]): boolean {
+  if (isDrawn(fixture) && fixture.scenario.topology.sharedData !== undefined) return chosen.includes('retention');
   if (isDrawn(fixture)) return chosen.includes('clones') || chosen.includes('slots');
   const { properties, clauses } = fixture;
   if (properties.length > 0) return propertiesOf(chosen).some(({ id }) => properties.includes(id));

@@ -185,8 +185,9 @@ func linkedJobs(shared, before object, now float64) object {
 	jobs := extended(shared["jobs"], func(job object) object {
 		later := object{"CREATED_TIME": object{"not": object{"max": num(job["CREATED_TIME"])}}}
 		return object{"finishedJobs": float64(len(finished)), "restMs": now - last, "newest": job["STATE"] == "FINISHED" && count(finished, later) == 0,
-			"folder": find(cell(shared, "bucket.folders"), object{"name": job["SNAPSHOT_NAME"], "files.0.bytes": object{"min": 0.0}}),
-			"listed": count(shared["snapshots"], object{"SNAPSHOT_NAME": job["SNAPSHOT_NAME"]}) > 0}
+			"folder":   find(cell(shared, "bucket.folders"), object{"name": job["SNAPSHOT_NAME"], "files.0.bytes": object{"min": 0.0}}),
+			"snapshot": find(shared["snapshots"], object{"SNAPSHOT_NAME": job["SNAPSHOT_NAME"]}),
+			"listed":   count(shared["snapshots"], object{"SNAPSHOT_NAME": job["SNAPSHOT_NAME"]}) > 0}
 	})
 	return object{"jobs": remembering(jobs, before["jobs"], "JOB_ID")}
 }
@@ -251,8 +252,21 @@ func linked(seen, before object, since float64) object {
 	})
 	running, history := extended(seen["running"], task), extended(seen["history"], task)
 	return object{"backends": backends, "tablets": tablets, "replicas": replicas, "removed": removed,
-		"pending": extended(seen["pending"], task), "running": running, "history": history, "clones": append(slices.Clone(running), history...),
+		"pending": extended(waiting(seen, since), task), "running": running, "history": history, "clones": append(slices.Clone(running), history...),
 		"slots": remembering(slots, before["slots"], "BeId", "PathHash"), "statistics": statistics(seen, replicas, since)}
+}
+
+// waiting adds to each pending task how long it has waited while nothing ran, if none of them was ever visited.
+func waiting(seen object, since float64) []any {
+	for _, task := range list(seen["history"]) {
+		since = max(since, num(obj(task)["Finished"]))
+	}
+	if len(list(seen["running"])) > 0 || count(seen["pending"], object{"LstVisit": object{"min": 0.0}}) > 0 {
+		since = num(seen["nowMs"])
+	}
+	return extended(seen["pending"], func(row object) object {
+		return object{"unvisitedMs": num(seen["nowMs"]) - max(since, num(row["Create"]))}
+	})
 }
 
 func statistics(seen object, replicas []any, since float64) []any {

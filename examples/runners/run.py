@@ -94,6 +94,7 @@ def linked_jobs(shared, before, now):
         {
             **job,
             "folder": find(folders, name=job["SNAPSHOT_NAME"]),
+            "snapshot": find(shared["snapshots"], SNAPSHOT_NAME=job["SNAPSHOT_NAME"]),
             "listed": find(shared["snapshots"], SNAPSHOT_NAME=job["SNAPSHOT_NAME"]) is not None,
             "newest": job["STATE"] == "FINISHED" and (job["CREATED_TIME"] or 0) == max(finished),
             "finishedJobs": len(finished),
@@ -170,6 +171,9 @@ def linked(seen, before, since):
         return {**row, "restMs": rest, "replicas": held, "coefficients": row["CapCoeff"] + row["ReplCoeff"], "offCurve": row["CapCoeff"] - curve}
 
     tasks = {name: [task(row) for row in seen[name]] for name in ("pending", "running", "history")}
+    is_busy = seen["running"] or any(each["LstVisit"] is not None for each in seen["pending"])
+    idle_since = now if is_busy else max([since] + [each["Finished"] or 0 for each in seen["history"]])
+    tasks["pending"] = [{**row, "unvisitedMs": now - max(idle_since, row["Create"] or 0)} for row in tasks["pending"]]
     gone = [was for was in before.get("replicas", []) if find(replicas, ReplicaId=was["ReplicaId"]) is None]
     return {
         **{"backends": backends, "tablets": tablets, "replicas": replicas, **tasks, "clones": tasks["running"] + tasks["history"]},

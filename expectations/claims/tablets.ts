@@ -75,7 +75,7 @@ function backendClaims({ past, sight }: Moment): Claim[] {
 
 /** A backend has got some replicas. That is read off the load statistics, without which the judge demands no balancing either. */
 function shareClaims(sight: Sight, BeId: string): Claim[] {
-  const each = { ReplicaNum: { min: 1 } };
+  const each = { ReplicaNum: { min: 1 }, Capacity: { min: 1 } };
   return ['load.HDD', 'load.SSD']
     .filter((view) => rowsWhere(sight, view, { BeId, ...each }).length > 0)
     .map((view) => [{ view, where: { BeId }, each, clauses: ['R23'] }]);
