@@ -131,5 +131,6 @@ test.each([
 ])('by whether its property still fails, %s is %s', async (name, level) => {
   const [faulty, judge] = [memoryAdapter(profile, mutantNamed(name)), newJudge(properties, profile)];
   runSync(faulty, caseOf(name), judge);
-  expect((await measureHarm(faulty, caseOf(name), profile, judge.failures[0]))?.level).toBe(level);
+  const failure = judge.failures.find(({ property }) => property === mutantNamed(name)?.expected[0]);
+  expect((await measureHarm(faulty, caseOf(name), profile, failure))?.level).toBe(level);
 });

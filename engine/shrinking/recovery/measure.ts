@@ -7,6 +7,7 @@ import type { Command, Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
+import { basisOf } from '../../../properties/questions/index.ts';
 import { type Failure, type Judge, newJudge } from '../../running/checker/judge.ts';
 import { interruption, runAsync, runSync } from '../../running/execute.ts';
 import { type Counterexample, type Finding, harmLevels, type LastingHarm } from '../../running/findings.ts';
@@ -208,8 +209,8 @@ async function symptomsOf(
   const broken = properties.filter(({ id }) => id === incident?.property);
   const late: string[] = [];
   const hear = ({ property, kind, index }: Failure): void => {
-    if (index >= waited && kind === incident?.kind && property === broken[0]?.id)
-      late.push(`it still happens (${kind})`);
+    const isAgain = broken.some((each) => each.id === property && basisOf(each, kind)?.is !== 'convention');
+    if (index >= waited && isAgain) late.push(`${property} still fails (${kind})`);
   };
   const watched = incident === undefined ? [] : [...broken, ...incidentProperties];
   const judge = unperturbed(newJudge([examiner, ...watched], profile, { hear }));
