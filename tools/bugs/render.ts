@@ -41,7 +41,7 @@ const limits = `## Limits
 - Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](failures.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
-- Two further bugs have no fixture: a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
+- Three further bugs have no fixture: a real backend [can crash when a clone is dropped](../../examples/reproduced/backend-crashes-when-a-clone-is-dropped.bug-report.md), a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found`, by harm. */
 export function renderBugs(): string {
