@@ -23,7 +23,7 @@ import { openLiveSession } from './opening.ts';
 import { newOpenSessions, type OpenSessions } from './openSessions.ts';
 import { isSimulated, type Owner } from './owner.ts';
 import { type Presence, showPresence } from './presence.ts';
-import { refusalOf, singleUseRefusalOf } from './refusals.ts';
+import { lastingRefusalOf, singleUseRefusalOf } from './refusals.ts';
 import { expectNoSnapshots } from './sharedData/ownCatalog.ts';
 import { canSeeRecycleBin } from './sharedData/recycleBin.ts';
 import { openLiveSharedSession } from './sharedData/session.ts';
@@ -229,7 +229,7 @@ function adapterOn(
     ...(site.owner && { sharesFaults: true }),
     ...(isSimulated(site.owner) ? { takesAnyTopology: true } : { unsharedKinds: ['failWrites'] }),
     capabilities,
-    refusalOf: site.isSingleUse === true ? singleUseRefusalOf : refusalOf,
+    refusalOf: site.isSingleUse === true ? singleUseRefusalOf : lastingRefusalOf,
     open: async (wanted, commands, crowd) =>
       sessions.follow(
         wanted.sharedData === undefined

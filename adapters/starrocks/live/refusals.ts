@@ -22,11 +22,15 @@ export function refusalOf(command: Command): string | undefined {
       return impossible === undefined ? undefined : notDone(impossible);
     }
     default:
-      if (command.do === 'unmodelled' && !isUndoableAction(command)) return notDone(command.action);
       return 'table' in command && command.table?.includes('.')
         ? `names ${command.table}, but on a running system only tables of its own database may be touched`
         : undefined;
   }
+}
+
+/** The same for a cluster that outlives the scenario. The simulation, which also asks {@link refusalOf}, takes every action. */
+export function lastingRefusalOf(command: Command): string | undefined {
+  return command.do === 'unmodelled' && !isUndoableAction(command) ? notDone(command.action) : refusalOf(command);
 }
 
 /** The same for a cluster that was started for this scenario alone. */

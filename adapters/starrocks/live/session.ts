@@ -18,7 +18,7 @@ import { type OwnedCommands, ownedCommandsOn } from './ownedCommands.ts';
 import { isSimulated } from './owner.ts';
 import type { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
-import { expectHarmless, singleUseRefusalOf } from './refusals.ts';
+import { expectHarmless, lastingRefusalOf, singleUseRefusalOf } from './refusals.ts';
 import type { Site } from './site.ts';
 import { SteadyLooks } from './steadyLooks.ts';
 import { isAtRest, isBad, isSkewed, replicasIn, withoutHopeless } from './stillness.ts';
@@ -121,7 +121,11 @@ export class LiveSession implements AsyncSession {
   }
 
   async apply(command: Command, _choices: readonly number[]): Promise<Outcome> {
-    expectHarmless(command, this.#site.capabilities, this.#site.isSingleUse === true ? singleUseRefusalOf : undefined);
+    expectHarmless(
+      command,
+      this.#site.capabilities,
+      this.#site.isSingleUse === true ? singleUseRefusalOf : lastingRefusalOf,
+    );
     const outcome = await this.#carryOut(command);
     // A backend that has come back by itself meanwhile may have had a part in the outcome.
     await this.#confirmFaults(command);
