@@ -5,6 +5,7 @@ import type { StoredBug } from '../../engine/index.ts';
 import { expectOldBugFolder, readOldBugs } from '../../reports/oldBugs/folder.ts';
 import { deterministicTarget, fitsThread } from '../comparing/builds.ts';
 import { type OpenBuild, openInThread } from '../comparing/threadedBuild.ts';
+import { tuneForShortRun } from '../compiling.ts';
 import type { Io } from '../context.ts';
 import type { CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
@@ -80,6 +81,7 @@ export async function openWithBaseline(
   };
   try {
     const [target, baseline] = await Promise.all(opening);
+    if (target.adapter.stepping !== undefined) tuneForShortRun();
     pinTo(cores.slice(0, 1));
     return { ...joined(target, baseline, base), close };
   } catch (error) {
