@@ -27,11 +27,10 @@ export const exits = {
 } as const;
 
 /** The exit code of a verdict about a target. */
-export function exitOf(verdict: Verdict | 'conforms' | 'no worse' | 'violates'): number {
+export function exitOf(verdict: Verdict | 'conforms' | 'violates'): number {
   switch (verdict) {
     case 'pass':
     case 'conforms':
-    case 'no worse':
       return exits.conforms;
     case 'fail':
     case 'violates':

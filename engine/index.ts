@@ -134,4 +134,4 @@ export type {
   Tally,
 } from './verdict/types.ts';
 export { oldBugStatuses } from './verdict/types.ts';
-export { isPassing, isUnfinished, situationsLacking } from './verdict/verdict.ts';
+export { isUnfinished, situationsLacking } from './verdict/verdict.ts';

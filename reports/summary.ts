@@ -6,10 +6,16 @@ import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
 import { version } from './version.ts';
 
-const besideBaseline: Partial<Record<CampaignResult['verdict'], string>> = {
-  'no worse': 'no worse than the baseline',
+const besideBaseline = {
+  conforms: 'no worse than the baseline',
   violates: 'worse than the baseline',
+  unknown: 'unknown',
 };
+
+/** The verdict in words. A target that shares its bugs with a baseline is never said to conform. */
+export function verdictText({ verdict, baseline }: Pick<CampaignResult, 'verdict' | 'baseline'>): string {
+  return baseline === undefined ? verdict : besideBaseline[verdict];
+}
 
 /**
  * The verdict and what it rests on in one sentence, for example `conforms: 40 pass, 1 vacuous` or
@@ -19,7 +25,7 @@ export function verdictLine(
   result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations' | 'setAside' | 'baseline'>,
 ): string {
   const { verdict, properties, deviations } = result;
-  if (result.baseline !== undefined) return `${besideBaseline[verdict] ?? verdict}: ${tally(properties)}`;
+  if (result.baseline !== undefined) return `${verdictText(result)}: ${tally(properties)}`;
   const seen = (deviations?.known ?? []).filter((known) => known.seen).length;
   const notes = properties.flatMap((each) => each.notes ?? []).length;
   const unconfirmed = unconfirmedIn(result).length;

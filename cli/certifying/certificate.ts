@@ -50,9 +50,7 @@ export interface Printing extends Verbosity {
 export function certificateText(findings: Findings, printing: Printing): string {
   const { result } = findings;
   const { colors, verbose, quiet } = printing;
-  const paint = { conforms: colors.green, 'no worse': colors.green, violates: colors.red, unknown: colors.yellow }[
-    result.verdict
-  ];
+  const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[result.verdict];
   if (quiet && !verbose)
     return inert(paint(colors.bold(plain(`${verdictLine(result)} on ${targetText(result.target)}`))));
   const notes = [

@@ -8,8 +8,8 @@ import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
 export interface CampaignResult {
-  /** With a baseline, and only then, `no worse` takes the place of `conforms`. */
-  readonly verdict: 'conforms' | 'no worse' | 'violates' | 'unknown';
+  /** With a `baseline`, `conforms` only means that the target is no worse than that. */
+  readonly verdict: 'conforms' | 'violates' | 'unknown';
   readonly target: string;
   readonly profile: string;
   readonly seed: number;

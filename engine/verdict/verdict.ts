@@ -21,8 +21,7 @@ export function overallVerdict(result: Grounds): CampaignResult['verdict'] {
     ({ verdict }) => verdict === 'pass' || (isCompared && verdict === 'fail'),
   );
   const isOutdated = deviations !== undefined && deviations.outdated.length > 0;
-  if (isOpen || !hasPassed || isOutdated || isUnfinished(result)) return 'unknown';
-  return result.baseline === undefined ? 'conforms' : 'no worse';
+  return isOpen || !hasPassed || isOutdated || isUnfinished(result) ? 'unknown' : 'conforms';
 }
 
 /** Whether a campaign has left work undone that a certificate needs, whatever its properties say. */
@@ -38,9 +37,4 @@ export function situationsLacking(situations: readonly SituationResult[] = []): 
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const missed = situations.filter((each) => each.missed).length;
   return Math.max(0, Math.ceil(LEAST_SHARE * (reached + missed)) - reached);
-}
-
-/** Whether the verdict lets a gate pass. */
-export function isPassing({ verdict }: Pick<CampaignResult, 'verdict'>): boolean {
-  return verdict === 'conforms' || verdict === 'no worse';
 }

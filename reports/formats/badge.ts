@@ -2,7 +2,7 @@ import { makeBadge } from 'badge-maker';
 import { type CampaignResult, subjectResults } from '../../engine/index.ts';
 import { verdictLine } from '../summary.ts';
 
-const colors = { conforms: 'brightgreen', 'no worse': 'green', violates: 'red', unknown: 'yellow' } as const;
+const colors = { conforms: 'brightgreen', violates: 'red', unknown: 'yellow' } as const;
 
 /** `badge.svg`: the verdict, with the number of known deviations. It names its subjects unless the run was about all. */
 export function badgeSvg(result: CampaignResult): string {

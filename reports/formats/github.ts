@@ -1,4 +1,3 @@
-import { isPassing } from '../../engine/index.ts';
 import { extentLines } from '../extent.ts';
 import { type Findings, newCauses } from '../findings.ts';
 import { HOW_TO_REPLAY } from '../namedTarget.ts';
@@ -25,7 +24,7 @@ export interface JobReport {
 export function annotations(findings: Findings, root: string): readonly string[] {
   const { result } = findings;
   const causes = newCauses(findings).slice(0, MOST_CAUSES);
-  if (causes.length === 0 && !isPassing(result)) {
+  if (causes.length === 0 && result.verdict !== 'conforms') {
     return [
       annotation(
         'error',

@@ -11,7 +11,7 @@ import { type Cause, causeHeading, causeText } from '../story/causes.ts';
 import { harmNote } from '../story/harm.ts';
 import { headingOf } from '../story/markdown.ts';
 import { lengthOf } from '../story/story.ts';
-import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
+import { issueLine, scopeLine, verdictLine, verdictText, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { anchorOf, findingBody } from './finding.ts';
 import { type Content, html, type Markup } from './markup.ts';
@@ -30,7 +30,7 @@ import { styleSheet } from './styleSheet.ts';
 const OPEN = 10;
 const UNPACKED = 25;
 
-const verdictTones = { conforms: 'good', 'no worse': 'good', violates: 'bad', unknown: 'warn' } as const;
+const verdictTones = { conforms: 'good', violates: 'bad', unknown: 'warn' } as const;
 
 /** One file that loads nothing, and runs no script but its own. */
 export function pageOf(title: string, body: Markup): string {
@@ -48,7 +48,7 @@ export function reportPage(findings: Findings): string {
   const { result } = findings;
   const oldBugs = oldBugSections(result).map(({ title, lines }) => listOverview(title, lines));
   return pageOf(
-    `${result.verdict}: ${plain(result.target)}`,
+    `${verdictText(result)}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${subjectOverview(result)}${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${clauseOverview(findings)}

@@ -259,8 +259,8 @@ const report = described(
     kind: exactly('tabletproof-report'),
     version: exactly(1),
     verdict: described(
-      "With a baseline, 'no worse' takes the place of 'conforms'.",
-      oneOf(['conforms', 'no worse', 'violates', 'unknown']),
+      "With a baseline, 'conforms' only means that the target is no worse than that.",
+      oneOf(['conforms', 'violates', 'unknown']),
     ),
     complete: described('False while the run goes on, and for ever when it was killed.', flag),
     target: described('The checked system, without secrets.', text(2_048)),
