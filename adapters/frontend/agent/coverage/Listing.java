@@ -83,7 +83,8 @@ final class Listing {
 
     private void add(String path, Opener opener) throws IOException {
         if (Hooks.isOwn(path) && path.endsWith(SUFFIX)) {
-            checksums.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), stamp == null ? 0 : checksumOf(opener));
+            String type = path.substring(0, path.length() - SUFFIX.length());
+            checksums.putIfAbsent(type, stamp == null ? 0 : checksumOf(opener));
         }
     }
 
