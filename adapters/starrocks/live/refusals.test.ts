@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../../model/scenario.ts';
-import { expectHarmless, lastingRefusalOf } from './refusals.ts';
+import { expectHarmless, lastingRefusalOf, refusalOf } from './refusals.ts';
 
 test.each<[Command, string]>([
   [{ do: 'createObject', object: { kind: 'user', name: 'u1' } }, 'holds createObject of a user'],
