@@ -41,7 +41,7 @@ describe('the report of a faulty system', () => {
     }
   });
 
-  test('holds a fixture, a narrated trace, SQL and its target', async () => {
+  test('holds a fixture, a narrated trace, SQL and its target', { tags: 'long' }, async () => {
     const files = reportFiles(await judged(broken), true);
     const path = [...files.keys()].find((name) => name.endsWith('fixture.json'))?.replace('fixture.json', '') ?? '';
     expect(files.get(`${path}trace.md`)).toMatch(/^1\. create table t\d \(.*\d replica/m);

@@ -13,7 +13,9 @@ const at = (...parts: string[]): string => join(root, ...parts);
 const search = ['--suite', 'replication', '--property', 'DU-1', '--runs', '20', '--length', '60', '--shrink', '60'];
 const certify = (...more: string[]) => tabletproof(['certify', ...search, '--out', at('report'), ...more]);
 
-test('an old bug is stored, goes with its fix, and is new when it returns after a release', async () => {
+test('an old bug is stored, goes with its fix, and is new when it returns after a release', {
+  tags: 'long',
+}, async () => {
   const night = (target: string, baseline: string, ...more: string[]) =>
     certify('--target', target, '--baseline', baseline, '--old-bugs', at('old'), ...more);
 

@@ -45,7 +45,7 @@ describe('a change', () => {
     expect([await replay(file, FASTER), await replay(file, 'memory')]).toEqual([1, 0]);
   });
 
-  test('is accepted by a file, also as Windows saves it', async () => {
+  test('is accepted by a file, also as Windows saves it', { tags: 'long' }, async () => {
     writeFileSync(at('accepted.yaml'), `\ufeff${read('report/accept.yaml').replaceAll('\n', '\r\n')}`, 'utf16le');
     expect(await compare('memory', FASTER, ...search, '--accept', at('accepted.yaml'))).toMatchObject({ code: 0 });
   });

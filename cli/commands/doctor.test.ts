@@ -4,7 +4,7 @@ import { tabletproof } from '../testing/judging.ts';
 
 const doctor = (...args: readonly string[]) => tabletproof(['doctor', ...args], { TABLETPROOF_MYSQL_PASSWORD: 'hush' });
 
-test('the reference can do everything that it declares', async () => {
+test('the reference can do everything that it declares', { tags: 'long' }, async () => {
   const { code, out, err } = await doctor();
   expect(out).toMatch(/^result {2}check +found\nok {6}connection +memory, checked against documented-3\.4\n/);
   expect(out).toMatch(/\nok +crashBackend +works\n/);

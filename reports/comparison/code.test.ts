@@ -57,7 +57,9 @@ test('"no change" says which changed lines have not run, also against a recorded
   }
 });
 
-test('a deleted guard that never struck is named, although all changed lines of the target ran', async () => {
+test('a deleted guard that never struck is named, although all changed lines of the target ran', {
+  tags: 'long',
+}, async () => {
   const guarded = build(codeOf(1, 2, 3, 4, 5));
   const { methods } = codeOf(1, 5);
   const bare = methods.map((method) => ({ ...method, lines: method.lines.map((line) => ({ ...line, branches: [] })) }));
@@ -68,7 +70,7 @@ test('a deleted guard that never struck is named, although all changed lines of 
   expect(scopeLines(result)).toContain('A.run: old line 2 ran with a branch untaken; old lines 3-4 never ran');
 });
 
-test('what runs only at the start is named apart', async () => {
+test('what runs only at the start is named apart', { tags: 'long' }, async () => {
   const result = await compareBuilds({
     base: build(codeOf(1, 2, 3)),
     target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
