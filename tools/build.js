@@ -119,7 +119,9 @@ function fingerprint() {
 function filesIn(place) {
   if (/\.ts$/.test(place)) return [place];
   return readdirSync(join(root, place), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(?:ts|json|java|groovy)$|seedCorpus\.json\.gz$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name))
+    .filter(
+      (name) => /\.(?:ts|json|java|groovy)$|seedCorpus\.json\.gz$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name),
+    )
     .map((name) => join(place, name))
     .sort();
 }
