@@ -10,7 +10,7 @@ function source(path: string): string {
 }
 
 const tests = (name: string): string[] => [
-  `{model,properties,engine,adapters,fixtures,expectations,recordings,reports,operators,cli,bench,tools}/**/${name}`,
+  `{model,properties,engine,adapters,fixtures,reports,operators,cli,bench,tools}/**/${name}`,
 ];
 
 /** A long file that began last would leave the other cores idle until it ends. */

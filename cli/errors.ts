@@ -1,6 +1,6 @@
 import { TargetError } from '../adapters/adapter.ts';
 import { DataError, MissingInputError, OutputError } from '../fixtures/errors.ts';
-import { InvalidRecordingError } from '../recordings/vectors/errors.ts';
+import { InvalidRecordingError } from '../reports/recordings/vectors/errors.ts';
 import { exits } from './exits.ts';
 
 /** The command line asks for something that does not exist or makes no sense. The message names what is allowed. */

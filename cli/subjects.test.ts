@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { type Case, passes } from '../expectations/cases.ts';
 import fixture from '../fixtures/schemas/fixture.schema.json' with { type: 'json' };
 import scenario from '../fixtures/schemas/scenario.schema.json' with { type: 'json' };
 import { profiles } from '../model/profile.ts';
 import { referenceRules } from '../model/replication/rules.ts';
 import { subjectNames } from '../properties/questions/index.ts';
+import { type Case, passes } from '../reports/expectations/cases.ts';
 import { certify, tabletproof } from './testing/judging.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -1,11 +1,11 @@
 import { releaseOf } from '../adapters/starrocks/live/profileInForce.ts';
+import { startFrontend } from '../cli/startFrontend.ts';
 import { newJudge, runAsync } from '../engine/index.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
-import { startFrontend } from '../frontend.ts';
 import { profiles } from '../model/profile.ts';
 import { incidentProperties } from '../properties/incidents.ts';
-import { recordedAdapter } from '../recordings/runs/record.ts';
+import { recordedAdapter } from '../reports/recordings/runs/record.ts';
 import { version } from '../reports/version.ts';
 
 /*

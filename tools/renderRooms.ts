@@ -7,8 +7,6 @@ const rooms = [
   'properties',
   'engine',
   'fixtures',
-  'expectations',
-  'recordings',
   'reports',
   'operators',
   'cli',
@@ -58,14 +56,20 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ban('mutants are run, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
   ],
   [['fixtures/**']],
-  [['expectations/**']],
-  [['recordings/**', 'fixtures/**/*.test.ts']],
-  [['reports/**']],
+  [['reports/**', 'fixtures/**/*.test.ts']],
   [
     ['operators/**'],
     ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
   ],
-  [['cli/**', 'index.ts', 'frontend.ts', 'adapters/frontend/**/*.long.test.ts', 'operators/**/*.test.ts']],
+  [
+    [
+      'cli/**',
+      'index.ts',
+      'fixtures/deviations/*.long.test.ts',
+      'adapters/frontend/**/*.long.test.ts',
+      'operators/**/*.test.ts',
+    ],
+  ],
   [['bench/**']],
   [['tools/**']],
 ];

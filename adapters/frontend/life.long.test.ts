@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { startFrontend } from '../../frontend.ts';
+import { startFrontend } from '../../cli/startFrontend.ts';
 
 let root: string;
 beforeEach(() => {

@@ -181,8 +181,8 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
     // Loaded late, because sessions need the SQL parser, whose hundreds of modules would slow every start.
     judge: async (options) =>
       recording.form === 'campaign'
-        ? (await import('../../recordings/runs/judge.ts')).judgeRecording(recording, options)
-        : (await import('../../recordings/sessions/judgeSession.ts')).judgeSession(recording, options),
+        ? (await import('../../reports/recordings/runs/judge.ts')).judgeRecording(recording, options)
+        : (await import('../../reports/recordings/sessions/judgeSession.ts')).judgeSession(recording, options),
   };
 }
 

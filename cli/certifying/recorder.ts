@@ -8,9 +8,9 @@ import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/fil
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
 import type { Profile } from '../../model/profile.ts';
 import { sameElements } from '../../model/util/lists.ts';
-import { recordedAdapter } from '../../recordings/runs/record.ts';
-import { currentSender } from '../../recordings/runs/sender.ts';
 import { recordingName } from '../../reports/folder.ts';
+import { recordedAdapter } from '../../reports/recordings/runs/record.ts';
+import { currentSender } from '../../reports/recordings/runs/sender.ts';
 import type { Redact } from '../../reports/text.ts';
 import { version } from '../../reports/version.ts';
 

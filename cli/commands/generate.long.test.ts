@@ -6,13 +6,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
-import { passes, withExpected } from '../../expectations/cases.ts';
-import { drawnExercises } from '../../expectations/exercises/drawn.ts';
-import { invariantsOf } from '../../expectations/invariants.ts';
-import { indexFile, indexText } from '../../expectations/pack.ts';
-import { caseText } from '../../expectations/text.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { profiles } from '../../model/profile.ts';
+import { passes, withExpected } from '../../reports/expectations/cases.ts';
+import { drawnExercises } from '../../reports/expectations/exercises/drawn.ts';
+import { invariantsOf } from '../../reports/expectations/invariants.ts';
+import { indexFile, indexText } from '../../reports/expectations/pack.ts';
+import { caseText } from '../../reports/expectations/text.ts';
 import { builtReference } from '../targets/testing/builtReference.ts';
 import { tabletproof } from '../testing/judging.ts';
 

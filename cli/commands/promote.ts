@@ -1,8 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
-import { withExpected } from '../../expectations/cases.ts';
-import { caseText } from '../../expectations/text.ts';
 import { profileNameOf } from '../../fixtures/documents.ts';
 import { MissingInputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
@@ -13,6 +11,8 @@ import { didYouMean } from '../../model/util/closest.ts';
 import { defaultComparisonFolder } from '../../reports/comparison/folder.ts';
 import { needsSteppedFrontend } from '../../reports/counterexample.ts';
 import { findingFolders } from '../../reports/earlier.ts';
+import { withExpected } from '../../reports/expectations/cases.ts';
+import { caseText } from '../../reports/expectations/text.ts';
 import { outcomesIn, targetIn } from '../../reports/kept.ts';
 import { type NamedTarget, needsPermission } from '../../reports/namedTarget.ts';
 import { PERMISSION_VARIABLE, regressionTest } from '../../reports/regression.ts';

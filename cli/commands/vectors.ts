@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { checkVectors, type VectorsReport } from '../../recordings/vectors/checkVectors.ts';
-import { decisionsOf } from '../../recordings/vectors/decisions.ts';
+import { checkVectors, type VectorsReport } from '../../reports/recordings/vectors/checkVectors.ts';
+import { decisionsOf } from '../../reports/recordings/vectors/decisions.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';

@@ -8,7 +8,7 @@ import { readFixture } from '../../fixtures/read.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { allProperties } from '../../properties/catalog.ts';
 import { missingFor } from '../../properties/questions/index.ts';
-import { replayingAdapter } from '../../recordings/runs/adapter.ts';
+import { replayingAdapter } from '../../reports/recordings/runs/adapter.ts';
 import { bugScriptOf } from '../../reports/staged/script.ts';
 
 const root = join(import.meta.dirname, '../..');

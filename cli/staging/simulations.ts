@@ -1,4 +1,4 @@
-import type { FrontendAdapter, FrontendOptions } from '../../frontend.ts';
+import type { FrontendAdapter, FrontendOptions } from '../startFrontend.ts';
 
 /** The simulations of one command. Starting one takes longer than a rehearsal, so the fixtures share them. */
 export class Simulations {
@@ -9,7 +9,7 @@ export class Simulations {
     folder: string,
     options: Pick<FrontendOptions, 'release' | 'profile' | 'hasDefaultTimings'>,
   ): Promise<FrontendAdapter> {
-    const { startFrontend } = await import('../../frontend.ts');
+    const { startFrontend } = await import('../startFrontend.ts');
     const key = JSON.stringify([folder, options]);
     const simulation =
       this.#started.get(key) ??

@@ -5,7 +5,6 @@ import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/launching/
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import { profileOfRelease, releaseOf, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
-import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../frontend.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
@@ -14,6 +13,7 @@ import { unknownName } from '../names.ts';
 import { progressLine, silent } from '../progress.ts';
 import { secretsOf, targetBucketOptions } from '../s3Access.ts';
 import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
+import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../startFrontend.ts';
 import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
@@ -180,7 +180,7 @@ async function started(
     ...(logFolder === undefined ? {} : { logFolder }),
     ...(onAnswer === undefined ? {} : { onAnswer }),
   };
-  const { startFrontend } = await import('../../frontend.ts');
+  const { startFrontend } = await import('../startFrontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
     `checking the frontend of StarRocks ${versionText(adapter.version, own.release)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit simulates its ${hasSharedData ? 'compute nodes' : 'backends'}`,

@@ -16,8 +16,8 @@ export const recordingTargets: TargetKind = {
       name: text,
       open: async (profile, { isProfileGiven }) => {
         const { readRecording } = await import('../../operators/pasted/recording.ts');
-        const { replayingAdapter } = await import('../../recordings/runs/adapter.ts');
-        const { silentAdapter } = await import('../../recordings/sessions/judgeSession.ts');
+        const { replayingAdapter } = await import('../../reports/recordings/runs/adapter.ts');
+        const { silentAdapter } = await import('../../reports/recordings/sessions/judgeSession.ts');
         const recording = readRecording(path);
         const adapter = recording.form === 'campaign' ? replayingAdapter(recording) : silentAdapter(recording);
         // Naming the profile of the run again, as a list of deviations does, keeps the numbers that the cluster had in force.

@@ -1,5 +1,5 @@
-import { type Case, withExpected } from '../../expectations/cases.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
+import { type Case, withExpected } from '../../reports/expectations/cases.ts';
 import { profileValue } from '../values.ts';
 
 /** Finds the expected results of one fixture in this thread, by the profile that it names. */

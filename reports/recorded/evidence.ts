@@ -16,7 +16,7 @@ import type { RecordedCampaign } from '../../fixtures/runs/read.ts';
 import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
 import type { Property } from '../../properties/questions/index.ts';
-import { replayingAdapter, scenarioOf } from '../../recordings/runs/adapter.ts';
+import { replayingAdapter, scenarioOf } from '../recordings/runs/adapter.ts';
 import { type Session, sessionsIn } from './sessions.ts';
 
 /** A result whose findings are told by the recording. */

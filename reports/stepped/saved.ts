@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Counterexample } from '../../engine/index.ts';
-import { caseText } from '../../expectations/text.ts';
 import { caseOf, type Judged } from '../counterexample.ts';
+import { caseText } from '../expectations/text.ts';
 import { slug } from '../report.ts';
 import { storyOf } from '../story/story.ts';
 import { plain } from '../text.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
-import { type Case, passes } from '../../expectations/cases.ts';
-import { indexFile } from '../../expectations/pack.ts';
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
 import { properties } from '../../properties/catalog.ts';
+import { type Case, passes } from '../../reports/expectations/cases.ts';
+import { indexFile } from '../../reports/expectations/pack.ts';
 import { adapterOf, type Baseline } from './trial.ts';
 
 /** A case of a pack, with the sites whose mutants could make a difference there. */

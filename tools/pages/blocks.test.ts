@@ -56,7 +56,7 @@ test('code compiles', { tags: 'long' }, () => {
   const doors = {
     '': 'index.ts',
     '/server': 'adapters/server/serve.ts',
-    '/frontend': 'frontend.ts',
+    '/frontend': 'cli/startFrontend.ts',
     '/starrocks': 'adapters/starrocks/adapter.ts',
   };
   const paths = Object.entries({ ...doors, '/vitest': 'reports/vitest/conformance.ts' });

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { startFrontend } from '../../cli/startFrontend.ts';
 import { measureHarm } from '../../engine/index.ts';
 import { knownBugs } from '../../fixtures/bugs.ts';
 import { readFixture } from '../../fixtures/read.ts';
-import { startFrontend } from '../../frontend.ts';
 import { profiles } from '../../model/profile.ts';
 import { needsDefaultTimings } from '../../reports/counterexample.ts';
 

@@ -1,7 +1,4 @@
 import { lawNames } from '../../adapters/adapter.ts';
-import type { QuestionCase, ScenarioCase } from '../../expectations/cases.ts';
-import type { Bounds, Expectation, Match } from '../../expectations/expectation.ts';
-import type { Invariant } from '../../expectations/invariants.ts';
 import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
 import {
   anything,
@@ -25,6 +22,9 @@ import {
   texts,
   words,
 } from '../../model/util/schema.ts';
+import type { QuestionCase, ScenarioCase } from '../../reports/expectations/cases.ts';
+import type { Bounds, Expectation, Match } from '../../reports/expectations/expectation.ts';
+import type { Invariant } from '../../reports/expectations/invariants.ts';
 import { schemaFile } from './file.ts';
 import { clause, property, scenario, schemaLink } from './words.ts';
 

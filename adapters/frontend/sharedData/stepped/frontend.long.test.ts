@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { startFrontend } from '../../../../frontend.ts';
+import { startFrontend } from '../../../../cli/startFrontend.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import type { AsyncAdapter } from '../../../adapter.ts';
 import { sharedDataAbilities } from './abilities.ts';
