@@ -48,7 +48,7 @@ const forbidden: readonly Planted[] = [
   ['reports/c.test.ts', '../engine/running/checker/judge.ts'],
   ['cli/commands/a.ts', '../../properties/restore/content.ts'],
   ['fixtures/a.ts', '../reports/report.ts'],
-  ['fixtures/b.ts', '../recordings/runs/judge.ts'],
+  ['fixtures/b.ts', '../reports/recordings/runs/judge.ts'],
   ['reports/recordings/vectors/a.ts', '../../../cli/program.ts'],
   ['reports/a.ts', '../cli/exits.ts'],
   ['reports/b.ts', 'tabletproof'],
