@@ -2,13 +2,13 @@ import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { type Sides, sidesOf } from './bases.ts';
-import { type ChangeCoverage, changeCoverageOf } from './changeCoverage.ts';
 import { changesOf } from './examining/causes.ts';
 import { Findings } from './examining/findings.ts';
-import { brokenLaws, lawSymptoms } from './laws.ts';
 import { holdingOf, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
+import { brokenLaws, lawSymptoms } from './results/laws.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
+import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 

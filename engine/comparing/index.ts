@@ -3,13 +3,13 @@
 export { Baseline } from './baseline/baseline.ts';
 export { type Replayed, type ReplayOrder, type ReplaysElsewhere, replayAsOrdered } from './baseline/replay.ts';
 export { recordBase } from './bases.ts';
-export { changeCoverageOf } from './changeCoverage.ts';
 export { compareBuilds } from './compare.ts';
 export { isAmong } from './examining/promises.ts';
 export { schedulesFor } from './examining/schedules.ts';
 export { acceptanceOf } from './results/acceptances.ts';
 export { mergedResults } from './results/merge.ts';
 export { verdictOf, withoutRealTime } from './results/verdict.ts';
+export { changeCoverageOf } from './scenarios/changeCoverage.ts';
 export { type ClusterKind, clustersFor } from './scenarios/clusters.ts';
 export { ANSWER } from './traces/answers.ts';
 export { Build } from './traces/build.ts';

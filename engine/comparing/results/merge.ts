@@ -1,5 +1,5 @@
 import { grouped } from '../../../model/util/lists.ts';
-import { codeChangeOf } from '../changeCoverage.ts';
+import { codeChangeOf } from '../scenarios/changeCoverage.ts';
 import { type CodeChange, type ComparisonResult, type MethodCoverage, severities } from '../types.ts';
 import { verdictOf } from './verdict.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
-import { codeChangeOf } from '../changeCoverage.ts';
 import { type ComparisonOptions, clustersFor, compareBuilds, mergedResults, withoutRealTime } from '../index.ts';
+import { codeChangeOf } from '../scenarios/changeCoverage.ts';
 
 const [sound, faulty] = [inspectedAdapter(() => []), inspectedAdapter(upon('createTable', nullPointer))];
 

@@ -1,8 +1,8 @@
-import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../adapters/adapter.ts';
-import type { Prefix } from '../scenarios/edits.ts';
-import type { Drawn, Guide } from './scenarios/draw.ts';
-import { Edits } from './scenarios/edits.ts';
-import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from './types.ts';
+import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
+import type { Prefix } from '../../scenarios/edits.ts';
+import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
+import type { Drawn, Guide } from './draw.ts';
+import { Edits } from './edits.ts';
 
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */
 export class ChangeCoverage implements Guide {

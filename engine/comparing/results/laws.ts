@@ -1,12 +1,12 @@
-import { TargetError } from '../../adapters/adapter.ts';
-import { essenceOf, type LawProperty } from '../../properties/questions/index.ts';
-import { lawsOf } from '../campaign/jobs.ts';
-import { type Counterexample, findingKey } from '../running/findings.ts';
-import { judgeLaw } from '../running/laws.ts';
-import { tolerate } from '../tolerating/tolerate.ts';
-import { isAmong } from './examining/promises.ts';
-import type { Build } from './traces/build.ts';
-import type { Both, Broken, Symptom } from './types.ts';
+import { TargetError } from '../../../adapters/adapter.ts';
+import { essenceOf, type LawProperty } from '../../../properties/questions/index.ts';
+import { lawsOf } from '../../campaign/jobs.ts';
+import { type Counterexample, findingKey } from '../../running/findings.ts';
+import { judgeLaw } from '../../running/laws.ts';
+import { tolerate } from '../../tolerating/tolerate.ts';
+import { isAmong } from '../examining/promises.ts';
+import type { Build } from '../traces/build.ts';
+import type { Both, Broken, Symptom } from '../types.ts';
 
 /** How often each law is asked. It depends on no option, so a recorded base was asked the same. */
 const QUESTIONS = 30;
