@@ -15,6 +15,11 @@ import { type ReportedSubject, reportedSubject, type ToleratedFailure, tolerated
 /** Longest message of a target that is kept, in UTF-16 units. */
 const MESSAGE_LENGTH = 20_000;
 
+const baselineVerdicts = { conforms: 'no worse', violates: 'worse', unknown: 'unknown' } as const;
+
+/** How a target compares with its baseline. */
+type BaselineVerdict = (typeof baselineVerdicts)[CampaignResult['verdict']];
+
 /** One counterexample as the report lists it. */
 export interface ReportedCounterexample extends Pick<Counterexample, 'stacks' | 'facts'> {
   readonly property: string;
@@ -55,10 +60,13 @@ export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'mes
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes.
  */
-export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log' | 'baseline'> {
+export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
+  /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see its own verdict. */
   readonly verdict: CampaignResult['verdict'];
+  /** Its verdict is absent in older files. */
+  readonly baseline?: NonNullable<CampaignResult['baseline']> & { readonly verdict?: BaselineVerdict };
   /** False while the run goes on, and for ever when it was killed. */
   readonly complete: boolean;
   readonly target: string;
@@ -94,13 +102,13 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOu
 export function reportOf(result: CampaignResult, complete: boolean): Report {
   const folders = foldersOf(result.counterexamples);
   const { verdict, target, profile, seed, runs, commands, interrupted, deviations } = result;
-  const { bailed, leftOut, remarks, log } = result;
+  const { bailed, leftOut, remarks, log, baseline } = result;
   const unconfirmed = unconfirmedIn(result).map(reportedUnconfirmed);
   const tolerated = toleratedIn(result);
   return {
     kind: 'tabletproof-report',
     version: 1,
-    verdict,
+    verdict: baseline !== undefined && verdict === 'conforms' ? 'unknown' : verdict,
     complete,
     target,
     profile,
@@ -123,7 +131,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(result.reach === undefined ? {} : { reach: result.reach }),
     ...(result.overlaps && { overlaps: result.overlaps }),
     ...(result.branches === undefined ? {} : { branches: result.branches }),
-    ...(result.baseline && { baseline: result.baseline }),
+    ...(baseline && { baseline: { verdict: baselineVerdicts[verdict], ...baseline } }),
     ...(result.list && { list: result.list }),
     ...(bailed === undefined ? {} : { bailed }),
     ...(leftOut === undefined ? {} : { leftOut }),

@@ -27,6 +27,10 @@ test('an old bug is stored, goes with its fix, and is new when it returns after 
     expect(text).toContain('Old bugs seen for the first time');
     expect(text).not.toContain('conforms');
   }
+  expect(JSON.parse(readFileSync(at('report/report.json'), 'utf8'))).toMatchObject({
+    verdict: 'unknown',
+    baseline: { verdict: 'no worse' },
+  });
   const entry = at('old', readdirSync(at('old'))[0] ?? '');
   expect((await tabletproof(['validate', join(entry, 'bug.json'), at('report/report.json')])).code).toBe(0);
   expect((await tabletproof(['replay', join(entry, 'fixture.json'), '--target', FAULTY])).code).toBe(1);

@@ -79,7 +79,7 @@ export async function publish(run: Finished, options: ReportingOptions, context:
   print(context, format, { ...report, counterexamples }, () =>
     certificateText(findings, { ...options, page, earlier: countEarlier(out), colors: colorsOf(context) }),
   );
-  return exitOf(report.verdict);
+  return exitOf(findings.result.verdict);
 }
 
 /** A disk that is full must not cost the findings: they are printed all the same. */

@@ -259,7 +259,7 @@ const report = described(
     kind: exactly('tabletproof-report'),
     version: exactly(1),
     verdict: described(
-      "With a baseline, 'conforms' only means that the target is no worse than that.",
+      "Never 'conforms' with a baseline: read baseline.verdict then.",
       oneOf(['conforms', 'violates', 'unknown']),
     ),
     complete: described('False while the run goes on, and for ever when it was killed.', flag),
@@ -299,6 +299,7 @@ const report = described(
     baseline: optional(
       'The build on which failures were replayed, and what became of the bugs in the folder of --old-bugs.',
       closed<NonNullable<Report['baseline']>>({
+        verdict: optional('The exit code is 0, 1 or 2, in this order.', oneOf(['no worse', 'worse', 'unknown'])),
         target: text(2_048),
         oldBugs: optional(listOf(closed<OldBugResult>({ ...oldBug, status: oneOf(oldBugStatuses) }), 10_000)),
       }),
