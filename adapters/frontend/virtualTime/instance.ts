@@ -86,7 +86,12 @@ export class Instance {
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
     const commands = session instanceof SteppedCluster ? new SharedDataSession(session) : session;
-    const apply = (command: Command) => replay.around(command, () => commands.apply(this.#known(command)));
+    let isCompared = reading === 'compared';
+    const apply = (command: Command) => {
+      // A pause that is still armed at the end would hold the statements of the comparison.
+      isCompared &&= command.do !== 'pause';
+      return replay.around(command, () => commands.apply(this.#known(command)));
+    };
     const audit: Inspector[] = session instanceof SteppedSession ? [async () => session.inspect()] : [];
     const inspectors = [...audit, (isLast: boolean) => replay.inspect(isLast)];
     const opened: AsyncSession = {
@@ -98,7 +103,7 @@ export class Instance {
       reschedule: async (schedule) => void (await this.leading.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
-        if (reading === 'compared' && !this.leading.simulation.notices.blocksViews) await session.expectSameBySql();
+        if (isCompared && !this.leading.simulation.notices.blocksViews) await session.expectSameBySql();
       },
       close: async () => this.#leader?.close(),
     };
