@@ -1,5 +1,5 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
-import type { MutantReport, Planting } from '../engine/selfCheck/mutation.ts';
+import type { MutantReport } from '../engine/selfCheck/mutation.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
 import { properties, propertiesOf } from '../properties/catalog.ts';
 import type { Suite } from '../properties/questions/index.ts';
@@ -7,7 +7,7 @@ import type { Io } from './context.ts';
 import { namedAmong } from './names.ts';
 import type { DrawOptions, ProfileOptions } from './options.ts';
 import { progressLine } from './progress.ts';
-import { plantAsOrdered } from './threads/mutantOrders.ts';
+import { type PlantOrder, plantAsOrdered } from './threads/mutantOrders.ts';
 import { type JobsOptions, mapInThreads, threadCount } from './threads/threads.ts';
 
 /**
@@ -38,7 +38,7 @@ function suitesOf({ expected }: Mutant): readonly Suite[] {
 export type PlantOptions = DrawOptions &
   ProfileOptions &
   JobsOptions &
-  Pick<Planting, 'stopsAtShortestKnown'> & { readonly shortest?: true };
+  Pick<PlantOrder, 'stopsAtShortestKnown' | 'withCorePromises'> & { readonly shortest?: true };
 
 /** States of a scope that a search for one shortest counterexample may visit: a few seconds. */
 const SHORTEST_STATES = 30_000;
@@ -48,7 +48,8 @@ const FAULTS_OF_A_THREAD = 10;
 
 /** Plants faults, each by itself, and shows how far that has come. */
 export async function plant(chosen: readonly Mutant[], options: PlantOptions, { stderr }: Io): Promise<MutantReport> {
-  const { profile, seed, runs, length, shrink: shrinkExecutions, stopsAtShortestKnown = false } = options;
+  const { profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const { stopsAtShortestKnown = false, withCorePromises = false } = options;
   const search = options.shortest === true ? { shortestStates: SHORTEST_STATES } : {};
   const suites = suitesFor(chosen, options.suite);
   const planting = { suites, profile, seed, runs, length, shrinkExecutions, shortestKnown: shortestInCorpus() };
@@ -56,7 +57,7 @@ export async function plant(chosen: readonly Mutant[], options: PlantOptions, { 
   const results = await mapInThreads(
     threadCount(options, chosen.length / FAULTS_OF_A_THREAD),
     ['plantAsOrdered', plantAsOrdered],
-    chosen.map(({ name }) => ({ ...planting, ...search, stopsAtShortestKnown, mutant: name })),
+    chosen.map(({ name }) => ({ ...planting, ...search, stopsAtShortestKnown, withCorePromises, mutant: name })),
     (done) => progress.show(`${done}/${chosen.length} mutants run`),
   ).finally(() => progress.clear());
   return { total: results.length, caught: results.filter(({ caught }) => caught).length, mutants: results };

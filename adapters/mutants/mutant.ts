@@ -12,6 +12,8 @@ export interface Mutant {
   readonly clauses: readonly string[];
   /** Ids of the properties of which at least one must fail. */
   readonly expected: readonly string[];
+  /** The id of a core promise that must fail too, in a search of its own. */
+  readonly corePromise?: string;
   /** What goes wrong, in one sentence, as it would be told of a real system. */
   readonly story: string;
   /** The profile in which it shows, when that is not every one. */

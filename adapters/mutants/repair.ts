@@ -157,6 +157,7 @@ export const repairMutants: readonly Mutant[] = [
     name: 'no-fallback-to-full-clone',
     clauses: ['R07', 'R08', 'R14'],
     expected: ['CL-5', 'SC-24'],
+    corePromise: 'CP-4',
     story: 'An incremental clone whose versions are gone is tried again for ever.',
     source: 'https://github.com/StarRocks/starrocks/issues/67419',
     rules: withFault({ asksForFullClone: () => false }),
@@ -208,6 +209,7 @@ export const repairMutants: readonly Mutant[] = [
     name: 'query-asks-for-next-version',
     clauses: ['R02', 'R12'],
     expected: ['DU-1'],
+    corePromise: 'CP-2',
     story: 'A query asks for the version after the visible one, which no replica has.',
     rules: withFault({
       isReadable: (replica, backendAlive, visible) => referenceRules.isReadable(replica, backendAlive, visible + 1),

@@ -48,6 +48,7 @@ export const restartMutants: readonly Mutant[] = [
     name: 'committed-load-lost-with-leader',
     clauses: ['R02', 'R22'],
     expected: ['WQ-16', 'WQ-21'],
+    corePromise: 'CP-3',
     story: 'The next leader never publishes what the one before it has committed.',
     rules: withFault({ changesWithLeader: () => ({ loads: [] }) }),
   },

@@ -141,6 +141,7 @@ export const schedulingMutants: readonly Mutant[] = [
     name: 'incremental-clone-brings-no-rows',
     clauses: ['R07', 'R10'],
     expected: ['CL-4', 'CL-3', 'CL-10'],
+    corePromise: 'CP-1',
     story: 'An incremental clone brings versions without their rows, a full one is right.',
     rules: withFault({ copiedLoads: (rowset, clone) => (clone === 'incremental' ? [] : rowset.loads) }),
   },

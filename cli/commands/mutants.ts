@@ -39,10 +39,10 @@ export function defineMutants(command: Command, context: Context): void {
 }
 
 function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, context: Context): void {
-  const listed = chosen.map(({ name, clauses, expected, story, source }) => ({
+  const listed = chosen.map(({ name, clauses, expected, corePromise, story, source }) => ({
     name,
     clauses,
-    expected,
+    expected: expected.concat(corePromise ?? []),
     story,
     source,
   }));
@@ -55,7 +55,11 @@ function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, cont
 }
 
 async function tellMutants(chosen: readonly Mutant[], options: MutantsOptions, context: Context): Promise<number> {
-  const report = await plant(chosen, { ...options, stopsAtShortestKnown: options.shortest !== true }, context);
+  const report = await plant(
+    chosen,
+    { ...options, withCorePromises: true, stopsAtShortestKnown: options.shortest !== true },
+    context,
+  );
   const document = { ...report, mutants: report.mutants.map(shown) };
   print(context, options.format, document, () => mutantsText(report));
   return report.mutants.every(isCaughtAsExpected) ? exits.conforms : exits.violates;
@@ -67,8 +71,8 @@ function shown({ counterexample: _counterexample, ...result }: MutantResult): Om
 }
 
 /** A fault that only some other property notices is not caught: the property that speaks for it has said nothing. */
-function isCaughtAsExpected({ expected, by }: MutantResult): boolean {
-  return expected.some((property) => by.includes(property));
+function isCaughtAsExpected({ caught, expected, by }: MutantResult): boolean {
+  return caught && expected.some((property) => by.includes(property));
 }
 
 function mutantsText(report: MutantReport): string {

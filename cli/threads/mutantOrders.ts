@@ -1,5 +1,6 @@
 import { mutants } from '../../adapters/mutants/catalog.ts';
 import { soundVariants } from '../../adapters/variants/catalog.ts';
+import { withCorePromise } from '../../engine/selfCheck/corePromise.ts';
 import { type MutantResult, type Planting, runMutant } from '../../engine/selfCheck/mutation.ts';
 import { judgeGroup, type SoundnessResult, type Varying } from '../../engine/selfCheck/soundness.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
@@ -10,11 +11,20 @@ import { namedAmong } from '../names.ts';
 export interface PlantOrder extends Omit<Planting, 'properties'> {
   readonly mutant: string;
   readonly suites: readonly Suite[];
+  /** Whether the mutant's core promise must fail too. */
+  readonly withCorePromises?: boolean;
 }
 
 /** Plants a fault in this thread. */
-export function plantAsOrdered({ mutant, suites, ...planting }: PlantOrder): Promise<MutantResult> {
-  return runMutant({ ...planting, properties: propertiesOf(suites) }, namedAmong('mutant', mutant, mutants));
+export async function plantAsOrdered({
+  mutant: name,
+  suites,
+  withCorePromises,
+  ...planting
+}: PlantOrder): Promise<MutantResult> {
+  const mutant = namedAmong('mutant', name, mutants);
+  const result = await runMutant({ ...planting, properties: propertiesOf(suites) }, mutant);
+  return withCorePromises ? withCorePromise(planting, mutant, result) : result;
 }
 
 /** Sound variants to judge together, in values that can be handed to another thread. */
