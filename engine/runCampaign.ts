@@ -1,3 +1,5 @@
+import type { SyncAdapter } from '../adapters/adapter.ts';
+import { isCorePromise } from '../properties/incidents.ts';
 import { baseSuitesOf } from '../properties/subjects.ts';
 import { bailing, briefIfBailed, tellingAccusations } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';
@@ -10,6 +12,7 @@ import { confirmAfresh, withSteppedJobs } from './campaign/stepped.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './campaign/underway.ts';
 import { work } from './campaign/work.ts';
 import { Baseline } from './comparing/index.ts';
+import { AuditedSearch } from './realTime/auditedSearch.ts';
 import { LiveSearch } from './realTime/liveScenarios.ts';
 import { interruption } from './running/execute.ts';
 import { isInDoubt } from './running/findings.ts';
@@ -38,7 +41,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   // Where time passes by itself, each scenario depends on all before it, and so they are not cut into jobs.
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
   const live = { ...underway, options: { ...options, suites: baseSuitesOf(options.suites) } };
-  const search = reference !== undefined && jobs.count > jobs.laws ? new LiveSearch(live, reference) : undefined;
+  const search = reference !== undefined && jobs.count > jobs.laws ? searchInRealTime(live, reference) : undefined;
   // Without `bail` a finding does not end the search: what shrinking leaves of the time goes to more scenarios.
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
@@ -49,6 +52,11 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   await confirmAfresh(underway);
   await examineConfirmed(underway);
   return baseline?.resultOf(gathered) ?? resultOf(options, gathered, search?.account);
+}
+
+function searchInRealTime(underway: Underway, reference: SyncAdapter): LiveSearch | AuditedSearch {
+  const isAudited = underway.judged.some(({ check }) => isCorePromise(check));
+  return isAudited ? new AuditedSearch(underway) : new LiveSearch(underway, reference);
 }
 
 /** Repeats what is in doubt, and shrinks what counts. Shrinking meets further failures, which are followed up in their turn. */

@@ -74,5 +74,6 @@ export async function openTarget(
     }
     if (wishes.faults !== undefined) wishes.tell?.('--faults has no effect: this target can inject faults itself');
   }
+  if (target.recording !== undefined) return target;
   return { ...target, adapter: auditedFromOutside(target.adapter, profile, wishes.only) };
 }

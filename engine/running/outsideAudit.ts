@@ -1,11 +1,13 @@
-import type {
-  Adapter,
-  AsyncSession,
-  Capability,
-  Incident,
-  Inspection,
-  Observation,
-  SyncSession,
+import { setTimeout } from 'node:timers/promises';
+import {
+  type Adapter,
+  type AsyncSession,
+  type Capability,
+  carriesOut,
+  type Incident,
+  type Inspection,
+  type Observation,
+  type SyncSession,
 } from '../../adapters/adapter.ts';
 import { wait } from '../../model/commands/script.ts';
 import { eventOf } from '../../model/commands/unmodelled.ts';
@@ -22,7 +24,7 @@ import {
 } from '../../properties/core/index.ts';
 import { checkOf, isCorePromise } from '../../properties/incidents.ts';
 
-const needed: readonly Capability[] = ['createTable', 'load', 'query', 'readReplica', 'heal', 'advance', 'virtualTime'];
+const needed: readonly Capability[] = ['createTable', 'load', 'query', 'readReplica', 'heal', 'advance'];
 const kept: readonly Capability[] = [...survivableKinds, 'choices', 'virtualTime', 'exclusive'];
 
 const kinds: Record<ClientSymptom['kind'], string> = {
@@ -53,8 +55,11 @@ export function auditedFromOutside(adapter: Adapter, profile: Profile, asked: re
       if (command.do !== 'unmodelled') return adapter.refusalOf?.(command);
       return command.action === 'settle' ? undefined : `holds ${command.action}, which needs a stepped frontend`;
     },
-    open: async (topology) => {
-      const session = await adapter.open(topology);
+    open: async (topology, commands) => {
+      const session = await adapter.open(
+        topology,
+        commands?.filter((command) => carriesOut(adapter, command)),
+      );
       return new AuditedSession(session, await session.observe(), adapter, profile);
     },
     law: async (call) => adapter.law(call),
@@ -86,14 +91,22 @@ class AuditedSession implements AsyncSession, Client {
   }
 
   async play(command: Command, choices: readonly number[] = []): Promise<Outcome> {
+    if ('prepare' in this.#session) await this.#session.prepare(command);
     const [before, outcome] = [this.seen, await this.#session.apply(command, choices)];
     this.seen = await this.#session.observe();
     this.steps.push({ command, outcome, before, after: this.seen });
     return outcome;
   }
 
-  waitUntil(seconds: number): Promise<Outcome> {
-    return this.play(wait(1000 * seconds));
+  async waitUntil(seconds: number): Promise<Outcome> {
+    if (this.#adapter.capabilities.has('virtualTime')) return this.play(wait(1000 * seconds));
+    // A running cluster ends a wait at once if it looks at rest, although a timer may still start a repair.
+    await setTimeout(1000 * seconds);
+    return this.play(wait(0));
+  }
+
+  async confirm(findings: readonly string[]): Promise<void> {
+    if ('confirm' in this.#session) await this.#session.confirm(findings);
   }
 
   async observe(): Promise<Observation> {

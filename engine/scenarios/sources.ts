@@ -144,7 +144,7 @@ function ofComparison({ options, change }: Drawing): readonly Source[] {
 }
 
 /** The sources of a target whose time passes by itself. They share its time, not its runs, so `LiveSearch` gives them their turns. */
-export type RealTimeSource = 'script' | 'backlog' | 'chosen' | 'batch';
+export type RealTimeSource = 'script' | 'backlog' | 'chosen' | 'batch' | 'walk';
 
 /** A run, as its source counts it. */
 export interface Turn {

@@ -23,6 +23,7 @@ export function withTasksInHand(session: AsyncSession): AsyncSession {
     prepare: async (command) => session.prepare?.(command),
     apply: (command, choices) => session.apply(command, choices),
     confirm: async (findings) => session.confirm?.(findings),
+    ...(session.inspect && { inspect: session.inspect.bind(session) }),
     close: () => session.close(),
     observe: async () => {
       const seen = await session.observe();
