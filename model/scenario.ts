@@ -51,6 +51,8 @@ export interface CreateTable {
   readonly medium?: Medium;
   /** What the row of one load weighs in one tablet on the simulated disks; a kilobyte when absent. */
   readonly rowBytes?: number;
+  /** Only the first bucket of each partition has rows of `rowBytes`. The second has half that, the third a third, and so on. */
+  readonly isSkewed?: boolean;
 }
 
 export interface DropTable {

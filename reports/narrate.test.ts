@@ -17,7 +17,7 @@ describe('commands in words', () => {
         medium: 'SSD',
         rowBytes: 1024,
       },
-      'create table t1 (p1, p2; 3 replicas, 1 bucket, write quorum "ONE", SSD, 1024 bytes a row)',
+      'create table t1 (p1, p2; 3 replicas, 1 bucket, write quorum "ONE", SSD, 1 KiB a row)',
     ],
     [{ do: 'repairTable', table: 't1' }, 'ask for the repair of t1'],
     [{ do: 'cancelRepair', table: 't1', partitions: ['p1', 'p2'] }, 'cancel the repair of t1 (p1, p2)'],

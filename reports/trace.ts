@@ -80,10 +80,14 @@ function stepsOf(commands: readonly TraceStep['command'][], trace: readonly Trac
 }
 
 function stepText({ outcome, nowMs, changes }: TraceStep, { text, strong, changes: most }: Style): string {
-  const told = changes.slice(0, most).map((change) => `\n   - ${text(change)}`);
-  const left = changes.length - told.length;
-  const more = left > 0 ? [`\n   - and ${counted(left, 'change')} more`] : [];
-  return `${strong(text(narrateOutcome(outcome)))} (at ${nowMs / 1000} s)${[...told, ...more].join('')}`;
+  const told = abridged(changes, most).map((change) => `\n   - ${text(change)}`);
+  return `${strong(text(narrateOutcome(outcome)))} (at ${nowMs / 1000} s)${told.join('')}`;
+}
+
+/** At most so many changes of a step. The middle is left out, since the end of a long wait has its outcome. */
+export function abridged(changes: readonly string[], most: number): readonly string[] {
+  const left = changes.length - most;
+  return left > 0 ? changes.toSpliced(Math.ceil(most / 2), left, `and ${counted(left, 'change')} more, then`) : changes;
 }
 
 /** The rows that a target has listed, set in as far as the text of the step. */

@@ -56,7 +56,7 @@ export class Progress {
 
   /** Tells of a finding. */
   found({ severity, symptoms: [symptom] }: Change): void {
-    const place = symptom.run === 0 ? 'a law' : `scenario ${symptom.run}`;
+    const place = symptom.run === 0 ? (symptom.source ?? 'a law') : `scenario ${symptom.run}`;
     this.say(`found after ${this.#seconds()} s, in ${place}: ${labels[severity]}: ${titleOf(symptom)}`);
   }
 

@@ -164,6 +164,7 @@ export class Session {
         this.#soFar = soFar;
       },
       onFinding: (finding) => progress.found(finding),
+      onExtra: (doing) => progress.show(doing),
       onActivity: (activity) =>
         progress.show(
           activity === 'examining' ? `examining scenario ${number}` : 'running a finding again on fresh JVMs',

@@ -11,9 +11,10 @@ import { shrinking } from '../shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
 import { distinct } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
-import { type BrokenLaw, brokenLaws } from './results/laws.ts';
+import { Outcomes } from './outcomes/outcomes.ts';
 import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
 import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { type BrokenLaw, brokenLaws } from './scenarios/laws.ts';
 import { Pauses } from './scenarios/pauses.ts';
 import { Build } from './traces/build.ts';
 import { OtherKit } from './traces/otherKit.ts';
@@ -40,6 +41,8 @@ export interface Sides {
   /** How many come before those. */
   readonly replayed?: number;
   readonly examiner: Examiner;
+  /** Absent if the base was recorded. */
+  readonly outcomes?: Outcomes;
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
   /** Present if another version of the kit has recorded the base. */
@@ -64,10 +67,12 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed));
   return {
     ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
+    outcomes: new Outcomes(pair),
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
       const fixed = first[number - 1];
       if (fixed === undefined) return search(number, coverage);
+      options.onExtra?.(`replaying fixed bug ${number} of ${first.length}`);
       const traces = await pair.both((build) => build.measure(expectAble(target, fixed.scenario)));
       remarks.push(...untriedIn(fixed.source ?? `run ${number}`, traces.target));
       return { ...fixed, number, ...traces };

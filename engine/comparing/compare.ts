@@ -3,17 +3,23 @@ import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
+import type { Run } from './examining/examiner.ts';
 import { Findings } from './examining/findings.ts';
 import { holdingOf, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
-import { brokenLaws, lawSymptoms } from './results/laws.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
+import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 
 /** The ends of the time limit that are kept for the last scenario's differences: for shrinking and checking, and for checking alone. */
 const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 0.06, mostMs: 10_000 } };
+
+/** So many scenarios of the search come before any others, since they are the likeliest to show a change. */
+const AIMED_RUNS = 5;
+/** The source files that decide where replicas go, and when. */
+const SCHEDULING = /\/clone\//;
 
 /**
  * Runs the same scenarios on two builds, and tells what the target does differently. The adapters stay open.
@@ -41,6 +47,7 @@ class Comparison {
   #laws: readonly Symptom[] = [];
   #holding: readonly Acceptance[] = [];
   readonly #announced = new Set<Example | Symptom>();
+  readonly #workloads = { due: 0, done: 0 };
   /** Set once the search has ended. */
   #changes: readonly Change[] | undefined;
 
@@ -55,6 +62,8 @@ class Comparison {
     const [options, sides, yieldNowAndThen] = [this.#options, this.#sides, yielding()];
     this.#coverage = await changeCoverageOf(options);
     sides.target.changed = this.#coverage?.ofTarget ?? [];
+    sides.target.onHits = (hits) => this.#coverage?.note('target', hits);
+    if (sides.base !== undefined) sides.base.onHits = (hits) => this.#coverage?.note('base', hits);
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
@@ -62,12 +71,46 @@ class Comparison {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       if (run === 'incomparable') continue;
-      options.onActivity?.('examining');
-      await this.#findings.add(run, () => !(this.#announce().some(isViolation) && options.bail === true));
-      const isAnyFound = this.#announce().length > 0;
-      if (isAnyFound && (options.bail === true || isOver(this.#endMs - this.#confirmationMs()))) return;
+      await this.#examine(run);
+      if (number === (sides.replayed ?? 0) + AIMED_RUNS) await this.#runExtras();
+      if (this.#hasFoundEnough()) return;
       await yieldNowAndThen();
     }
+    await this.#runExtras();
+  }
+
+  async #examine(run: Run): Promise<void> {
+    const { onActivity, bail } = this.#options;
+    if (run.number > (this.#sides.replayed ?? 0)) onActivity?.('examining');
+    await this.#findings.add(run, () => !(this.#announce().some(isViolation) && bail === true));
+    if (!this.#findings.haveParted || run.scenario.topology.sharedData !== undefined) return;
+    await this.#runWorkloads();
+    if (this.#goesOn()) await this.#sides.outcomes?.add(run);
+  }
+
+  /** Runs what the changed code calls for, whether the builds have differed or not. */
+  async #runExtras(): Promise<void> {
+    if (this.#coverage?.files.some((file) => SCHEDULING.test(file)) === true) await this.#runWorkloads();
+  }
+
+  async #runWorkloads(): Promise<void> {
+    const { outcomes, seed } = this.#sides;
+    const all = outcomes?.workloads(seed) ?? [];
+    this.#workloads.due = all.length;
+    for (const workload of all.slice(this.#workloads.done)) {
+      if (!this.#goesOn()) return;
+      this.#options.onExtra?.(`measuring the workload with ${workload.name}`);
+      await outcomes?.measure(workload);
+      this.#workloads.done += 1;
+    }
+  }
+
+  #hasFoundEnough(): boolean {
+    return this.#announce().length > 0 && (this.#options.bail === true || isOver(this.#endMs - this.#confirmationMs()));
+  }
+
+  #goesOn(): boolean {
+    return !this.#hasFoundEnough() && !isOver(this.#endMs);
   }
 
   /** Runs the first change on fresh processes in any case, and the other violations while there is time. */
@@ -104,6 +147,7 @@ class Comparison {
       ...(reason === undefined ? {} : { reason }),
       ...{ base: base.target, target: target.target, profile: this.#sides.target.profile.name, seed: this.#sides.seed },
       ...counts,
+      ...this.#extraCounts(),
       ...(incomparable > 0 && { incomparable }),
       changes,
       accepted: this.#holding,
@@ -113,11 +157,28 @@ class Comparison {
       ...(cycles.length > 0 && { cycles }),
       remarks: [
         ...this.#sides.remarks,
+        ...this.#shortfalls(),
         ...ofKit,
         ...remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],
     };
+  }
+
+  #extraCounts(): Pick<ComparisonResult, 'replayed' | 'workloads'> {
+    const replayed = Math.min(this.#findings.counts.runs, this.#sides.replayed ?? 0);
+    return { ...(replayed > 0 && { replayed }), ...(this.#workloads.done > 0 && { workloads: this.#workloads.done }) };
+  }
+
+  /** What the time limit has left undone. */
+  #shortfalls(): string[] {
+    if (!isOver(this.#endMs - this.#confirmationMs())) return [];
+    const { runs: recorded, replayed = 0, otherKit } = this.#sides;
+    const due = Math.min(this.#options.runs ?? recorded ?? 0, recorded ?? Number.POSITIVE_INFINITY);
+    const done = Math.max(0, this.#findings.counts.runs + (otherKit?.incomparable ?? 0) - replayed);
+    return Object.entries({ scenarios: { due, done }, workloads: this.#workloads })
+      .filter(([, count]) => count.done < count.due)
+      .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`);
   }
 
   #confirmationMs(): number {
@@ -143,7 +204,9 @@ class Comparison {
   }
 
   #symptoms(): Symptom[] {
-    return [...this.#findings.symptoms, ...this.#laws].filter((symptom) => !isAccepted(symptom, this.#holding));
+    return [...this.#findings.symptoms, ...(this.#sides.outcomes?.symptoms ?? []), ...this.#laws].filter(
+      (symptom) => !isAccepted(symptom, this.#holding),
+    );
   }
 }
 

@@ -6,6 +6,7 @@ export { recordBase } from './bases.ts';
 export { compareBuilds } from './compare.ts';
 export { isAmong } from './examining/promises.ts';
 export { schedulesFor } from './examining/schedules.ts';
+export { excessOver, sampled } from './outcomes/sampling.ts';
 export { acceptanceOf } from './results/acceptances.ts';
 export { mergedResults } from './results/merge.ts';
 export { verdictOf, withoutRealTime } from './results/verdict.ts';

@@ -76,6 +76,41 @@ export interface Consequence {
   readonly text: string;
 }
 
+/** What repair and balancing are judged by, the gravest first. Of each, less is better. */
+export const measureNames = [
+  ...(['unrepaired', 'underReplication', 'draining', 'diskSpread', 'replicaSpread'] as const),
+  ...(['returns', 'timeToBalance', 'moves', 'bytes'] as const),
+] as const;
+
+/** One of them. */
+export type MeasureName = (typeof measureNames)[number];
+
+/** A value at a moment of a scenario. */
+export interface Point {
+  readonly seconds: number;
+  readonly value: number;
+}
+
+/** The most that a measure may come to in a scenario. */
+export interface Limit {
+  readonly measure: MeasureName;
+  readonly most: number;
+}
+
+/** A measure in which the target often exceeds a limit that is well above the base's worst. Each list has one member for each schedule. */
+export interface Regression extends Limit {
+  /** What the measure is taken from, over time. */
+  readonly curves: Both<readonly (readonly Point[])[]>;
+  /** Of all measures. */
+  readonly values: readonly (Both<readonly number[]> & Pick<Limit, 'measure'>)[];
+}
+
+/** The promises that only a comparison can check, since the base shows what is possible. */
+export const comparedPromises = {
+  harm: { id: 'CM-1', title: 'the target recovers from whatever the base recovers from' },
+  repair: { id: 'CM-2', title: 'while a fault lasts, the target repairs what the base repairs' },
+} as const;
+
 /** A scenario that shows a change. */
 export interface Example extends Both<Conduct> {
   readonly scenario: Scenario;
@@ -97,7 +132,7 @@ export interface Example extends Both<Conduct> {
 export interface Symptom {
   /** What differs first, without names and numbers. */
   readonly kind: string;
-  /** In which run it was found; 0 for a law. */
+  /** In which run it was found; 0 outside the search, as for a law. */
   readonly run: number;
   /** The name of the source that has made the scenario of that run; absent for a law, and against a recorded base. */
   readonly source?: string;
@@ -105,6 +140,8 @@ export interface Symptom {
   readonly incident?: Broken;
   /** The incident needs a pause at a point which the base does not have. */
   readonly baseLacksPoint?: true;
+  /** What the target achieves less well, where that is the symptom. */
+  readonly regression?: Regression;
   /** Promises that only the target breaks. */
   readonly breaks: readonly Broken[];
   /** Promises that only the base breaks. */
@@ -225,6 +262,8 @@ export interface ComparisonOptions extends SearchOptions {
   readonly onStart?: (soFar: (reason: string) => ComparisonResult) => void;
   /** Told when other work than the search begins. */
   readonly onActivity?: (activity: 'examining' | 'confirming') => void;
+  /** Told in words of each scenario that does not belong to the search, such as `replaying fixed bug 3 of 28`. */
+  readonly onExtra?: (doing: string) => void;
 }
 
 /** What a comparison can come to. */
@@ -238,6 +277,10 @@ export interface ComparisonResult extends Both<string> {
   readonly profile: string;
   readonly seed: number;
   readonly runs: number;
+  /** How many of them were fixtures of fixed bugs. */
+  readonly replayed?: number;
+  /** How many further scenarios were run to measure repair and balancing. */
+  readonly workloads?: number;
   readonly commands: number;
   /** Commands up to the point at which the builds parted. The others are only checked for broken promises. */
   readonly compared: number;

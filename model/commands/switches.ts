@@ -62,8 +62,8 @@ export const switches = {
   },
   failClones: {
     description: 'Makes every clone to a backend fail, or ends that.',
-    on: (backend) => `let clones to ${backend} fail`,
-    off: (backend) => `let clones to ${backend} work again`,
+    on: (backend) => `let clones to and from ${backend} fail`,
+    off: (backend) => `let clones to and from ${backend} work again`,
     effects: ['clones fail'],
     weight: [3, 4, 1],
     isPerTablet: true,

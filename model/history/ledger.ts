@@ -128,6 +128,8 @@ export interface Ledger extends Readonly<Partial<Record<LaterSwitch, Set<string>
   readonly createdWith?: Map<string, number>;
   /** What a row of a load weighs, by table, as far as the client has said so. */
   readonly rowBytes: Map<string, number>;
+  /** The tables in which only the first bucket has rows of that weight. */
+  readonly skewed?: Set<string>;
   /** Repair hints that were given and neither withdrawn nor lost with the leader, by `table/partition`. */
   readonly hints: Map<string, HintGiven>;
   /** Each row of the list of hints, with the partitions of which it is for one. `ListedHints` answers questions about it. */
@@ -177,6 +179,7 @@ export function newLedger(): Ledger {
     replicationNums: new Map(),
     createdWith: new Map(),
     rowBytes: new Map(),
+    skewed: new Set(),
     hints: new Map(),
     listedHints: new Map(),
     statusSet: new Set(),

@@ -10,7 +10,7 @@ import { done, refused } from './outcomes.ts';
 import { suspect } from './shortcuts/suspects.ts';
 import type { Backend, Partition, Replica, Tablet } from './state.ts';
 import { endTasksOf, forgetMoved } from './tasks.ts';
-import { DEFAULT_ROW_BYTES } from './usage.ts';
+import { DEFAULT_ROW_BYTES, rowBytesIn } from './usage.ts';
 
 /** CREATE DATABASE. */
 export function createDatabase(draft: Draft, name: string): Outcome {
@@ -168,7 +168,7 @@ function createPartition(draft: Draft, tableId: number, name: string, index: num
         partition: index,
         bucket,
         medium: mediumOf(draft, table),
-        rowBytes: table.rowBytes ?? DEFAULT_ROW_BYTES,
+        rowBytes: table.rowBytes === undefined ? DEFAULT_ROW_BYTES : rowBytesIn(bucket, table.rowBytes, table.isSkewed),
       },
       hosts.filter((host) => host !== undefined),
     );

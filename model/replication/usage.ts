@@ -110,3 +110,8 @@ export function bytesOn(tablet: Tablet, backendId: number): number {
   const replica = tablet.replicas.find((other) => other.backendId === backendId);
   return replica === undefined ? 0 : bytesAt(replica.version, tablet.rowBytes);
 }
+
+/** What the row of a load weighs in one bucket of a table. */
+export function rowBytesIn(bucket: number, rowBytes: number, isSkewed = false): number {
+  return isSkewed ? Math.ceil(rowBytes / (bucket + 1)) : rowBytes;
+}

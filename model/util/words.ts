@@ -12,3 +12,11 @@ export function quoted(word: string): string {
 export function snakeCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
+
+/** `300 bytes`, `1.5 GiB`. */
+export function bytesText(bytes: number): string {
+  const units = ['KiB', 'MiB', 'GiB', 'TiB'].filter((_, nth) => bytes >= 1024 ** (nth + 1));
+  return units.length === 0
+    ? counted(bytes, 'byte')
+    : `${Number((bytes / 1024 ** units.length).toPrecision(4))} ${units.at(-1)}`;
+}

@@ -4,7 +4,7 @@ import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../questions/index.ts';
-import { about, Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../questions/index.ts';
+import { about, Cluster, convention, excuses, Faults, rowBytesOf, stated, Tablets, Tasks } from '../questions/index.ts';
 import { resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 const described = { level: 'should', suite: 'operations' } as const;
@@ -191,5 +191,5 @@ function largeTabletCopiedIn({ after, ledger }: Step, row: Shown): TabletView | 
   const hasCopied =
     row.cell('State') === 'FINISHED' && row.cell('DestBe') !== '-1' && (wholeNumber(row.cell('VisibleVer')) ?? 0) > 1;
   const tablet = isFull && hasCopied ? Cluster.tabletWithId(after, row.cell('TabletId')) : undefined;
-  return tablet !== undefined && (ledger.rowBytes.get(tablet.table) ?? 0) >= MEASURABLE_BYTES ? tablet : undefined;
+  return tablet !== undefined && rowBytesOf(ledger, tablet) >= MEASURABLE_BYTES ? tablet : undefined;
 }

@@ -24,7 +24,7 @@ export { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
 export { declines, type Excuses, excuses } from './excuses.ts';
 export * as Faults from './faults.ts';
 export { openIfLost } from './faults.ts';
-export { leastBytesOf, whenBytesAreKnown } from './knownBytes.ts';
+export { leastBytesOf, rowBytesOf, whenBytesAreKnown } from './knownBytes.ts';
 export * as Limits from './limits.ts';
 export * as ListedHints from './listedHints.ts';
 export * as Loads from './loads.ts';

@@ -1,6 +1,6 @@
 /** Decisions that rest on bytes. A frontend learns of those with a delay, so they are judged only after a time in which none have changed. */
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { bytesAt } from '../../model/replication/usage.ts';
+import { bytesAt, rowBytesIn } from '../../model/replication/usage.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import * as Faults from './faults.ts';
 import type { Step, Watcher } from './property.ts';
@@ -37,6 +37,12 @@ function roomIn({ backends }: Observation): string {
 }
 
 /** What the smallest replica of a tablet takes; 0 unless the scenario has given its rows a size. */
-export function leastBytesOf({ ledger }: Step, { table, replicas, visibleVersion }: TabletView): number {
-  return bytesAt(Math.min(visibleVersion, ...replicas.map(({ Version }) => Version)), ledger.rowBytes.get(table) ?? 0);
+export function leastBytesOf({ ledger }: Step, tablet: TabletView): number {
+  const { replicas, visibleVersion } = tablet;
+  return bytesAt(Math.min(visibleVersion, ...replicas.map(({ Version }) => Version)), rowBytesOf(ledger, tablet));
+}
+
+/** What a row of a tablet weighs; 0 unless the scenario has said so. */
+export function rowBytesOf({ rowBytes, skewed }: Step['ledger'], { table, bucket }: TabletView): number {
+  return rowBytesIn(bucket, rowBytes.get(table) ?? 0, skewed?.has(table));
 }

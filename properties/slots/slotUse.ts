@@ -138,7 +138,7 @@ function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly 
   if (own > 0 && path.AvailSlots < path.TotalSlots - repairs)
     about(say, path).violated(
       'repair slot taken',
-      `${own} moves use path ${path.PathHash}, and a slot for repairs is gone`,
+      `${own === 1 ? 'a move uses' : `${own} moves use`} path ${path.PathHash}, and a slot for repairs is gone`,
     );
 }
 

@@ -5,6 +5,7 @@ import {
   type Broken,
   type Change,
   type ComparisonResult,
+  comparedPromises,
   type Difference,
   EXISTS,
   type Example,
@@ -12,11 +13,16 @@ import {
   type State,
   type Symptom,
 } from '../../engine/comparing/index.ts';
+import { plainDisk } from '../../model/plainCluster.ts';
+import type { DiskSpec, Topology } from '../../model/scenario.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { bytesText } from '../../model/util/words.ts';
 import { allProperties } from '../../properties/catalog.ts';
 import type { ShellCommand } from '../findings.ts';
 import { kitCommand, namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
+import { regressionRows } from './outcomes.ts';
 import { briefOf, valueTexts } from './sentences.ts';
 import { labels, named, partedStates, summaryOf, titleOf } from './titles.ts';
 
@@ -87,6 +93,8 @@ function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 
   ];
   const words = { sentence: titleOf(symptom), summary: summaryOf(symptom), promises, stacks: stacksOf(symptom) };
   if (example === undefined) return { ...words, messages: [], steps: [], table: [] };
+  if (symptom.regression !== undefined)
+    return { ...words, messages: [], steps: stepsOf(example), table: regressionRows(symptom.regression) };
   const states = partedStates(example);
   const isSeen =
     incident === undefined ||
@@ -108,7 +116,7 @@ function stacksOf({ incident, example }: Symptom): Stack[] {
 function messagesOf({ differences }: Example, states: Both<State>): string[] {
   return (['base', 'target'] as const).flatMap((side) => {
     const row = differences.map(({ name }) => states[side].get(name)).find((each) => each?.cells.Error);
-    return row === undefined ? [] : `The ${side} says in ${row.name}: "${row.cells.Error}"`;
+    return row === undefined ? [] : `The ${side} says in ${row.name}: ${row.cells.Error}`;
   });
 }
 
@@ -125,12 +133,25 @@ function doubtfulIncident({ incident, breaks, fixes, baseLacksPoint }: Symptom):
 
 function stepsOf({ scenario: { commands, topology } }: Example): string[] {
   const place =
-    topology.sharedData === undefined ? `on ${counted(topology.backends.length, 'backend')}` : 'with shared data';
+    topology.sharedData === undefined
+      ? `on ${counted(topology.backends.length, 'backend')}${disksText(topology)}`
+      : 'with shared data';
   return commands.map((command, nth) => (nth === 0 ? `${place}, ${narrate(command)}` : narrate(command)));
 }
 
+/** Nothing if each backend has the plain disk. */
+function disksText({ backends }: Topology): string {
+  const textOf = (disks: readonly DiskSpec[]): string =>
+    disks.map(({ medium, totalBytes }) => `${bytesText(totalBytes)} ${medium}`).join(' + ');
+  const groups = [...grouped(backends, ({ disks }) => textOf(disks))];
+  if (groups.every(([text]) => text === textOf([plainDisk]))) return '';
+  const owners = (same: Topology['backends']): string =>
+    groups.length === 1 ? 'each' : same.map(({ name }) => name).join(', ');
+  return ` (${groups.map(([text, same]) => `${owners(same)}: ${text}`).join('; ')})`;
+}
+
 function promiseText(side: Side, { property, kind, message, index }: Broken, example: Example | undefined): string {
-  const title = allProperties.find(({ id }) => id === property)?.title ?? kind;
+  const title = [...allProperties, ...Object.values(comparedPromises)].find(({ id }) => id === property)?.title ?? kind;
   return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${named(message, example, side)}`;
 }
 

@@ -1,5 +1,11 @@
 import { join, posix } from 'node:path';
-import { type Acceptance, acceptanceOf, type ComparisonResult, type Example } from '../../engine/comparing/index.ts';
+import {
+  type Acceptance,
+  acceptanceOf,
+  type ComparisonResult,
+  comparedPromises,
+  type Example,
+} from '../../engine/comparing/index.ts';
 import { acceptedText } from '../../fixtures/comparison/accepted.ts';
 import type { Fixture } from '../../fixtures/documents.ts';
 import { expectReplaceable, replaceFolder } from '../../fixtures/files.ts';
@@ -88,12 +94,16 @@ function fixtureOf(
   { scenario, step, differences }: Example,
   { base, target }: ComparisonResult,
 ): Fixture {
-  const broken = symptom.breaks.length > 0 ? symptom.breaks : symptom.fixes;
+  const { breaks, fixes, regression } = symptom;
+  // One build alone cannot be checked for a promise that is about two.
+  const broken = (breaks.length > 0 ? breaks : fixes).filter(
+    ({ property }) => !Object.values(comparedPromises).some(({ id }) => id === property),
+  );
   const keeps = (symptom.incident === undefined ? broken : [symptom.incident]).map(({ property, kind }) => ({
     property,
     kind,
   }));
-  const cells = keeps.length > 0 ? [] : differences.slice(0, 1);
+  const cells = keeps.length > 0 || regression !== undefined ? [] : differences.slice(0, 1);
   const own = properties.filter(({ id }) => keeps.some(({ property }) => property === id));
   return {
     ...{ kind: 'tabletproof-fixture', version: 1, id: slug(symptom.kind), title: plain(sentence) },
@@ -101,7 +111,11 @@ function fixtureOf(
     properties: own.map(({ id }) => id),
     story: plain(`Found by comparing ${target} with ${base}.`),
     scenario,
-    compared: { keeps, shows: cells.map(({ name, column, base: value }) => ({ step, name, column, value })) },
+    compared: {
+      keeps,
+      shows: cells.map(({ name, column, base: value }) => ({ step, name, column, value })),
+      ...(regression && { limit: { measure: regression.measure, most: regression.most } }),
+    },
     expect: 'pass',
   };
 }

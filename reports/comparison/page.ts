@@ -6,6 +6,7 @@ import { pageOf } from '../html/page.ts';
 import { stackMarkup } from '../stacks.ts';
 import { plain } from '../text.ts';
 import { type Entry, OTHERS, otherLine, type Told } from './entries.ts';
+import { regressionPlot } from './outcomes.ts';
 import { timelines } from './timelines.ts';
 import { SCOPE, scopeLines, verdictLine } from './words.ts';
 
@@ -37,9 +38,9 @@ function body({
   commands,
 }: Told): Markup {
   return html`${summary.length > 0 && list(summary)}${steps.length > 0 && html`<h3>Steps</h3><ol class="steps">${steps.map((step) => html`<li>${step}</li>`)}</ol>`}
-    ${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
+    ${symptom.regression && regressionPlot(symptom.regression)}${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
     ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : symptom.fixes.length > 0 ? 'good' : 'warn'}">${promise}</p>`)}
-    ${messages.map((message) => html`<p>${message}</p>`)}${stackMarkup(stacks)}${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
+    ${messages.map((message) => html`<p>${message}</p>`)}${stackMarkup(stacks)}${symptom.example && !symptom.regression && timelines(symptom.example)}${commands.map(command)}`;
 }
 
 function list(lines: readonly string[]): Markup {

@@ -34,10 +34,12 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
   const { subject, name, column } = difference;
   const [base, target] = [states.base.get(name), states.target.get(name)];
   const [was, is] = valueTexts(difference);
-  const noun = (command && nouns[command.do]) ?? 'the statement';
+  const noun = (command && nouns[command.do]) ?? (command?.do === 'unmodelled' ? 'the step' : 'the statement');
   if (subject === 'answer' && column === 'Content') return [`returns ${was}`, `returns ${is}`];
   if (subject === 'answer' && column === 'Duration') return [`takes ${was} for ${noun}`, `takes ${is}`];
   if (column === 'UnhealthyReads') return [reading(difference.base), reading(difference.target)];
+  if (subject === 'answer' && command?.do === 'unmodelled' && command.action === 'await')
+    return [awaiting(base, `the awaited ${command.activity}`), awaiting(target, 'it')];
   if (subject === 'answer') return [answering(base, noun), answering(target, 'it')];
   if (subject === 'listing') return [`lists ${column} ${was}`, `lists ${is}`];
   if (subject === 'order') return ordering(difference);
@@ -58,6 +60,11 @@ function ordering({ name, column, base, target }: Difference): [string, string] 
 
 function reading(flaws: string): string {
   return flaws === '' ? 'reads only healthy replicas' : `reads a replica that is ${valueText(flaws)}`;
+}
+
+/** Such a wait is refused by the kit when it runs out, and not by the build. */
+function awaiting(row: CanonicalRow | undefined, activity: string): string {
+  return row?.cells.Outcome === 'done' ? `begins ${activity}` : `does not begin ${activity} in time`;
 }
 
 function answering(row: CanonicalRow | undefined, noun: string): string {

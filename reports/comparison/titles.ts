@@ -15,6 +15,7 @@ import { incidentProperties } from '../../properties/incidents.ts';
 import { losesRows } from '../../properties/questions/index.ts';
 import { narrate } from '../narrate.ts';
 import { mentions, naming } from '../story/names.ts';
+import { regressionTitle } from './outcomes.ts';
 import { removalOf, sentenceOf } from './sentences.ts';
 
 /** So many changed methods and further consequences are named. */
@@ -27,7 +28,8 @@ export const labels: Record<Change['severity'], string> = { violation: 'Violatio
 
 /** The worst that is known of a symptom: what the target does not recover from, an incident, a promise, or else the first difference. */
 export function titleOf(symptom: Symptom): string {
-  const { example, incident, breaks, fixes } = symptom;
+  const { example, incident, breaks, fixes, regression } = symptom;
+  if (regression !== undefined) return regressionTitle(regression);
   const side = breaks.length === 0 && fixes.length > 0 ? 'base' : 'target';
   const promise = worstOf(side === 'base' ? fixes : breaks);
   const [worst] = example?.consequences ?? [];
@@ -56,7 +58,10 @@ export function summaryOf(symptom: Symptom): string[] {
         /^\w+ in \S+ (?=ends |is caught )/,
         'It ',
       ),
-    first !== undefined && first !== title && `${step === 0 ? 'From the start' : `At step ${step}`} ${first}.`,
+    symptom.regression === undefined &&
+      first !== undefined &&
+      first !== title &&
+      `${step === 0 ? 'From the start' : `At step ${step}`} ${first}.`,
     methods.length > 0 && `Changed code that ran: ${some(methods, ', ')}.`,
     recoveryOf(example, title),
     isConfirmed !== undefined && (isConfirmed ? 'Confirmed on a fresh JVM.' : 'Not tried on a fresh JVM.'),
@@ -91,7 +96,7 @@ function firstDifference(example: Example): string | undefined {
       ? removalOf(told, states)
       : sentenceOf(told, states, scenario.commands[step - 1]);
   const occasion = occasionOf(example, (states.base.get(told.name) ?? states.target.get(told.name))?.owners ?? []);
-  return occasion === undefined ? sentence : `${sentence}, following "${occasion}"`;
+  return occasion === undefined ? sentence : `${sentence}, following the step: ${occasion}`;
 }
 
 /** The last step that was carried out and names all that a row belongs to, such as the tablet and the backend of a replica. */

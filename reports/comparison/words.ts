@@ -20,10 +20,12 @@ export const SCOPE = 'What was compared';
 export function scopeLines(result: ComparisonResult): string[] {
   const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
   const held = result.code === undefined ? '' : ' or a thread was held';
+  const fixtures = result.replayed === undefined ? '' : ` and ${counted(result.replayed, 'fixture')} of fixed bugs`;
   const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
   return [
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
-    `${counted(runs, 'scenario')} with ${counted(commands, 'command')}${parted}`,
+    `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
+    result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
     cosmetic + freeChoices > 0 &&
       `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
     result.incomparable !== undefined &&

@@ -6,7 +6,7 @@ import { mostRelevant, type Topic } from '../story/relevance.ts';
 import { type Span, withJoinedWaits } from '../story/waits.ts';
 import { plainStyle } from '../style.ts';
 import { counted, plain } from '../text.ts';
-import { toldSteps, topologyLine } from '../trace.ts';
+import { abridged, toldSteps, topologyLine } from '../trace.ts';
 import { type Content, html, type Markup } from './markup.ts';
 import { comparisonTable, listingTables } from './rows.ts';
 
@@ -67,8 +67,7 @@ function ending(step: TraceStep | undefined): Content {
 function events(side: string, step: TraceStep | undefined): Content {
   if (step === undefined) return false;
   const { changes, outcome, nowMs } = step;
-  const more = changes.length > MOST_EVENTS ? [`and ${changes.length - MOST_EVENTS} more`] : [];
-  const lines = [...changes.slice(0, MOST_EVENTS), ...more, `at ${timeText(nowMs)}, ${narrateOutcome(outcome)}`];
+  const lines = [...abridged(changes, MOST_EVENTS), `at ${timeText(nowMs)}, ${narrateOutcome(outcome)}`];
   return html`<div><b>${side}</b><ul>${lines.map((line) => html`<li>${plain(line)}</li>`)}</ul></div>`;
 }
 

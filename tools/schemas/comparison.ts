@@ -14,7 +14,10 @@ import {
   type Example,
   harms,
   type MethodCoverage,
+  measureNames,
+  type Point,
   type RecordedRun,
+  type Regression,
   type Symptom,
   severities,
 } from '../../engine/comparing/index.ts';
@@ -34,6 +37,7 @@ import {
   mapOf,
   matching,
   named,
+  number,
   oneOf,
   open,
   optional,
@@ -110,12 +114,29 @@ const example = closed<Example>({
   target: conduct,
 });
 
+const measure = oneOf(measureNames);
+const curves = listOf(listOf(closed<Point>({ seconds: number, value: number })));
+
+const regression = closed<Regression>({
+  measure,
+  most: described("The limit, which is well above the base's worst value.", number),
+  curves: described(
+    'What the measure is taken from, for each schedule.',
+    closed<Regression['curves']>({ base: curves, target: curves }),
+  ),
+  values: described(
+    'Of all measures, for each schedule.',
+    listOf(closed<Regression['values'][number]>({ measure, base: listOf(number), target: listOf(number) })),
+  ),
+});
+
 const symptom = closed<Symptom>({
   kind,
-  run: described('In which run it was found; 0 for a law.', count),
+  run: described('In which run it was found; 0 outside the search, as for a law.', count),
   source: optional('The source that has made the scenario of that run.', words),
   incident: optional('What a check inside only one build has reported, where that is the symptom.', broken),
   baseLacksPoint: optional('The incident needs a pause at a point which the base does not have.', exactly(true)),
+  regression: optional('What the target achieves less well, where that is the symptom.', regression),
   breaks: described('Promises that only the target breaks.', promises),
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),
@@ -177,6 +198,8 @@ const comparison = closed<ComparisonDocument>({
   profile: words,
   seed: integer(),
   runs: count,
+  replayed: optional('How many of them were fixtures of fixed bugs.', count),
+  workloads: optional('How many further scenarios were run to measure repair and balancing.', count),
   commands: count,
   compared: described('Commands up to the point at which the builds parted.', count),
   cosmetic: described('Scenarios that differed only in ids, wording, new columns or the order of rows.', count),

@@ -1,4 +1,5 @@
 import { lawNames } from '../../adapters/adapter.ts';
+import { type Limit, measureNames } from '../../engine/comparing/index.ts';
 import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
 import {
   anything,
@@ -72,6 +73,10 @@ const compared = closed<Compared>({
   shows: described(
     'Cells that must have the value that the base had after so many commands.',
     listOf(closed({ step: natural, name: words, column: words, value: words })),
+  ),
+  limit: optional(
+    'What repair or balancing must achieve.',
+    closed<Limit>({ measure: oneOf(measureNames), most: number }),
   ),
 });
 

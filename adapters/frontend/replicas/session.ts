@@ -2,7 +2,8 @@ import { isFault } from '../../../model/commands/kinds.ts';
 import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
-import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
+import { rowBytesIn } from '../../../model/replication/usage.ts';
+import type { Command, CreateTable, Outcome, Topology } from '../../../model/scenario.ts';
 import {
   type Audit,
   type Details,
@@ -143,9 +144,14 @@ export class SteppedSession {
     this.#catchUp();
     if (simulation.turns > turns) await this.#read(command);
     if (command.do === 'createTable' && outcome.kind !== 'refused') this.#scene.layouts.noteCreation(command);
-    if (command.do === 'createTable' && command.rowBytes !== undefined && outcome.kind === 'done')
-      this.#backends.weigh(this.#names.tabletsOf(command.table), command.rowBytes);
+    if (command.do === 'createTable' && outcome.kind === 'done') this.#weigh(command);
     return outcome;
+  }
+
+  #weigh({ table, buckets, rowBytes, isSkewed }: CreateTable): void {
+    if (rowBytes === undefined) return;
+    for (const [nth, id] of this.#names.tabletsOf(table).entries())
+      this.#backends.weigh([id], rowBytesIn(nth % buckets, rowBytes, isSkewed));
   }
 
   /** What the views showed after the last command, and what the backends have seen. */

@@ -33,13 +33,8 @@ export const faults: ReadonlyMap<string, Procedure> = new Map<string, Procedure>
   ['begin_schema_change', onTable('beginSchemaChange')],
   ['end_schema_change', onTable('endSchemaChange')],
   ['change_leader', command([], () => ({ do: 'changeLeader' }))],
-  [
-    'set_row_bytes',
-    {
-      parameters: ['table', 'bytes'],
-      run: (session, [table = '', bytes = '']) => setRowBytes(session, table, countOf(bytes, 'number of bytes')),
-    },
-  ],
+  ['set_row_bytes', weighing(false)],
+  ['set_skewed_row_bytes', weighing(true)],
   ['heal', command([], () => ({ do: 'heal' }))],
   ...sharedProcedures,
 ]);
@@ -74,4 +69,12 @@ function faultSwitch(kind: FaultSwitch): Procedure {
     backend: backendOfId(session, id),
     on: switchOf(on),
   }));
+}
+
+function weighing(isSkewed: boolean): Procedure {
+  return {
+    parameters: ['table', 'bytes'],
+    run: (session, [table = '', bytes = '']) =>
+      setRowBytes(session, table, countOf(bytes, 'number of bytes'), isSkewed),
+  };
 }

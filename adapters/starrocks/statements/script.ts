@@ -88,7 +88,8 @@ function afterOf(command: Command, { home }: Places): readonly string[] {
     return [chaosCall('advance', command.seconds), recycleStatements(command, home).recover];
   if (command.do === 'dropTable' && command.withDatabase === true) return [`CREATE DATABASE ${quoted(home)}`];
   if (command.do !== 'createTable' || command.rowBytes === undefined) return [];
-  return [`CALL chaos.set_row_bytes(${tableText(command.table)}, ${command.rowBytes})`];
+  const procedure = command.isSkewed === true ? 'set_skewed_row_bytes' : 'set_row_bytes';
+  return [`CALL chaos.${procedure}(${tableText(command.table)}, ${command.rowBytes})`];
 }
 
 /** What names of shared data stand for where there is none. */

@@ -2,6 +2,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
 import { cutAfter, identityOf } from '../../scenarios/edits.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';
+import { brokenBy, harmIn, hasNewSwitch } from '../recovery/harm.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import type { Build } from '../traces/build.ts';
 import { type Divergence, differsOnlyInWords, divergenceOf, isPaused } from '../traces/divergence.ts';
@@ -11,7 +12,7 @@ import type { Trace } from '../traces/trace.ts';
 import { endingWith, lastWait } from '../traces/waits.ts';
 import { type Both, type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
-import { breaking, isAmong, recurring } from './promises.ts';
+import { breaking, brokenOnlyBy, isAmong, recurring } from './promises.ts';
 import { isWithinBase, schedulesFor } from './schedules.ts';
 import { type Budget, shrunk, usesOnly } from './shrink.ts';
 import { fixedIn, recordedSymptomIn, symptomIn } from './symptoms.ts';
@@ -60,6 +61,9 @@ const schedules = { first: 5, last: 28, harm: 8 };
 /** Under so many of those the target may end no worse than the base. */
 const MOST_RECOVERIES = 2;
 
+/** Damage is lasting if a recovery that is so many times longer leaves it too. */
+const LONGER_RECOVERY = 3;
+
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {
   readonly #pair: Pair;
@@ -96,7 +100,9 @@ export class LiveExaminer implements Examiner {
     if (isShrunk && (await isWithinBase(this.#pair, found, schedules.first))) return undefined;
     const best = await shrunk(found, (candidate) => this.#divergingAs(found, candidate), this.#budget);
     if (!(await this.#isChange(best, ...(isShrunk ? [] : [schedules.first])))) return undefined;
-    return foundIn(run, await symptomIn(this.#pair, { scenario: best.scenario, found: best }, best.step - 1));
+    return this.#labelledByHarm(
+      foundIn(run, await symptomIn(this.#pair, { scenario: best.scenario, found: best }, best.step - 1)),
+    );
   }
 
   async accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined> {
@@ -133,11 +139,23 @@ export class LiveExaminer implements Examiner {
     const found = await this.#pair.diverge(isKept ? short.recovery.scenario : scenario, []);
     if (found === undefined || this.isTie(found)) return undefined;
     const shown = { scenario: found.step > scenario.commands.length ? found.scenario : scenario, found };
-    return foundIn(run, await symptomIn(this.#pair, shown, found.step - 1));
+    return this.#labelledByHarm(foundIn(run, await symptomIn(this.#pair, shown, found.step - 1)));
   }
 
   incidentOf(suspicion: Suspicion): Promise<Upheld | undefined> {
     return examined(this.#pair, this.#budget, suspicion);
+  }
+
+  /** A change that does lasting harm is a violation, although no property names it. */
+  async #labelledByHarm(symptom: Symptom): Promise<Symptom> {
+    const { scenario, consequences = [] } = symptom.example ?? {};
+    if (scenario === undefined || consequences.length === 0 || symptom.breaks.length > 0) return symptom;
+    if (hasNewSwitch(this.#pair, scenario)) return symptom;
+    const longer = await recoveryAfter(this.#pair, scenario, LONGER_RECOVERY);
+    const worst = harmIn(longer).find(({ text }) => consequences.some((each) => each.text === text));
+    if (worst === undefined || brokenOnlyBy('base', longer).length > 0) return symptom;
+    const isUsual = await this.#isHarmUsual(await recoveryAfter(this.#pair, scenario), rankOf([worst]));
+    return isUsual ? { ...symptom, breaks: [brokenBy(worst, scenario)] } : symptom;
   }
 
   /** Without some of its commands, a scenario may need longer to come to the same point. */

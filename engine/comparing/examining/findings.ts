@@ -11,7 +11,7 @@ import {
   isPaused,
   stepsBeforePause,
 } from '../traces/divergence.ts';
-import { type Acceptance, type Broken, opposite, type Side, type Symptom } from '../types.ts';
+import { type Acceptance, type Broken, comparedPromises, opposite, type Side, type Symptom } from '../types.ts';
 import type { Accusation, Examiner, Run } from './examiner.ts';
 import { IncidentFindings } from './incidentFindings.ts';
 import { brokenOnlyBy } from './promises.ts';
@@ -28,6 +28,8 @@ const promisesOf = { base: 'fixes', target: 'breaks' } as const;
 export class Findings {
   readonly counts = { runs: 0, commands: 0, compared: 0, cosmetic: 0, freeChoices: 0 };
   readonly incidents: IncidentFindings;
+  /** Whether the builds have differed in the latest run, if only by a free choice. */
+  haveParted = false;
   readonly #examiner: Examiner;
   readonly #accepted: readonly Acceptance[];
   readonly #symptoms: Symptom[] = [];
@@ -76,6 +78,7 @@ export class Findings {
   }
 
   #count(run: Run, first: Divergence | undefined): void {
+    this.haveParted = first !== undefined;
     this.counts.runs += 1;
     this.counts.commands += run.target.steps;
     if (first === undefined && differsCosmetically(run.scenario, run)) this.counts.cosmetic += 1;
@@ -128,7 +131,8 @@ export class Findings {
   async #followRecovery(run: Run, first: Divergence, kinds: readonly string[]): Promise<void> {
     const times = this.#attempt(`recovery ${kinds[0] ?? 'after a choice'}`);
     const own = (): Symptom[] => this.symptoms.filter((each) => kinds.includes(each.kind) || each.run === run.number);
-    const isOpen = (): boolean => own().every(({ breaks }) => breaks.length === 0);
+    const isOpen = (): boolean =>
+      own().every(({ breaks }) => breaks.every(({ property }) => property === comparedPromises.harm.id));
     const worstKnown = (): number => Math.min(rankOf(), ...own().map(({ example }) => rankOf(example?.consequences)));
     const follow = async (scenario: Scenario | undefined) =>
       scenario !== undefined && isOpen() ? this.#followPromisesAfter(run, scenario, kinds) : undefined;
@@ -137,15 +141,10 @@ export class Findings {
     const recovery = await follow(run.scenario);
     const rank = rankOf(recovery && consequencesFor('target', recovery));
     if (rank < rankOf()) await follow(modelledPartOf(run.scenario));
-    if (
-      recovery === undefined ||
-      !isOpen() ||
-      rank >= worstKnown() ||
-      this.#accepted.some(({ kind }) => kinds.includes(kind))
-    )
-      return;
+    if (recovery === undefined || !isOpen() || rank >= worstKnown()) return;
     const symptom = await this.#examiner.harmOf(run, recovery);
-    if (symptom !== undefined) this.#symptoms.push(symptom);
+    const isAccepted = this.#accepted.some(({ kind }) => kinds.includes(kind));
+    if (symptom !== undefined && (symptom.breaks.length > 0 || !isAccepted)) this.#symptoms.push(symptom);
   }
 
   async #followPromisesAfter(run: Run, given: Scenario, kinds: readonly string[]): Promise<Recovery | undefined> {

@@ -1,5 +1,5 @@
 import type { Observation } from '../../../adapters/adapter.ts';
-import type { TabletContent } from '../../../model/scenario.ts';
+import type { CommandKind, TabletContent } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import { Cluster, Folders, Tablets, Tasks } from '../../../properties/questions/index.ts';
@@ -17,6 +17,7 @@ export function damageIn(looks: readonly Look[], others: readonly Look[]): Conse
   if (first === undefined || last === undefined || end === undefined) return [];
   return [
     ...looks.slice(first).flatMap(ofAnswer),
+    ...ofTables(looks, others),
     ...ofRows(looks, contentsIn(looks.slice(last)), contentsIn(others.slice(last))),
     ...(end.sharedData === undefined
       ? [...ofBackends(end), ...ofTablets(end), ...ofSlots(end)]
@@ -35,6 +36,15 @@ export function acknowledgedIn(looks: readonly Look[]): ReadonlyMap<string, stri
   );
 }
 
+/** The kinds of the commands that one build has accepted, and the other has not. */
+export function acceptedOnlyIn(looks: readonly Look[], others: readonly Look[]): CommandKind[] {
+  return looks.flatMap(({ after }, step) =>
+    after !== undefined && !('message' in after.outcome) && 'message' in (others[step]?.after?.outcome ?? {})
+      ? after.command.do
+      : [],
+  );
+}
+
 function ofAnswer({ after, seen }: Look): Consequence[] {
   if (after === undefined || !('table' in after.command) || !('message' in after.outcome)) return [];
   const { table } = after.command;
@@ -42,6 +52,14 @@ function ofAnswer({ after, seen }: Look): Consequence[] {
   return 'load' in after.command
     ? [{ harm: 'loads', text: `a new load into ${table} fails` }]
     : [{ harm: 'queries', text: `a query of ${table} fails` }];
+}
+
+/** A table is not lost if this build alone has accepted a command, which may have dropped it, or has refused to create one. */
+function ofTables(looks: readonly Look[], others: readonly Look[]): Consequence[] {
+  const isExcused = acceptedOnlyIn(looks, others).length > 0 || acceptedOnlyIn(others, looks).includes('createTable');
+  const tablesIn = (look?: Look): string[] => look?.seen.tables.map(({ name }) => name) ?? [];
+  const lost = tablesIn(others.at(-1)).filter((name) => !tablesIn(looks.at(-1)).includes(name));
+  return isExcused ? [] : lost.map((name) => ({ harm: 'rows', text: `the table ${name} is lost` }));
 }
 
 function contentsIn(looks: readonly Look[]): TabletContent[] {

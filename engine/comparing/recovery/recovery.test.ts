@@ -91,6 +91,36 @@ test('the worst consequence leads, even if it needs later steps and no property 
   expect(change?.symptoms[0].example?.target.ending.join()).toContain('finds no rows (committed but not shown: l1 l2)');
 });
 
+describe('where no property is checked', () => {
+  test('what stays stuck is a violation, and what is only slower is a change', async () => {
+    const faster = variedAdapter(
+      profile,
+      soundVariants.filter(({ name }) => name === 'clones-take-1-second'),
+    );
+    const [change] = await changesIn(decommission, reference, stuck, []);
+    expect(change?.symptoms[0].breaks).toMatchObject([{ property: 'CM-1', kind: 'lasting harm: decommission' }]);
+    expect(await changesIn(decommission, faster, reference, [])).toMatchObject([{ severity: 'change' }]);
+  });
+
+  test('a table is lost, unless the target has accepted a command that the base refuses', async () => {
+    const drop: Command = { do: 'dropTable', table: 't1' };
+    const doing = (instead: Command): SyncAdapter => ({
+      ...reference,
+      open: (topology) => {
+        const session = reference.open(topology);
+        return {
+          observe: () => session.observe(),
+          apply: (command, choices) => session.apply(command.do === 'changeLeader' ? instead : command, choices),
+        };
+      },
+    });
+    const breaksAgainst = async (base: SyncAdapter) =>
+      (await changesIn([table, { do: 'changeLeader' }], base, doing(drop), []))[0]?.symptoms[0].breaks;
+    expect(await breaksAgainst(reference)).toMatchObject([{ message: 'the table t1 is lost' }]);
+    expect(await breaksAgainst(doing({ ...drop, table: 't9' }))).toEqual([]);
+  });
+});
+
 describe('a promise that only the base breaks', () => {
   const fixesBy = async (target: SyncAdapter) =>
     (await changesIn([...decommission, query], forgettingAfter('decommissionBackend'), target)).flatMap(

@@ -23,11 +23,23 @@ export interface Recovery extends Both<Trace> {
   readonly seconds: number;
 }
 
-/** Runs a scenario, ends its faults and waits. Then each table gets a load, since only that shows some damage, another wait, and a query. */
-export async function recoveryAfter(pair: Pair, given: Scenario): Promise<Recovery> {
-  const { base, target } = pair;
+/**
+ * Runs a scenario and its recovery.
+ * @param times by so much each wait is longer than usual
+ */
+export async function recoveryAfter(pair: Pair, given: Scenario, times = 1): Promise<Recovery> {
+  const { scenario, seconds } = withRecovery(pair, given, times);
+  return { scenario, seconds, ...(await pair.both((build) => build.measure(scenario))) };
+}
+
+/** Ends the faults of a scenario and waits. Then each table gets a load, since only that shows some damage, another wait, and a query. */
+export function withRecovery(
+  { base, target }: Pair,
+  given: Scenario,
+  times = 1,
+): Pick<Recovery, 'scenario' | 'seconds'> {
   const inquiry = inquiryInto(given);
-  const seconds = Math.ceil((PATIENCE * recoveryMs(base.adapter, given, base.profile)) / 1000);
+  const seconds = Math.ceil((times * PATIENCE * recoveryMs(base.adapter, given, base.profile)) / 1000);
   const wait: Command = { do: 'advance', seconds };
   const queries = inquiry.reads(given).filter((command) => command.do !== 'readReplica');
   const more = [
@@ -42,7 +54,7 @@ export async function recoveryAfter(pair: Pair, given: Scenario): Promise<Recove
     given,
     more.filter((command) => carriesOut(base.adapter, command) && carriesOut(target.adapter, command)),
   );
-  return { scenario, seconds: 2 * seconds, ...(await pair.both((build) => build.measure(scenario))) };
+  return { scenario, seconds: 2 * seconds };
 }
 
 /** An open load is committed, so that its rows are owed too. */

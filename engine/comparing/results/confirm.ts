@@ -1,12 +1,17 @@
 import { type Stack, TargetError } from '../../../adapters/adapter.ts';
+import type { Scenario } from '../../../model/scenario.ts';
 import { blocksForGood, failureOf } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import type { Sides } from '../bases.ts';
 import { isAmong } from '../examining/promises.ts';
+import { excessOver, sampled } from '../outcomes/sampling.ts';
+import { consequencesFor } from '../recovery/consequences.ts';
+import { brokenBy } from '../recovery/harm.ts';
+import { type Recovery, withRecovery } from '../recovery/recovery.ts';
 import { wordsOf } from '../traces/divergence.ts';
 import { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Broken, Symptom } from '../types.ts';
+import { type Broken, comparedPromises, type Symptom } from '../types.ts';
 
 /** So many exceptions stay with an example. */
 const MOST_EXCEPTIONS = 3;
@@ -28,11 +33,17 @@ export class UnconfirmedError extends TargetError {
 export async function triedAfresh(symptom: Symptom, sides: Sides): Promise<Symptom> {
   const { example } = symptom;
   if (example === undefined) return symptom;
+  const pair = sides.base && new Pair(sides.base, sides.target);
+  const scenario = pair === undefined ? example.scenario : showing(symptom, example.scenario, pair);
   const { base, target } =
-    sides.base === undefined
-      ? { base: undefined, target: await sides.target.judgeAfresh(example.scenario) }
-      : await new Pair(sides.base, sides.target).both((build) => build.judgeAfresh(example.scenario));
-  const breaks = symptom.breaks.filter((each) => isAmong(failuresIn(target), each) && !isAmong(failuresIn(base), each));
+    pair === undefined
+      ? { base: undefined, target: await sides.target.judgeAfresh(scenario) }
+      : await pair.both((build) => build.judgeAfresh(scenario));
+  const shown = [
+    ...failuresIn(target),
+    ...(base === undefined ? [] : comparedFailuresIn(symptom, { scenario, base, target })),
+  ];
+  const breaks = symptom.breaks.filter((each) => isAmong(shown, each) && !isAmong(failuresIn(base), each));
   if (symptom.breaks.length > 0 && breaks.length === 0) throw new UnconfirmedError(symptom);
   const thrown = example.exceptions ?? [];
   const exceptions = [...thrown, ...(base === undefined ? [] : loggedOnlyBy(target, [...thrown, ...loggedBy(base)]))];
@@ -42,6 +53,20 @@ export async function triedAfresh(symptom: Symptom, sides: Sides): Promise<Sympt
     ...(breaks.length > 0 && { isConfirmed: true }),
     example: { ...example, exceptions: exceptions.slice(0, MOST_EXCEPTIONS) },
   };
+}
+
+/** The example of a symptom, with what it takes to see its promise broken. */
+function showing({ regression, breaks }: Symptom, scenario: Scenario, pair: Pair): Scenario {
+  if (regression !== undefined) return sampled(scenario);
+  return breaks.some(({ property }) => property === comparedPromises.harm.id)
+    ? withRecovery(pair, scenario).scenario
+    : scenario;
+}
+
+function comparedFailuresIn({ regression, breaks }: Symptom, run: Omit<Recovery, 'seconds'>): readonly Broken[] {
+  if (regression === undefined) return consequencesFor('target', run).map((each) => brokenBy(each, run.scenario));
+  const exceeds = (trace: Trace): boolean => excessOver(regression, run.scenario, trace) !== undefined;
+  return exceeds(run.target) && !exceeds(run.base) ? breaks : [];
 }
 
 function failuresIn(trace: Trace | undefined): Broken[] {

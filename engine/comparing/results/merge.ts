@@ -14,6 +14,7 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     verdict: verdictOf(changes, reason),
     ...(reason !== undefined && { reason }),
     runs: one.runs + other.runs,
+    ...(other.replayed && { replayed: (one.replayed ?? 0) + other.replayed }),
     commands: one.commands + other.commands,
     compared: one.compared + other.compared,
     cosmetic: one.cosmetic + other.cosmetic,

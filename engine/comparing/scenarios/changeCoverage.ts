@@ -21,6 +21,11 @@ export class ChangeCoverage implements Guide {
     this.#edits[side].add(drawn, hits);
   }
 
+  /** Notes what a run has hit that must not steer the search. */
+  note(side: Side, hits: Hits): void {
+    this.#edits[side].note(hits);
+  }
+
   /** The methods that the target has otherwise, or alone. */
   get ofTarget(): readonly ChangedMethod[] {
     return this.#edits.target.changed;

@@ -36,6 +36,8 @@ export class Edits {
   /** The probes of the whole methods, which lead toward a line that has not run yet. */
   readonly #probes: readonly number[];
   readonly #reached = new Map<number, Reach>();
+  /** Also those that have run outside the search. */
+  readonly #ran = new Set<number>();
   readonly #atStart: ReadonlySet<number>;
   /** By source, whether each run has entered one of the methods. */
   readonly #entries = new Map<string | undefined, boolean[]>();
@@ -55,6 +57,7 @@ export class Edits {
   /** Notes what a run has hit. Views are not compared after a pause, so a run with one does not count. */
   add({ scenario, source }: Drawn, hits: Hits): void {
     if (scenario.commands.some((command) => command.do === 'pause')) return;
+    this.note(hits);
     this.#entries.set(source, [...(this.#entries.get(source) ?? []), this.#probes.some((probe) => hits.has(probe))]);
     const counted = source === 'variation' || source === 'aimed' ? 0 : 1;
     this.#runs += counted;
@@ -65,6 +68,11 @@ export class Edits {
       const shortest = [...prefixes, { scenario, length }].sort((one, other) => one.length - other.length);
       this.#reached.set(probe, { runs: runs + counted, prefixes: shortest.slice(0, SHORTEST) });
     }
+  }
+
+  /** Notes what any run has hit, for the report alone. */
+  note(hits: Hits): void {
+    for (const probe of this.#probes) if (hits.has(probe)) this.#ran.add(probe);
   }
 
   /** Whether no run of a source has entered these methods, although another has. */
@@ -103,7 +111,7 @@ export class Edits {
       const [method, all] = [group[0]?.method, group.flatMap(withoutRethrows)];
       const numbers = (isMeant: (line: SourceLine) => boolean): number[] =>
         [...new Set(all.filter(isMeant).map(({ number }) => number))].sort((one, other) => one - other);
-      const ran = new Set(numbers(({ probe }) => this.isHit(probe)));
+      const ran = new Set(numbers(({ probe }) => this.#ran.has(probe)));
       if (method === undefined || all.length === 0) return [];
       return {
         file: method.file,
@@ -111,7 +119,7 @@ export class Edits {
         lines: numbers(() => true),
         neverRan: numbers(({ number }) => !ran.has(number)),
         atStart: numbers(({ number, probe }) => !ran.has(number) && this.#atStart.has(probe)),
-        untaken: numbers(({ branches }) => !branches.every((probe) => this.isHit(probe))),
+        untaken: numbers(({ branches }) => !branches.every((probe) => this.#ran.has(probe))),
       };
     });
   }

@@ -13,6 +13,8 @@ export class Build {
   readonly properties: readonly Property[];
   /** Its methods that the other build lacks or has otherwise, once they are known. */
   changed: readonly ChangedMethod[] = [];
+  /** Told what each measured run has hit, unless its caller takes that. */
+  onHits: ((hits: Hits) => void) | undefined;
   readonly #checked: readonly string[];
 
   /** @throws TargetError if its time passes by itself, so that no two runs are alike */
@@ -47,7 +49,7 @@ export class Build {
   }
 
   /** The same as `judge`, and tells what has run of its code if it has probes. */
-  measure(scenario: Scenario, onHits?: (hits: Hits) => void): Promise<Trace> {
+  measure(scenario: Scenario, onHits = this.onHits): Promise<Trace> {
     return this.#trace({ scenario, checked: this.#checked, isMeasured: true }, onHits);
   }
 

@@ -2,6 +2,7 @@ import type { History } from '../../history/history.ts';
 import { placeOf } from '../../history/keys.ts';
 import type { Command, OnDisk, TabletRef } from '../../scenario.ts';
 import { between, count, flag, optional } from '../../util/schema.ts';
+import { bytesText } from '../../util/words.ts';
 import { type Definitions, momentary } from '../definition.ts';
 import { name, onReplica } from '../members.ts';
 import { aWhile, firstDisk, loaded, replica, untilStatistics } from '../probes.ts';
@@ -105,7 +106,7 @@ export const damageCommands: Definitions<
     isFault: true,
     weight: [3, 1, 8],
     words: ({ isData, usedBytes, disk, backend }) =>
-      `let ${isData === true ? 'other tables' : 'others'} use ${usedBytes} bytes of disk ${disk} of ${backend}`,
+      `let ${isData === true ? 'other tables' : 'others'} use ${bytesText(usedBytes)} of disk ${disk} of ${backend}`,
     simpler: (command) => [
       ...onFirstDisk(command),
       ...lower(fills, command.usedBytes).map((usedBytes) => ({ ...command, usedBytes })),

@@ -4,7 +4,7 @@ import type { Ledger } from '../../history/ledger.ts';
 import { stopWaiting } from '../../history/loads.ts';
 import type { AlterReplicationNum, Command, CreateTable } from '../../scenario.ts';
 import { between, count, flag, optional } from '../../util/schema.ts';
-import { counted, quoted } from '../../util/words.ts';
+import { bytesText, counted, quoted } from '../../util/words.ts';
 import { type Definitions, none, nothing } from '../definition.ts';
 import { medium, name, names, tableName, word } from '../members.ts';
 import { lower, shorter } from '../simpler.ts';
@@ -32,6 +32,7 @@ export const tableCommands: Definitions<
       buckets: between(-65_536, 65_536),
       medium: optional(medium),
       rowBytes: optional('What the row of a load weighs in one tablet, in bytes.', count),
+      isSkewed: optional('With rowBytes: a row of the nth bucket weighs one nth of that.', flag),
     },
     traits: ['ownTables'],
     weight: [4, 5, 6],
@@ -113,13 +114,15 @@ export const tableCommands: Definitions<
   },
 };
 
-function shape({ replicationNum, buckets, writeQuorum, medium, rowBytes }: CreateTable): string {
+function shape({ replicationNum, buckets, writeQuorum, medium, rowBytes, isSkewed }: CreateTable): string {
   return [
     counted(replicationNum, 'replica'),
     counted(buckets, 'bucket'),
     ...(writeQuorum === undefined ? [] : [`write quorum ${quoted(writeQuorum)}`]),
     ...(medium === undefined ? [] : [medium]),
-    ...(rowBytes === undefined ? [] : [`${rowBytes} bytes a row`]),
+    ...(rowBytes === undefined
+      ? []
+      : [`${isSkewed === true ? 'unequal tablets of up to ' : ''}${bytesText(rowBytes)} a row`]),
   ].join(', ');
 }
 
@@ -155,10 +158,14 @@ function simplerAlter(command: AlterReplicationNum): Command[] {
   ];
 }
 
-function recordTable({ table, partitions, replicationNum, rowBytes }: CreateTable, { ledger, seen }: History): void {
+function recordTable(
+  { table, partitions, replicationNum, rowBytes, isSkewed }: CreateTable,
+  { ledger, seen }: History,
+): void {
   if (seen.partitionsOf(table) === undefined) return;
   ledger.createdWith?.set(table, replicationNum);
   if (rowBytes !== undefined) ledger.rowBytes.set(table, rowBytes);
+  if (isSkewed === true) ledger.skewed?.add(table);
   for (const partition of partitions) ledger.replicationNums.set(partitionKey(table, partition), replicationNum);
 }
 
@@ -174,4 +181,5 @@ function forgetTable(ledger: Ledger, table: string): void {
   }
   ledger.altering.delete(table);
   ledger.rowBytes.delete(table);
+  ledger.skewed?.delete(table);
 }

@@ -273,6 +273,7 @@ const bookkeeping = allBut<Omit<Ledger, LaterSwitch>>({
   reportsLate: { omit: 'it repeats the faults of the backends of the state' },
   answersLost: { omit: 'it repeats the faults of the backends of the state' },
   createdWith: { omit: 'no scope drops a backend without FORCE' },
+  skewed: { omit: 'no scope has tablets of unequal sizes' },
   disturbedBackends: backendNames,
   spoiledBytes: { omit: 'it repeats what the disks of the state say' },
   // Each is `table/partition/bucket/backend`.

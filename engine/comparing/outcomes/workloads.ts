@@ -1,0 +1,54 @@
+import { addBackend, crash, createTable, decommission, fault, load, wait } from '../../../model/commands/script.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
+import { recoveryMs } from '../../shrinking/recovery/measure.ts';
+import type { Build } from '../traces/build.ts';
+import { withOtherChoices } from '../traces/execute.ts';
+
+const GIB = 2 ** 30;
+const partitions = ['p1', 'p2', 'p3'];
+
+/** A scenario that gives the scheduler work, and then only waits. */
+export interface Workload {
+  readonly name: string;
+  readonly scenario: Scenario;
+}
+
+/** StarRocks evens out the numbers of tablets while disks are almost empty, and their bytes once they fill. */
+const filled = (rowBytes: number): Command[] => [
+  createTable({ partitions, buckets: 4, rowBytes }),
+  load('l1', 't1', partitions),
+];
+const [light, heavy] = [filled(GIB), filled(100 * GIB)];
+const twoDisks = plainCluster(4, () => [plainDisk, plainDisk]);
+const crowded: Command = { do: 'fillDisk', backend: 'b1', disk: 0, usedBytes: 400 * GIB, isData: true };
+
+// biome-ignore format: each workload keeps one line
+const table = [
+  ['a failing source',      plainCluster(4), [...light, fault('failClones', 'b2'), addBackend('b5'), crash('b3')]],
+  ['a failing destination', plainCluster(6), [...light, fault('failClones', 'b2'), crash('b3')]],
+  ['a lost backend',        plainCluster(5), [...heavy, crash('b3')]],
+  ['a decommission',        twoDisks,        [...light, decommission('b3')]],
+  ['a scale-out',           plainCluster(3), [...light, addBackend('b4'), addBackend('b5')]],
+  ['a scale-out by bytes',  plainCluster(3), [...heavy, addBackend('b4'), addBackend('b5')]],
+  ['a crowded disk',        twoDisks,        [...heavy, crowded]],
+] as const;
+
+/** The workloads, each with twice the time that this build may take for a repair. */
+export function workloadsFor({ adapter, profile }: Build, seed: number): Workload[] {
+  // A program may refuse a member that was added after it was written.
+  const isSkewed = adapter.mode === 'sync' || adapter.stepping !== undefined;
+  const sized = (command: Command): Command =>
+    command.do === 'createTable' && isSkewed ? { ...command, isSkewed } : command;
+  return table.map(([name, topology, commands]) => {
+    const start = { profile: profile.name, suite: 'replication,balancing', topology, commands, choices: [] };
+    const scenario = { ...start, commands: [...commands.map(sized), wait(2 * recoveryMs(adapter, start, profile))] };
+    return {
+      name,
+      scenario:
+        adapter.stepping === undefined
+          ? withOtherChoices(scenario, { number: seed, from: 0 })
+          : { ...scenario, choices: scenario.commands.map(() => []) },
+    };
+  });
+}
