@@ -55,16 +55,18 @@ export class Fragments {
     if (queryId !== undefined) this.#exchanges.get(queryId)?.fail(new Refusal('Cancelled', statusCodes.cancelled));
   }
 
-  #begin({ fragment, descriptors, instance: wanted, coordinator, number = 0 }: Plans.Deployment): void {
+  #begin({ fragment, descriptors, instance: wanted, coordinator, number = 0, options }: Plans.Deployment): void {
     const instance = given(wanted, 'an instance');
     const { queryId, id: instanceId } = instance;
     const exchange = this.#exchanges.get(queryId) ?? this.#exchanges.keep(queryId, new Exchange());
     if (descriptors?.slots?.length) exchange.slots = descriptors.slots;
-    const ending = this.#run(given(fragment, 'a fragment'), instance, exchange).catch((error: unknown): Ended => {
-      const refusal = this.#noted(error);
-      exchange.fail(refusal);
-      return { refusal };
-    });
+    const ending = this.#run(given(fragment, 'a fragment'), instance, exchange, options?.timeoutSeconds).catch(
+      (error: unknown): Ended => {
+        const refusal = this.#noted(error);
+        exchange.fail(refusal);
+        return { refusal };
+      },
+    );
     const sender = { protocol: 0, queryId, instanceId, number, backendId: this.#life.machine.id, isDone: true };
     void this.#ended
       .keep(instanceId, ending)
@@ -76,6 +78,7 @@ export class Fragments {
     { plan, outputs = [], sink }: Plans.Fragment,
     instance: Plans.Instance,
     exchange: Exchange,
+    timeoutSeconds: number | undefined,
   ): Promise<Ended> {
     const receive = (nodeId: number) => exchange.receive(instance.id, nodeId, instance.senders.get(nodeId) ?? 0);
     const running = { life: this.#life, instance, slots: exchange.slots, receive };
@@ -94,7 +97,7 @@ export class Fragments {
     if (type !== Plans.sinkTypes.table) throw new NotOffered(`a sink of type ${type}`);
     const [{ machine, surroundings }, into] = [this.#life, given(table, 'a table')];
     if (machine.worker === undefined)
-      return { rows, ...write(surroundings, await withNewPartitions(this.#life, into, rows), rows) };
+      return { rows, ...write(surroundings, await withNewPartitions(this.#life, into, rows, timeoutSeconds), rows) };
     return { rows, ...(await writeToStore(machine.worker, into, rows)) };
   }
 

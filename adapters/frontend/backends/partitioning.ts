@@ -2,6 +2,7 @@ import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
 import { statusCodes } from '../wire/messages/common.ts';
 import { createPartition, type NewPartitions, updateImmutablePartition } from '../wire/messages/frontendService.ts';
 import type { SinkPartition, TableSink, Term } from '../wire/messages/plans.ts';
+import { type Clock, wait } from './clock.ts';
 import type { Life, Surroundings } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 
@@ -15,6 +16,26 @@ type Values = readonly (readonly Value[])[];
 
 /** For each partition that gets a row, the rows of each of its buckets, as texts. */
 export type SortedRows = ReadonlyMap<SinkPartition, readonly (readonly string[])[]>;
+
+/** The default of `query_timeout` in a plan. */
+const TIMEOUT_SECONDS = 3_600;
+const RETRY_MS = 5_000;
+
+/**
+ * Why a load cannot open its channels: a tablet has no location, or a backend no address. No quorum makes up for either
+ * (exec/tablet_sink.cpp, _init_node_channels and _incremental_open_node_channel).
+ */
+export function routingFailure({ layout, location, directory }: TableSink): Refusal | undefined {
+  const places = new Map(location.tablets.map(({ tabletId, backendIds }) => [tabletId, backendIds]));
+  for (const tabletId of layout.partitions.flatMap(({ indexes }) => indexes.flatMap(({ tabletIds }) => tabletIds))) {
+    const backendIds = places.get(tabletId);
+    if (backendIds === undefined)
+      return new Refusal(`Failed to find tablet ${tabletId} location info`, statusCodes.notFound);
+    const unknown = backendIds.find((backendId) => directory.nodes.every(({ id }) => id !== backendId));
+    if (unknown !== undefined) return new Refusal(`Unknown node_id: ${unknown}`, statusCodes.invalidArgument);
+  }
+  return undefined;
+}
 
 /** Sorts rows into partitions and buckets (exec/tablet_info.cpp, find_tablets). With random bucketing any bucket will do. */
 export function sortedRows(sink: TableSink, values: Values): SortedRows | Refusal {
@@ -41,14 +62,33 @@ export async function withNewPartitions(
   { surroundings, call }: Pick<Life, 'surroundings' | 'call'>,
   planned: TableSink,
   values: Values,
+  timeoutSeconds = TIMEOUT_SECONDS,
 ): Promise<TableSink> {
+  // Such a load fails in `write` before it has asked for anything.
+  if (routingFailure(planned) !== undefined) return planned;
   const full = planned.layout.partitions.filter((each) => isFull(surroundings, planned, each)).map(({ id }) => id);
   const sink =
     full.length === 0 ? planned : await extended(planned, call(updateImmutablePartition, { ...planned, full }), full);
   if (sink.layout.isAutomatic !== true) return sink;
   const homeless = rowsOf(sink, values).filter((row) => partitionOf(sink, row) === undefined);
   const keys = [...new Set(homeless.map((row) => partitionKeyOf(sink, row)))].map((key) => [String(key)]);
-  return keys.length === 0 ? sink : extended(sink, call(createPartition, { ...sink, keys }), []);
+  if (keys.length === 0) return sink;
+  const create = () => call(createPartition, { ...sink, keys });
+  return extended(sink, retriedWhileBusy(surroundings.clock, (timeoutSeconds * 1000) / 2, create), []);
+}
+
+/** The first retry follows at once, the others after a pause. */
+async function retriedWhileBusy(
+  clock: Clock,
+  limitMs: number,
+  ask: () => Promise<NewPartitions>,
+): Promise<NewPartitions> {
+  const endMs = clock.now() + limitMs;
+  for (let attempt = 1; ; attempt += 1) {
+    const answer = await ask();
+    if (answer.status.code !== statusCodes.serviceUnavailable || clock.now() >= endMs) return answer;
+    if (attempt > 1) await wait(clock, Math.min(RETRY_MS, limitMs));
+  }
 }
 
 /** storage/delta_writer.cpp, _init */
@@ -66,6 +106,7 @@ async function extended(sink: TableSink, asking: Promise<NewPartitions>, gone: r
     status,
     partitions = [],
     tablets = [],
+    nodes = [],
   } = await asking.catch((error: unknown) => {
     throw new Refusal(`the call for partitions failed: ${String(error)}`);
   });
@@ -77,6 +118,7 @@ async function extended(sink: TableSink, asking: Promise<NewPartitions>, gone: r
       ...sink.layout,
       partitions: [...sink.layout.partitions, ...partitions].filter(({ id }) => !gone.includes(id)),
     },
+    directory: { nodes: [...sink.directory.nodes, ...nodes] },
     location: {
       tablets: [...known, ...tablets.filter((added) => known.every(({ tabletId }) => tabletId !== added.tabletId))],
     },

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import { holding, type TestMachine, threeMachines } from '../testing/machines.ts';
+import { statusCodes } from '../wire/messages/common.ts';
+import { createPartition } from '../wire/messages/frontendService.ts';
 import { quorums, type TableSink } from '../wire/messages/plans.ts';
+import { decode, encode } from '../wire/thrift.ts';
+import type { Life } from './machine.ts';
 import { withNewPartitions } from './partitioning.ts';
 import { write } from './sink.ts';
 
@@ -21,6 +25,7 @@ function sinkWith(quorum: (typeof quorums)[number]): TableSink {
     schema: { slots: [{ id: 0, tuple: 0, column: 'k' }] },
     layout: { bucketColumns: ['k'], partitions: [{ id: 1, indexes: [{ id: 1, tabletIds: [7] }] }] },
     location: { tablets: [{ tabletId: 7, backendIds: [1, 2, 3] }] },
+    directory: { nodes: [1, 2, 3].map((id) => ({ id })) },
     quorum: quorums.indexOf(quorum),
     hasPrimaries: true,
   };
@@ -77,4 +82,58 @@ test.each([
 
   await expect(withNewPartitions(life, { ...sinkWith('ALL'), ...plan }, [[4]])).rejects.toThrow(name);
   expect(await withNewPartitions(life, sinkWith('ALL'), [[4]])).toEqual(sinkWith('ALL'));
+});
+
+test.each([
+  ['Unknown node_id: 3', { directory: { nodes: [{ id: 1 }, { id: 2 }] } }],
+  ['Failed to find tablet 7 location info', { location: { tablets: [] } }],
+])('an incomplete plan fails under any quorum: %s', (message, plan) => {
+  const { machines, surroundings } = threeMachines();
+  for (const machine of machines) holding(machine);
+
+  expect(write(surroundings, { ...sinkWith('ONE'), ...plan }, [[4]])).toMatchObject({
+    stored: [],
+    refusal: { message },
+  });
+});
+
+/** A load of 20 s at most needs a new partition. The frontend is busy so many times, and then names these nodes. */
+function loadIntoNewPartition(busyTimes: number, nodeIds: readonly number[]) {
+  const { machines, surroundings } = threeMachines();
+  for (const machine of machines) holding(machine);
+  const { layout, location, ...sink } = sinkWith('ONE');
+  const askedMs: number[] = [];
+  let nowMs = 0;
+  const after = (ms: number, act: () => void) => {
+    nowMs += ms;
+    act();
+    return () => {};
+  };
+  const call: Life['call'] = async (method) => {
+    const code = askedMs.push(nowMs) > busyTimes ? statusCodes.ok : statusCodes.serviceUnavailable;
+    const result = {
+      status: { code, messages: ['busy'] },
+      ...layout,
+      ...location,
+      nodes: nodeIds.map((id) => ({ id })),
+    };
+    return decode(method.result, encode(createPartition.result, { result })).result;
+  };
+  const life = { surroundings: { ...surroundings, clock: { now: () => nowMs, after } }, call };
+  const empty = { layout: { partitions: [], isAutomatic: true }, location: { tablets: [] } };
+  const extending = withNewPartitions(life, { ...sink, ...empty, directory: { nodes: [{ id: 1 }] } }, [[4]], 20);
+  return { askedMs, written: extending.then((extended) => write(surroundings, extended, [[4]])) };
+}
+
+test('the backends of a new partition must be named by the plan or by the answer', async () => {
+  expect((await loadIntoNewPartition(0, [2, 3]).written).stored).toHaveLength(3);
+  expect((await loadIntoNewPartition(0, [3]).written).refusal?.message).toBe('Unknown node_id: 2');
+});
+
+test('a busy frontend is asked again for half the timeout of the load', async () => {
+  expect((await loadIntoNewPartition(3, [2, 3]).written).stored).toHaveLength(3);
+  const { written, askedMs } = loadIntoNewPartition(4, [2, 3]);
+
+  await expect(written).rejects.toThrow('busy');
+  expect(askedMs).toEqual([0, 0, 5_000, 10_000]);
 });

@@ -7,7 +7,7 @@ import { storeRows } from './computeNodes/load.ts';
 import type { Worker } from './computeNodes/worker.ts';
 import type { Machine, Surroundings } from './machine.ts';
 import { ordersIn } from './orders.ts';
-import { type SortedRows, sortedRows, type Value } from './partitioning.ts';
+import { routingFailure, type SortedRows, sortedRows, type Value } from './partitioning.ts';
 import { given, Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
 
@@ -42,7 +42,7 @@ interface Sent extends Written {
 export function write(surroundings: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
   const { peers, clock, onOrder, onWrite } = surroundings;
   if (onOrder !== undefined) ordersIn(sink).forEach(onOrder);
-  const sorted = sortedRows(sink, values);
+  const sorted = routingFailure(sink) ?? sortedRows(sink, values);
   if (sorted instanceof Refusal) return { stored: [], failed: [], refusal: sorted };
   const rows = rowsByTablet(sorted);
   const indexes = byIndex(sink, writersOf(sink, [...peers.values()], rows)).map((each) => sent(sink, each, rows));
@@ -89,7 +89,7 @@ export async function writeToStore(
   sink: TableSink,
   values: readonly (readonly Value[])[],
 ): Promise<Written> {
-  const sorted = sortedRows(sink, values);
+  const sorted = routingFailure(sink) ?? sortedRows(sink, values);
   if (sorted instanceof Refusal) throw sorted;
   const rows = rowsByTablet(sorted);
   await storeRows(worker, { id: sink.transactionId, hasCombinedLog: sink.hasCombinedLog }, rows);

@@ -9,7 +9,7 @@ import {
   loadTxnRollback,
   streamLoadPut,
 } from '../wire/messages/frontendService.ts';
-import type { TableSink } from '../wire/messages/plans.ts';
+import type { Deployment } from '../wire/messages/plans.ts';
 import type { Life, Surroundings } from './machine.ts';
 import { withNewPartitions } from './partitioning.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
@@ -73,7 +73,7 @@ export class StreamLoads {
       partitions: partitions.join() || undefined,
     });
     if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
-    const written = { ...transaction, ...(await this.#write(given(plan?.fragment?.sink?.table, 'a sink'), rows)) };
+    const written = { ...transaction, ...(await this.#write(plan, rows)) };
     if (written.refusal !== undefined)
       return this.#giveUp(written, { kind: 'refused', message: written.refusal.message });
     this.#open.set(`${database}.${label}`, written);
@@ -124,10 +124,15 @@ export class StreamLoads {
       await this.#call(loadTxnRollback, { ...each, reason: 'no answer' }).catch(() => {});
   }
 
-  async #write(planned: TableSink, rows: TwoStepLoad['rows']): Promise<Written> {
-    const surroundings = this.#surroundings;
+  async #write(plan: Deployment | undefined, rows: TwoStepLoad['rows']): Promise<Written> {
+    const planned = given(plan?.fragment?.sink?.table, 'a sink');
+    const life = { surroundings: this.#surroundings, call: this.#call };
     try {
-      return write(surroundings, await withNewPartitions({ surroundings, call: this.#call }, planned, rows), rows);
+      return write(
+        life.surroundings,
+        await withNewPartitions(life, planned, rows, plan?.options?.timeoutSeconds),
+        rows,
+      );
     } catch (refusal) {
       if (refusal instanceof Refusal && !(refusal instanceof NotOffered)) return { stored: [], failed: [], refusal };
       throw refusal;

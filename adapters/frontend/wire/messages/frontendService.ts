@@ -2,7 +2,7 @@ import { needed, optional, type ValueOf } from '../fields.ts';
 import { bool, i32, i64, list, opaque, struct, text } from '../thrift.ts';
 import { method } from '../thriftCalls.ts';
 import { outcomeType, replicasType, statusType, uniqueIdType } from './common.ts';
-import { deploymentType, locationsType, sinkPartitionType } from './plans.ts';
+import { deploymentType, locationsType, nodesType, sinkPartitionType } from './plans.ts';
 
 /** What backends ask of the frontend for their clients: FrontendService in StarRocks' `gensrc/thrift`. */
 
@@ -72,6 +72,7 @@ const newPartitionsType = struct({
   status: needed(1, statusType),
   partitions: optional(2, list(sinkPartitionType)),
   tablets: optional(3, locationsType),
+  nodes: optional(4, nodesType),
 });
 export type NewPartitions = ValueOf<typeof newPartitionsType>;
 

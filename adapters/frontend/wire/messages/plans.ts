@@ -69,6 +69,9 @@ export type SinkPartition = ValueOf<typeof sinkPartitionType>;
 /** The backends to which the rows of each tablet go. */
 export const locationsType = list(struct({ tabletId: needed(1, i64), backendIds: needed(2, list(i64)) }));
 
+/** The backends whose addresses a load is told. */
+export const nodesType = list(struct({ id: needed(1, i64) }));
+
 const tableSinkType = struct({
   transactionId: needed(2, i64),
   databaseId: needed(3, i64),
@@ -85,6 +88,7 @@ const tableSinkType = struct({
     }),
   ),
   location: needed(12, struct({ tablets: needed(4, locationsType) })),
+  directory: needed(13, struct({ nodes: needed(2, nodesType) })),
   quorum: optional(18, i32),
   hasPrimaries: optional(19, bool),
   /** With random bucketing, a partition with a larger tablet is full. */
@@ -127,6 +131,7 @@ export const deploymentType = struct({
   instance: optional(4, instanceType),
   coordinator: optional(5, addressType),
   number: optional(6, i32),
+  options: optional(8, struct({ timeoutSeconds: optional(14, i32) })),
 });
 export type Deployment = ValueOf<typeof deploymentType>;
 
