@@ -57,6 +57,8 @@ export function planFor({ fixture, cluster }: Trial): ClusterPlan {
  * @throws TargetError when no cluster can be started here, or a node dies
  */
 export async function confirm(trial: Trial): Promise<Confirmation> {
+  if (trial.cluster.hasPrimaryKeys === true)
+    return unstaged('it needs the tables of the simulation: leave out keys=primary');
   const obstacle = obstacleIn(trial.fixture.scenario);
   if (obstacle !== undefined) return unstaged(obstacle);
   launchOf(planFor(trial));

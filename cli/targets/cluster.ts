@@ -11,10 +11,11 @@ import type { OpenTarget, TargetKind, TargetWishes } from './target.ts';
 export interface NamedCluster {
   readonly folder: string;
   readonly frontends: number;
+  readonly hasPrimaryKeys?: boolean;
   readonly release?: ProfileName | undefined;
 }
 
-const parameterNames = ['frontends', 'release'];
+const parameterNames = ['frontends', 'keys', 'release'];
 /** With the start and the report, a run stays within ten minutes. */
 const USUAL_TIME_MS = 570_000;
 const NO_SHARED_DATA = 'snapshots need shared data, which this cluster does not have';
@@ -47,7 +48,14 @@ export function clusterNamed(name: string): NamedCluster {
   if (unknown !== undefined) throw unknownName('parameter of the target', unknown, parameterNames);
   const frontends = parameters.get('frontends') ?? '1';
   if (!['1', '3'].includes(frontends)) throw new UsageError('frontends must be 1 or 3: an election needs a majority');
-  return { folder, frontends: Number(frontends), ...releaseIn(parameters.get('release')) };
+  const keys = parameters.get('keys') ?? 'duplicate';
+  if (!['duplicate', 'primary'].includes(keys)) throw new UsageError('keys must be duplicate or primary');
+  return {
+    folder,
+    frontends: Number(frontends),
+    hasPrimaryKeys: keys === 'primary',
+    ...releaseIn(parameters.get('release')),
+  };
 }
 
 async function open(name: string, named: NamedCluster, profile: Profile, wishes: TargetWishes): Promise<OpenTarget> {
@@ -60,7 +68,7 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   const adapter = await startForSearch(
     { ...named, topology: wishes.topology ?? plainCluster(4), logFolder, tell },
     {
-      ...{ name, release: named.release, endMs, without, tell },
+      ...{ name, release: named.release, hasPrimaryKeys: named.hasPrimaryKeys, endMs, without, tell },
       ...(wishes.isProfileGiven === true && { profile }),
       ...(onAnswer && { onAnswer }),
     },

@@ -50,6 +50,8 @@ export interface LiveOptions {
   readonly httpEntrance?: () => Endpoint;
   /** Ends a cluster that was started for this run. Nothing is put back there. */
   readonly dispose?: () => Promise<void>;
+  /** The tables of scenarios have primary keys. That needs loads over HTTP. */
+  readonly hasPrimaryKeys?: boolean | undefined;
   /** It was started for a single scenario, which may do anything to it. */
   readonly isSingleUse?: boolean;
   /** A fixture is replayed that alters its tables. No search draws that. */
@@ -112,7 +114,7 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
       if (!isShared) await noteFaults(wire, homes.run, faults);
     }
     const tuned = isTuned && journal !== undefined ? await tune(wire, journal, isAlone) : undefined;
-    const site = { ...(await siteOn(wire, run, options)), tuned };
+    const site = { ...(await siteOn(wire, run, options)), tuned, hasPrimaryKeys: options.hasPrimaryKeys };
     for (const line of placeText(name, site.discovery, site.capabilities)) tell(line);
     const sessions = newOpenSessions();
     return adapterOn(site, name, sessions, () => dispose?.().finally(pool.close) ?? leave(site, presence, sessions));

@@ -22,6 +22,8 @@ export interface TwoStepLoad {
   readonly partitions: readonly string[];
   /** Their cells, in the order of the table's columns. */
   readonly rows: readonly (readonly (string | number)[])[];
+  /** The names of the cells, unless they are p, k and v. Only real backends take others. */
+  readonly columns?: string;
 }
 
 /** Whoever runs all backends of a frontend for the kit alone. */

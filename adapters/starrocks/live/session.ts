@@ -3,6 +3,7 @@ import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, ResultSet } from '../../../model/scenario.ts';
 import { type AsyncSession, clusterKinds, type Observation, ownFaultKinds, UnrestError } from '../../adapter.ts';
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
+import { PrimaryKeyTables } from '../loads/primaryKeys.ts';
 import type { Names } from '../names.ts';
 import { carryOut } from '../outcomes/carryOut.ts';
 import { isShow } from '../outcomes/outcomes.ts';
@@ -61,6 +62,7 @@ export class LiveSession implements AsyncSession {
   readonly #company: Company;
   readonly #owned: OwnedCommands | undefined;
   readonly #catalog: CatalogCommands;
+  readonly #keyed: PrimaryKeyTables | undefined;
   /** Names of the backends whose processes the scenario has ended. */
   readonly #stopped = new Set<string>();
   /** Ids of the replicas whose data the scenario has destroyed. */
@@ -94,6 +96,7 @@ export class LiveSession implements AsyncSession {
     this.#names = names;
     this.#ownPart = ownPart;
     this.#owned = ownedCommandsOn(site, names);
+    this.#keyed = site.hasPrimaryKeys === true ? this.#owned && new PrimaryKeyTables(names, this.#owned) : undefined;
     const inject = (command: Command): Promise<Outcome> => this.#inject(command);
     this.#catalog = new CatalogCommands({ connection, names, owner: site.owner, owned: this.#owned, inject });
   }
@@ -297,6 +300,7 @@ export class LiveSession implements AsyncSession {
     const wire = await this.#connection.open();
     const send = (): Promise<Outcome> => carryOut(wire, command, this.#names);
     const ended =
+      (await this.#keyed?.carryOut(wire, command)) ??
       (await this.#catalog.carryOut(command)) ??
       (await this.#owned?.carryOut(command)) ??
       (await (isCounting(command) ? this.#site.inTurn(send) : send()));

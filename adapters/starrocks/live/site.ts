@@ -24,6 +24,8 @@ export interface Site {
   readonly owner?: Owner | undefined;
   /** Present where loads can be sent over HTTP. */
   readonly httpLoads?: HttpLoads | undefined;
+  /** The tables of scenarios have primary keys. That needs loads over HTTP. */
+  readonly hasPrimaryKeys?: boolean | undefined;
   /** It was started for a single scenario, which may do anything to it. */
   readonly isSingleUse?: boolean | undefined;
   /** What the system promises, with the numbers that are in force. */

@@ -39,7 +39,7 @@ export class HttpLoads {
     if (begun.kind !== 'done') return this.#keptIfDone(load, begun);
     const headers = {
       column_separator: ',',
-      columns: 'p,k,v',
+      columns: load.columns ?? 'p,k,v',
       ...(load.partitions.length > 0 && { partitions: load.partitions.join() }),
     };
     return this.#keptIfDone(load, await this.#ask('load', load, headers, load.rows.join('\n')));

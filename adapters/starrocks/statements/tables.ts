@@ -1,15 +1,16 @@
 import type { AlterReplicationNum, CreateTable, Recycle } from '../../../model/scenario.ts';
 import { doubleQuoted, partitionList, quoted, tableOf } from './quoting.ts';
 
+const DUPLICATE_KEYS = '(p INT, k INT, v VARCHAR(64)) DUPLICATE KEY(p, k)';
+
 /**
  * CREATE TABLE: the n-th partition takes the rows whose p is n; k decides the bucket, and v is the load.
  * @param home the database that stands for the scenario's
  */
-export function createTableStatement(command: CreateTable, home: string): string {
+export function createTableStatement(command: CreateTable, home: string, schema = DUPLICATE_KEYS): string {
   const ranges = command.partitions.map((name, nth) => `PARTITION ${quoted(name)} VALUES LESS THAN ("${nth + 1}")`);
   return [
-    `CREATE TABLE ${tableOf(command.table, home)} (p INT, k INT, v VARCHAR(64))`,
-    'DUPLICATE KEY(p, k)',
+    `CREATE TABLE ${tableOf(command.table, home)} ${schema}`,
     `PARTITION BY RANGE(p) (${ranges.join(', ')})`,
     `DISTRIBUTED BY HASH(k) BUCKETS ${command.buckets}`,
     `PROPERTIES (${propertiesOf(command).join(', ')})`,
@@ -60,9 +61,10 @@ export function insertStatement(
   keys: readonly (readonly number[])[],
   home: string,
   labelPrefix = '',
+  columns = 'p, k, v',
 ): string {
   const rows = (keys.length === 0 ? [[0, 0]] : keys).map((key) => `(${key.join(', ')}, ${doubleQuoted(load)})`);
   // Naming the partitions makes an unknown one an error even when the rows would fit elsewhere.
   const into = `${tableOf(table, home)} ${partitionList(partitions)}`;
-  return `INSERT INTO ${into} WITH LABEL ${quoted(labelPrefix + load)} (p, k, v) VALUES ${rows.join(', ')}`;
+  return `INSERT INTO ${into} WITH LABEL ${quoted(labelPrefix + load)} (${columns}) VALUES ${rows.join(', ')}`;
 }
