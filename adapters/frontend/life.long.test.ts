@@ -54,9 +54,9 @@ test('a frontend that ends is told with its last words, and has had a configurat
 
   const configuration = readFileSync(join(root, 'report', 'frontend.log'), 'utf8');
   expect(configuration).toMatch(
-    /^JAVA_OPTS="--add-opens=x"\n.*heartbeat_timeout_second = 1\n.*heartbeat_timeout_second = 2\n/s,
+    /^JAVA_OPTS="--add-opens=x"\n.*heartbeat_timeout_second = 1\r.*heartbeat_timeout_second = 2\n/s,
   );
-  expect(configuration).not.toMatch(/= 9030\n|precious/);
+  expect(configuration).not.toMatch(/= 9030\s|precious/);
   expect(readdirSync(folder, { recursive: true })).toEqual(before);
   expect(readFileSync(join(folder, 'bin', 'fe.pid'), 'utf8')).toBe('of the user');
 });

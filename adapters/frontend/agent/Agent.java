@@ -15,11 +15,12 @@ public final class Agent implements ClassFileTransformer {
         // What a hook needs must be loaded before the first hook runs, or loading it would call that hook.
         Class<?>[] parts = {Scheduler.class, Threads.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class,
             MethodRewriter.class, CatchRewriter.class, LockRewriter.class, Frames.class, Digests.class,
-            Exceptions.class, Deadlocks.class, Isolation.class};
+            Exceptions.class, Deadlocks.class, Isolation.class, Subjects.class};
         for (Class<?> part : parts) {
             Class.forName(part.getName());
         }
         Frontend.caller();
+        ClassCache.open();
         Driver.connect(Integer.parseInt(descriptor));
         Watchdog.start();
         instrumentation.addTransformer(new Agent(), true);
@@ -36,9 +37,15 @@ public final class Agent implements ClassFileTransformer {
         if (Frontend.HAS_SHARED_DATA && StoreClass.NAME.equals(name)) {
             return StoreClass.bytes();
         }
-        if (name == null || !Hooks.concern(name)) {
+        if (name == null || ClassCache.hasRewritten(loader, name)) {
             return null;
         }
+        byte[] rewritten = Hooks.concern(name) ? rewrite(name, bytes) : null;
+        ClassCache.record(loader, name, domain, bytes, rewritten);
+        return rewritten;
+    }
+
+    private static byte[] rewrite(String name, byte[] bytes) {
         try {
             ClassReader reader = ClassFiles.reader(Subjects.include(name) ? Probes.insertInto(bytes) : bytes);
             ClassWriter writer = new ClassWriter(reader, 0);

@@ -72,6 +72,12 @@ export function buildAgent(javaHome: string, folder: string, cache: string, asm:
   return jar;
 }
 
+/** The options with which a JVM in this home starts from the jar of `ClassCache.java`, or records its classes until there is one. */
+export function classCacheOptions(home: string): readonly string[] {
+  const jar = join(home, 'classes.jar');
+  return [`-Dtabletproof.classCache=${jar}`, ...(existsSync(jar) ? [`@${jar}.options`] : [])];
+}
+
 function fingerprint(javaHome: string): string {
   const hash = createHash('sha256').update(javaHome).update(MANIFEST);
   for (const file of [join(javaHome, 'release'), ...agentSources()])

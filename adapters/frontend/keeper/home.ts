@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { classCacheOptions } from './agent.ts';
 import { heapOption, memoryBytes } from './memory.ts';
 import type { Boot } from './orders.ts';
 import type { Ports } from './ports.ts';
@@ -82,14 +83,14 @@ export function furnish(home: string, folder: string): void {
 export function configure(
   home: string,
   folder: string,
-  { configuration, isDebugged, javaOptions = [] }: Boot,
+  { configuration, isDebugged, cachesClasses, javaOptions = [] }: Boot,
   ports: Ports,
 ): void {
   const agent = `-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:${ports.debugger}`;
   const lines = [
     ...javaOptionLines(configurationIn(folder)),
     `JAVA_OPTS="$JAVA_OPTS ${heapOption(memoryBytes())} ${JAVA_OPTIONS} -Djava.io.tmpdir=$STARROCKS_HOME/tmp ${isDebugged ? agent : ''}"`,
-    `JAVA_OPTS="$JAVA_OPTS ${javaOptions.join(' ')}"`,
+    `JAVA_OPTS="$JAVA_OPTS ${[...javaOptions, ...(cachesClasses ? classCacheOptions(home) : [])].join(' ')}"`,
     `query_port = ${ports.query}`,
     `http_port = ${ports.http}`,
     `rpc_port = ${ports.rpc}`,
@@ -98,5 +99,14 @@ export function configure(
     'priority_networks = 127.0.0.1/32',
     ...configuration,
   ];
-  writeFileSync(join(home, 'conf', 'fe.conf'), `${lines.join('\n')}\n`);
+  writeFileSync(join(home, 'conf', 'fe.conf'), configurationText(lines));
+}
+
+/**
+ * The start script runs several programs for each line, in search of variables. Settings end with a carriage return instead, which is
+ * the end of a line for Java alone.
+ */
+function configurationText(lines: readonly string[]): string {
+  const isSetting = (line: string): boolean => /^[a-z]/.test(line);
+  return `${[...lines.filter((line) => !isSetting(line)), lines.filter(isSetting).join('\r')].join('\n')}\n`;
 }

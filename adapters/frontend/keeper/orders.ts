@@ -22,6 +22,8 @@ export interface Boot {
   readonly hasDefaultTimings?: boolean;
   /** More options for Java. */
   readonly javaOptions?: readonly string[];
+  /** It starts from the classes that an earlier JVM of this keeper has saved, if one has. */
+  readonly cachesClasses?: boolean;
   /** Whether a debugger may attach. */
   readonly isDebugged: boolean;
   /** Its journal and images are removed first. */

@@ -99,6 +99,14 @@ export class Keeper {
     if (this.#whyGone !== undefined) throw new GoneError(this.#whyGone);
   }
 
+  /** A remark for each thing that the backends have refused. */
+  refusals(): readonly string[] {
+    return [...this.notOffered].map(
+      ([what, count]) =>
+        `the kit's backends do not know ${what}, and have refused it ${count === 1 ? 'once' : `${count} times`}`,
+    );
+  }
+
   /** Another keeper, for a frontend beside this one. It ends with this one, and its logs are not kept. */
   second(): Promise<Keeper> {
     this.expectThere();

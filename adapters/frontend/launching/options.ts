@@ -100,8 +100,3 @@ export function bootOf(from: FrontendSource, added: readonly string[], isDebugge
   const place = 'folder' in from ? { folder: resolve(from.folder) } : inImage;
   return { ...place, configuration: [...ownConfiguration, ...added], isDebugged };
 }
-
-/** The remark about something that the backends have refused so often. */
-export function refusalText([what, count]: readonly [string, number]): string {
-  return `the kit's backends do not know ${what}, and have refused it ${count === 1 ? 'once' : `${count} times`}`;
-}

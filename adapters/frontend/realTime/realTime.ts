@@ -21,7 +21,6 @@ import {
   type FrontendOptions,
   type FrontendSource,
   nameOf,
-  refusalText,
 } from '../launching/options.ts';
 import { faultsOf, ownerOf, supplyOf } from '../launching/owner.ts';
 import { withSpares } from '../launching/spares.ts';
@@ -110,7 +109,7 @@ async function withSharedData(
     ...adapter,
     target: `frontend:${nameOf(from)}`,
     logs: keeper.logs,
-    remarks: () => [...[...keeper.notOffered].map(refusalText), ...adapter.remarks()],
+    remarks: () => [...keeper.refusals(), ...adapter.remarks()],
     close: () => adapter.close().finally(() => keeper.close()),
   };
 }
@@ -141,7 +140,7 @@ async function adapterOn(keeper: Keeper, { target, restart }: Reached, options: 
     version,
     access: target,
     logs: keeper.logs,
-    remarks: () => [...[...keeper.notOffered].map(refusalText), ...told],
+    remarks: () => [...keeper.refusals(), ...told],
     close: async () => {
       try {
         await adapter.close();

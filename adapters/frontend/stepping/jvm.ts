@@ -42,6 +42,9 @@ const BESIDE_SNAPSHOTS =
   '.*(materialized|tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];
 
+/** The options with which Java does not verify classes. */
+export const unverified = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
+
 /** Java has ended before any code of the frontend ran. */
 export class LaunchError extends SteppingError {}
 
@@ -139,9 +142,18 @@ export async function bootJvm(
   return { simulation, clients, wire: transcribed, readingWire, observingWire: wire, access };
 }
 
+let lastBuild: Promise<unknown> = Promise.resolve();
+
+/** Keepers build it one after the other, so that the second finds it in the cache. */
+function agentOf(keeper: Keeper, boot: Boot): Promise<string> {
+  const jar = lastBuild.then(() => keeper.order('buildAgent', { boot, cache: cacheFolder(process.env) }));
+  lastBuild = Promise.allSettled([jar]);
+  return jar;
+}
+
 async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {
   await keeper.order('kill', null);
-  const jar = await keeper.order('buildAgent', { boot, cache: cacheFolder(process.env) }).catch((error: Error) => {
+  const jar = await agentOf(keeper, boot).catch((error: Error) => {
     throw error instanceof GoneError ? error : new SteppingError(error.message);
   });
   const path = socketsIn(keeper.folder).agent;

@@ -78,17 +78,8 @@ export interface Stepped {
  * Starts a frontend under the agent. Others follow when scenarios run side by side.
  * @throws SteppingError when it cannot be stepped
  */
-export async function startStepped({
-  target,
-  boot,
-  defaultBoot,
-  profile,
-  release,
-  frontends,
-  isLogged,
-  keeperOf,
-  startAudit,
-}: SteppingOptions): Promise<Stepped> {
+export async function startStepped(options: SteppingOptions): Promise<Stepped> {
+  const { target, boot, defaultBoot, profile, release, frontends, isLogged, keeperOf, startAudit } = options;
   const start = async (nth: number): Promise<Instance> =>
     Instance.start(await keeperOf(nth), boot, isLogged, startAudit);
   const beganMs = performance.now();

@@ -11,7 +11,7 @@ import { SharedDataSession } from '../sharedData/session.ts';
 import type { Leader } from '../sharedData/stepped/leader.ts';
 import { SteppedCluster } from '../sharedData/stepped/steppedCluster.ts';
 import { type Inspector, inspectAll, withFacts } from '../stepping/inspectors.ts';
-import { type Jvm, startJvm } from '../stepping/jvm.ts';
+import { type Jvm, startJvm, unverified } from '../stepping/jvm.ts';
 import { SteppingError } from '../stepping/line.ts';
 import { ReplayInspector } from '../stepping/replaying/replayInspector.ts';
 import { Views } from '../stepping/views.ts';
@@ -21,7 +21,6 @@ import { watched } from '../stepping/watched.ts';
 const NEWS_MS = 500;
 /** A frontend that is kept gets its time in such steps. */
 const TICK_MS = 50;
-const unverified = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
 
 /** How a scenario is observed: inside the JVM; so, and compared with SQL at its end; or by SQL alone. */
 export type Reading = 'inside' | 'compared' | 'sql';

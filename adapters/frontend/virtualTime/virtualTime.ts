@@ -17,7 +17,6 @@ import {
   type FrontendOptions,
   type FrontendSource,
   nameOf,
-  refusalText,
 } from '../launching/options.ts';
 import { storeConfiguration } from '../sharedData/stepped/store.ts';
 import { startStepped } from './adapter.ts';
@@ -74,7 +73,7 @@ export async function onVirtualClock(
       access: latest().jvm.access,
       // Its log has virtual times. A finding gets its exceptions when it is confirmed.
       logs: { exceptionsBetween: () => [] },
-      remarks: () => keepers.flatMap(({ notOffered }) => [...notOffered].map(refusalText)),
+      remarks: () => keepers.flatMap((keeper) => keeper.refusals()),
       close: options.isKept === true ? keep : stop,
     };
   } catch (error) {

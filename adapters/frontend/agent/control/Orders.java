@@ -107,6 +107,9 @@ final class Orders {
             case "configured":
                 Journal.forgetSlotNumber();
                 break;
+            case "saveClasses":
+                ClassCache.save();
+                break;
             case "saveTimers":
                 Baseline.saveTimers();
                 break;

@@ -21,43 +21,35 @@ final class Listing {
     private static final String SUFFIX = ".class";
 
     /** By the name of the class. As for the JVM, the first on the class path counts. */
-    private final Map<String, Long> checksums = new TreeMap<>();
+    private static final Map<String, Opener> FILES = new TreeMap<>();
 
-    /** Null where only the names are wanted. */
-    private final Stamp stamp;
-
-    private Listing(Stamp stamp) {
-        this.stamp = stamp;
-    }
-
-    private static Listing ofClassPath(Stamp stamp) throws IOException {
-        Listing listing = new Listing(stamp);
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            listing.addFolder(Path.of(entry));
-            listing.addJar(new File(entry));
-        }
-        return listing;
-    }
+    private Listing() {}
 
     static Iterable<String> types() throws IOException {
-        return ofClassPath(null).checksums.keySet();
+        if (FILES.isEmpty()) {
+            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+                addFolder(Path.of(entry));
+                addJar(new File(entry));
+            }
+        }
+        return FILES.keySet();
     }
 
     /** A row for each class. That of a subject is followed by rows for its methods and lines, in the order of the probes. */
     static String text() throws IOException {
         StringBuilder text = new StringBuilder();
-        Listing listing = ofClassPath(new Stamp());
-        for (Map.Entry<String, Long> type : listing.checksums.entrySet()) {
-            if (Subjects.include(type.getKey())) {
-                listing.appendSubject(text, type.getKey());
-            } else if (type.getKey().startsWith(Hooks.OWN)) {
-                appendRow(text, "other", type.getKey(), type.getValue());
+        Stamp stamp = new Stamp();
+        for (String type : types()) {
+            if (Subjects.include(type)) {
+                appendSubject(text, type, ClassFiles.parse(stamp.removedFrom(read(type))));
+            } else if (type.startsWith(Hooks.OWN)) {
+                appendRow(text, "other", type, Digests.checksum(stamp.removedFrom(read(type))));
             }
         }
         return text.toString();
     }
 
-    private void addFolder(Path root) throws IOException {
+    private static void addFolder(Path root) throws IOException {
         if (!Files.isDirectory(root.resolve(Hooks.OWN))) {
             return;
         }
@@ -68,11 +60,13 @@ final class Listing {
         }
     }
 
-    private void addJar(File file) throws IOException {
+    /** The jar stays open. Under its canonical name it shares its index and descriptor with the class loader. */
+    private static void addJar(File file) throws IOException {
         if (!file.isFile()) {
             return;
         }
-        try (ZipFile jar = new ZipFile(file)) {
+        try {
+            ZipFile jar = new ZipFile(file.getCanonicalFile());
             for (ZipEntry entry : Collections.list(jar.entries())) {
                 add(entry.getName(), () -> jar.getInputStream(entry));
             }
@@ -81,16 +75,15 @@ final class Listing {
         }
     }
 
-    private void add(String path, Opener opener) throws IOException {
+    private static void add(String path, Opener opener) {
         if (Hooks.isOwn(path) && path.endsWith(SUFFIX)) {
-            String type = path.substring(0, path.length() - SUFFIX.length());
-            checksums.putIfAbsent(type, stamp == null ? 0 : checksumOf(opener));
+            FILES.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), opener);
         }
     }
 
-    private long checksumOf(Opener opener) throws IOException {
-        try (InputStream file = opener.open()) {
-            return Digests.checksum(stamp.removedFrom(file.readAllBytes()));
+    private static byte[] read(String type) throws IOException {
+        try (InputStream file = FILES.get(type).open()) {
+            return file.readAllBytes();
         }
     }
 
@@ -98,9 +91,8 @@ final class Listing {
         InputStream open() throws IOException;
     }
 
-    private void appendSubject(StringBuilder text, String type) {
+    private static void appendSubject(StringBuilder text, String type, ClassNode parsed) {
         appendRow(text, "class", type);
-        ClassNode parsed = ClassFiles.parse(stamp.removedFrom(ClassFiles.read(type)));
         appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
         Points points = new Points();
         for (MethodNode method : parsed.methods) {

@@ -105,6 +105,10 @@ enum Member {
     STAR_LAST_RESERVED_ID(SHARED_DATA, STAR_IDS, "getNextPersistentId()"),
     STAR_SET_ID(SHARED_DATA, STAR_IDS, "setNextId(long)"),
 
+    GROUP_MEMBERS(SHARED_DATA, "com.sleepycat.je.rep.util.ReplicationGroupAdmin", "getGroup()"),
+    GROUP_MASTER(SHARED_DATA, "com.sleepycat.je.rep.util.ReplicationGroupAdmin", "getMasterNodeName()"),
+    GROUP_ADDRESSES(SHARED_DATA, "com.sleepycat.je.rep.util.ReplicationGroupAdmin", "helperSockets"),
+
     BIND_SERVICE(SHARED_DATA, "com.staros.manager.StarManagerService", "bindService()"),
     SERVICE_METHOD(SHARED_DATA, BIND_SERVICE, "getMethod(String)"),
     DESCRIPTOR(SHARED_DATA, SERVICE_METHOD, "getMethodDescriptor()"),

@@ -49,6 +49,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         replace("java/time/Instant.now()Ljava/time/Instant;", "Clock", "instant", Hooks.OWN);
         replace("jdk/internal/misc/Unsafe.park(ZJ)V", "Waits", "park", CONCURRENT + "locks/");
         replace("jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V", "Waits", "unpark", CONCURRENT + "locks/");
+        replace(CONCURRENT + "locks/LockSupport.parkNanos(J)V", "Waits", "poll", "com/lmax/disruptor/SleepingWaitStrategy");
         replace("java/lang/Object.hashCode()I", "Dice", "ofEnum", "java/lang/Enum");
         replace("java/lang/System.identityHashCode(Ljava/lang/Object;)I", "Dice", "ofEnum", "java/lang/Enum");
         replace("java/lang/Thread.getId()J", "Dice", "threadId", CONCURRENT + "ThreadLocalRandom");

@@ -15,8 +15,10 @@ final class Hooks {
 
     static final String OWN = Frontend.PACKAGE.replace('.', '/');
     static final String CONCURRENT = "java/util/concurrent/";
+    private static final String STAR_MANAGER = Frontend.STAR_MANAGER.replace('.', '/');
     private static final String BRPC = "com/baidu/jprotobuf/pbrpc/transport/RpcChannel";
     private static final String JOURNAL = OWN + "journal/bdbje/BDBJEJournal";
+    private static final String GROUP_ADMIN = "com/sleepycat/je/rep/util/ReplicationGroupAdmin";
     private static final Map<String, List<Hook>> BY_CLASS = new HashMap<>();
     private static final Hook LEADER_ONLY = new Hook();
     private static final Hook SWEEP = new Hook();
@@ -98,6 +100,8 @@ final class Hooks {
     private static void hookSharedData() {
         on(JOURNAL, "batchWriteAppend(", SharedJournals.class, "append");
         on(JOURNAL, "getMaxJournalId(", SharedJournals.class, "lastId");
+        on(GROUP_ADMIN, "getGroup()", ReplicationGroup.class, "members");
+        on(GROUP_ADMIN, "getMasterNodeName()", ReplicationGroup.class, "master");
         on("com/staros/manager/StarManagerService", "<init>(", Grpc.class, "serving");
         on("io/grpc/stub/ClientCalls", "blockingUnaryCall(Lio/grpc/Channel;", Grpc.class, "call");
         on("org/apache/hadoop/conf/Configuration", "addDefaultResource(", Store.class, "skipDefaults");
@@ -105,7 +109,7 @@ final class Hooks {
     }
 
     static boolean isOwn(String type) {
-        return type.startsWith(OWN) || (Frontend.HAS_SHARED_DATA && Frontend.isStarManager(type.replace('/', '.')));
+        return type.startsWith(OWN) || (type.startsWith(STAR_MANAGER) && Frontend.isStarManager(type.replace('/', '.')));
     }
 
     /** Guava has loops that wait again after an interrupt. */
@@ -137,7 +141,11 @@ final class Hooks {
     }
 
     static boolean concern(String type) {
-        return mayCatchReset(type) || swallows(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
+        return mayCatchReset(type) || swallows(type) || hasHook(type) || CallRewriter.concerns(type);
+    }
+
+    static boolean hasHook(String type) {
+        return BY_CLASS.containsKey(type);
     }
 
     /** The hook of a method that is being rewritten, or null. */

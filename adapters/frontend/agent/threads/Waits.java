@@ -105,6 +105,12 @@ public final class Waits {
         }
     }
 
+    /** For Disruptor's pause between polls. OpenCensus polls each millisecond, for statistics that nobody reads. */
+    public static void poll(long nanos) {
+        boolean isCensus = Thread.currentThread().getName().startsWith("OpenCensus");
+        LockSupport.parkNanos(isCensus ? TimeUnit.SECONDS.toNanos(1) : nanos);
+    }
+
     private static long spanOf(boolean isAbsolute, long time) {
         if (isAbsolute) {
             return Math.max(0, time - Clock.millis());

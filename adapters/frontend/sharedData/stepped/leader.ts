@@ -6,7 +6,7 @@ import { eventually } from '../../../starrocks/live/patience.ts';
 import { sharedPlainStatement } from '../../../starrocks/statements/script.ts';
 import type { Boot } from '../../keeper/orders.ts';
 import type { Keeper } from '../../launching/keeper.ts';
-import { bootJvm, type Jvm, LaunchError, mutedBy } from '../../stepping/jvm.ts';
+import { bootJvm, type Jvm, LaunchError, mutedBy, unverified } from '../../stepping/jvm.ts';
 import { SteppingError } from '../../stepping/line.ts';
 import { volumeStatement } from '../volumes.ts';
 import type { Outside } from './outside.ts';
@@ -20,8 +20,8 @@ const JOINING_MS = 1_000 * (HEARTBEATS + 1);
 /** So long after its line has closed, the keeper knows that a frontend has ended. */
 const EXIT_MS = 10_000;
 
-/** The first JVM has verified the build's classes, which later ones need not repeat. */
-const javaOptions = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
+/** The first JVM has verified the build's classes. Later ones live so briefly that only their hottest code is worth compiling. */
+const javaOptions = [...unverified, '-XX:CompileThresholdScaling=3'];
 
 /** The processes that a scenario may use. */
 export interface Processes {
@@ -89,6 +89,7 @@ export class Leader {
   /** It gets no more turns, wherever its threads are. */
   async crash(): Promise<void> {
     this.#hits.push(...(await this.#currentHits()));
+    if (this.isUp && this.#keeper !== undefined) await this.jvm.simulation.order('saveClasses');
     this.isUp = false;
   }
 
@@ -166,6 +167,7 @@ export class Leader {
       ...boot,
       configuration,
       javaOptions,
+      cachesClasses: !isExpendable,
       isFresh,
       mayEnd: true,
       ...(restoreFile === undefined ? {} : { restoreFile }),
