@@ -338,6 +338,9 @@ const may2025 = {
   stampsFinishTwice: false,
 } as const satisfies Profile;
 
+/** The branches of 4.0 and 4.1 change the state of a job first, and record it afterwards (snapshots.md#hand-over). */
+const release4 = { ...starrocksMain, handOver: 'showFirst', stampsFinishTwice: false } as const satisfies Profile;
+
 /** Every profile, by its name. */
 export const profiles: Readonly<Record<ProfileName, Profile>> = {
   'documented-3.4': documented,
@@ -351,15 +354,8 @@ export const profiles: Readonly<Record<ProfileName, Profile>> = {
   'starrocks-3.4': { ...may2025, name: 'starrocks-3.4', showsBalanceTypes: false },
   'starrocks-3.5': { ...may2025, name: 'starrocks-3.5' },
   // statements.md#answers: only later versions show moments in one zone.
-  // snapshots.md#hand-over: the main branch still did it the old way when 4.0.0 was released.
-  'starrocks-4.0': {
-    ...starrocksMain,
-    name: 'starrocks-4.0',
-    showsTimesIn: 'session',
-    handOver: 'showFirst',
-    stampsFinishTwice: false,
-  },
-  'starrocks-4.1': { ...starrocksMain, name: 'starrocks-4.1' },
+  'starrocks-4.0': { ...release4, name: 'starrocks-4.0', showsTimesIn: 'session' },
+  'starrocks-4.1': { ...release4, name: 'starrocks-4.1' },
   'starrocks-main': starrocksMain,
 };
 
