@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { type GateCost, gateTable } from './gate.ts';
+import { type GateCost, gateArguments, gateTable } from './gate.ts';
 import { ProcessTree } from './processTree.ts';
+import { commandsIn } from './usage.ts';
 
 test('a tree counts grandchildren and processes that have ended, and no strangers', () => {
   const proc = mkdtempSync(join(tmpdir(), 'tabletproof-proc-'));
@@ -32,4 +33,11 @@ test('each aim is judged by itself, and only for five minutes on two cores', () 
   expect(verdicts({ peakGib: 4, kitShare: 0.26 })).toEqual(['yes', 'no', 'no']);
   expect(verdicts({ cores: 8 })).toBeNull();
   expect(verdicts({ seconds: 600 })).toBeNull();
+});
+
+test('a gate with a base is a comparison, whose commands are counted too', () => {
+  expect(gateArguments({ frontend: 'new?confined', base: 'old', seconds: 9 }).join(' ')).toBe(
+    'compare --base frontend:old?clock=virtual --target frontend:new?confined&clock=virtual --time 9s',
+  );
+  expect(commandsIn('63 scenarios with 1777 commands, of which 1766 came before')).toBe(1777);
 });

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { usableCores } from '../adapters/cores.ts';
 import { GIB } from '../adapters/frontend/keeper/memory.ts';
@@ -11,7 +11,7 @@ import { alignedTable, numeric } from '../cli/table.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn, thisClone } from './usage.ts';
 
-/** What one run of `certify` on a stepped frontend has checked and cost. */
+/** What one run of a gate on a stepped frontend has checked and cost. */
 export interface GateCost {
   /** The time that it was given. */
   readonly seconds: number;
@@ -30,18 +30,37 @@ export interface GateCost {
 export const gateAims = { seconds: 300, cores: 2, commands: 30_000, peakGib: 4, kitShare: 0.25 } as const;
 const SAMPLE_MS = 1_000;
 
+/** Which gate is measured. */
+export interface Gate {
+  /** A folder, perhaps with parameters of the target. */
+  readonly frontend: string;
+  readonly seconds: number;
+  /** As for `--suite`. */
+  readonly suite?: string | undefined;
+  /** With another frontend, the gate is `compare` against that one. */
+  readonly base?: string | undefined;
+}
+
+/** The kit's arguments for a gate. */
+export function gateArguments({ frontend, seconds, suite, base }: Gate): readonly string[] {
+  const target = (folder: string): string => `frontend:${folder}${folder.includes('?') ? '&' : '?'}clock=virtual`;
+  return [
+    ...(base === undefined ? ['certify', '--runs', 'unlimited'] : ['compare', '--base', target(base)]),
+    ...['--target', target(frontend), '--time', `${seconds}s`],
+    ...(suite === undefined ? [] : ['--suite', suite]),
+  ];
+}
+
 /**
  * Checks a frontend as a gate does, with all that is on by default.
  * @throws UsageError when that gives no certificate, or the system is not Linux.
  */
-export async function gateCost(frontend: string, seconds: number): Promise<GateCost> {
+export async function gateCost(gate: Gate, clone = thisClone): Promise<GateCost> {
   if (process.platform !== 'linux') throw new UsageError('--gate reads /proc, so it needs Linux');
   const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
-  const options = ['--target', `frontend:${frontend}?clock=virtual`, '--time', `${seconds}s`, '--runs', 'unlimited'];
   const kit = spawn(process.execPath, [
-    join(thisClone, 'dist/cli/main.js'),
-    'certify',
-    ...options,
+    resolve(clone, 'dist/cli/main.js'),
+    ...gateArguments(gate),
     '--out',
     join(out, 'report'),
   ]);
@@ -54,12 +73,15 @@ export async function gateCost(frontend: string, seconds: number): Promise<GateC
   const [commands, { exitCode }] = [commandsIn(stdout), kit];
   if (commands === undefined) throw new UsageError(`the gate ended with exit code ${exitCode}. ${stderr}`.trim());
   const usage = { peakGib: tree.peakBytes / GIB, processorS: tree.totalS, kitShare: tree.ownS / tree.totalS };
-  return { seconds, cores: usableCores(), exitCode, commands, ...usage };
+  return { seconds: gate.seconds, cores: usableCores(), exitCode, commands, ...usage };
 }
 
-/** The figures beside their aims, which are not judged after another time or on another number of cores. */
-export function gateTable({ seconds, cores, exitCode, commands, peakGib, processorS, kitShare }: GateCost): string {
-  const isComparable = seconds === gateAims.seconds && cores === gateAims.cores;
+/** The figures beside their aims, which are not judged for another gate, time or number of cores. */
+export function gateTable(
+  { seconds, cores, exitCode, commands, peakGib, processorS, kitShare }: GateCost,
+  hasAims = true,
+): string {
+  const isComparable = hasAims && seconds === gateAims.seconds && cores === gateAims.cores;
   const rows = [
     ['commands', String(commands), `at least ${gateAims.commands}`, commands >= gateAims.commands],
     ['peak memory of all processes, GiB', peakGib.toFixed(2), `under ${gateAims.peakGib}`, peakGib < gateAims.peakGib],

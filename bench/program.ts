@@ -7,7 +7,7 @@ import { progressLine } from '../cli/progress.ts';
 import { type Format, integerValue, seedValue } from '../cli/values.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { documentOf } from './document.ts';
-import { gateAims, gateCost, gateTable } from './gate.ts';
+import { type GateCost, gateAims, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
 import { tablesOf } from './tables.ts';
 import { thisClone, usageOf } from './usage.ts';
@@ -22,6 +22,8 @@ interface Options {
   readonly program?: string;
   readonly frontend?: string;
   readonly gate?: string;
+  readonly gateSuite?: string;
+  readonly gateBase?: string;
   readonly gateSeconds: number;
   readonly history?: string;
   readonly ways: readonly Way[];
@@ -64,6 +66,8 @@ function commandFor(io: Io): Command {
       '--gate <folder>',
       "measures only the gate on this frontend: commands, memory, and the kit's share of the time",
     )
+    .option('--gate-suite <suites>', 'the suites of that gate, such as snapshot,restore')
+    .option('--gate-base <folder>', 'that gate is a comparison with this frontend')
     .option(
       '--gate-seconds <n>',
       'how long that gate runs, and each run of --history',
@@ -98,10 +102,16 @@ function scoreHistory(folder: string, { format, gateSeconds, seed, runs, ...rest
   return exits.conforms;
 }
 
-async function measureGate(frontend: string, { format, gateSeconds }: Options, io: Io): Promise<number> {
-  const cost = await gateCost(frontend, gateSeconds);
-  print(io, format, cost, () => gateTable(cost));
-  if (cost.exitCode !== exits.violates) return exits.conforms;
+async function measureGate(frontend: string, options: Options, io: Io): Promise<number> {
+  const { format, against, gateSeconds: seconds, gateSuite: suite, gateBase: base } = options;
+  const gate = { frontend, seconds, suite, base };
+  const cost = await gateCost(gate);
+  const earlier = against === undefined ? undefined : await gateCost(gate, against);
+  const table = (each: GateCost): string => gateTable(each, suite === undefined && base === undefined);
+  const beside = (other: GateCost): string =>
+    `\nearlier: ${table(other)}\n${(cost.commands / other.commands).toFixed(2)} times the earlier commands\n`;
+  print(io, format, { ...cost, ...(earlier && { earlier }) }, () => table(cost) + (earlier ? beside(earlier) : ''));
+  if (![cost, earlier].some((each) => each?.exitCode === exits.violates)) return exits.conforms;
   io.stderr.write('bench: the frontend has failed, so some of the time went into shrinking\n');
   return exits.violates;
 }

@@ -27,8 +27,8 @@ export function usageOf(clone: string, kitArgs: readonly string[], cores?: strin
   return { status, stdout, stderr, wallS, processorS: microseconds / 1e6, peakMb: kilobytes / 1024 };
 }
 
-/** How many commands `certify` says that it has checked; undefined if it has given no certificate. */
+/** How many commands `certify` or `compare` says that it has checked; undefined if it has given no result. */
 export function commandsIn(stdout: string): number | undefined {
-  const count = /runs?,\s(\d+)\scommands/.exec(stdout)?.[1];
+  const count = /(?:runs?,|scenarios?\swith)\s(\d+)\scommands/.exec(stdout)?.[1];
   return count === undefined ? undefined : Number(count);
 }
