@@ -6,6 +6,8 @@ export interface SnapshotProfile {
   readonly snapshotIntervalMs: number;
   /** How long one step of a job takes in the simulated cluster: a capture, an image, an object that is put or deleted. */
   readonly snapshotStepMs: number;
+  /** How long a job of a real frontend may wait for each of its two images, besides its steps (snapshots.md#images). */
+  readonly imageWaitMs?: number;
   /**
    * A failed delete is tried again after this long; null: only when another snapshot finishes or OFF is said
    * (snapshots.md#failed-deletions).

@@ -33,10 +33,15 @@ export function isStillThere(step: SharedDataStep, { SNAPSHOT_NAME: name }: Clus
 /** The documentation lists the states of jobs, but does not say when a job leaves FINISHED. */
 export const jobsAreMarked = convention('ClusterSnapshotMgr', 'a job leaves FINISHED when its snapshot is given up');
 
+/** How much longer than the interval a cycle may take: the rest of one job, the next job, and the wait for two images. */
+export function cycleSlackMs(step: SharedDataStep): number {
+  return 2 * jobBoundMs(step) + 2 * (step.profile.imageWaitMs ?? 0);
+}
+
 /** How long it may take until the next snapshot is finished, with a new job for every request that may fail. */
 export function nextSnapshotBoundMs(step: SharedDataStep): number {
   const { story, after } = step;
-  return (1 + story.armed) * (after.intervalMs + 2 * jobBoundMs(step)) + firstRoundMs(step);
+  return (1 + story.armed) * (after.intervalMs + cycleSlackMs(step)) + firstRoundMs(step);
 }
 
 /** How long another FE may lag behind the leader. */

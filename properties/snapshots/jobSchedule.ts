@@ -11,7 +11,7 @@ import {
   stated,
   type Watcher,
 } from '../questions/index.ts';
-import { firstRoundMs, followsConfiguration, jobBoundMs, staysOn } from './conditions.ts';
+import { cycleSlackMs, firstRoundMs, followsConfiguration, staysOn } from './conditions.ts';
 import { brokenStore, poisoned, unsettled, unsteadyClock } from './excuses.ts';
 
 const described = {
@@ -126,7 +126,7 @@ function watchNewInterval(): Watcher<SharedDataStep> {
     if (next !== undefined) {
       judgeNext(step, say, changed, next);
       changed = undefined;
-    } else if (afterMs - changed.sinceMs > changed.intervalMs + 2 * jobBoundMs(step) + firstRoundMs(step)) {
+    } else if (afterMs - changed.sinceMs > changed.intervalMs + cycleSlackMs(step) + firstRoundMs(step)) {
       say.exercised();
       say.violated('new interval not taken up', `no job has started within the new interval of ${seconds(changed)} s`);
     }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { profiles } from '../../model/profile.ts';
 import { folder, look, nameOf, snapshotRow, table } from './testing/looks.ts';
 import { pair, testPairs } from './testing/pairs.ts';
 import { act, breakStore, judged, off, on, refuse, wait } from './testing/runs.ts';
@@ -11,6 +12,14 @@ const erased = { catalog: { tables: [], recycled: [] } };
 
 test.each(['SN-2', 'SN-3'])('%s is not exercised by a snapshot that replaces another between two looks', (id) => {
   expect(judged(id, [...finished, wait(100, '1:DELETED 2:FINISHED')], look('')).exercised).toBe(0);
+});
+
+test('a job gets the time for which it waits for its two images, and no more', () => {
+  const kindsAfter = (seconds: number, imageWaitMs: number) =>
+    judged('SN-1', [on, wait(seconds, '')], look(''), { ...profiles['documented-3.4'], imageWaitMs }).kinds;
+  expect(kindsAfter(270, 0)).toEqual(['no snapshot in time']);
+  expect(kindsAfter(270, 60_000)).toEqual([]);
+  expect(kindsAfter(300, 60_000)).toEqual(['no snapshot in time']);
 });
 
 testPairs([

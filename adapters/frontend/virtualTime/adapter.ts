@@ -166,7 +166,7 @@ async function describe(wire: Wire, given: Profile | undefined, release?: Profil
   const [config, version] = [await configOf(wire), versionOf(await frontendsOf(wire))];
   expectKnownRelease(version);
   const behaviour = profileInForce(profileOfRelease(version, release), config);
-  const inForce = given === undefined ? behaviour : profileInForce(asPatched(given, version), config);
+  const inForce = given === undefined ? behaviour : profileInForce(asPatched(given, version, behaviour), config);
   return { version, configItems: new Set(config.keys()), profile: inForce.name, inForce, behaviour };
 }
 

@@ -4,7 +4,13 @@ import type { Target } from '../connection/target.ts';
 import { type Answer, overheard, type RowWidths, type Wire } from '../connection/wire.ts';
 import { configOf } from '../live/discovery.ts';
 import { frontendsOf, leaderConnections, versionOf } from '../live/frontends.ts';
-import { type ConfigInForce, expectKnownRelease, profileInForce, profileOfRelease } from '../live/profileInForce.ts';
+import {
+  asPatched,
+  type ConfigInForce,
+  expectKnownRelease,
+  profileInForce,
+  profileOfRelease,
+} from '../live/profileInForce.ts';
 import type { Post, Sight } from './sight.ts';
 import type { WatchedBucket } from './snapshotFolders.ts';
 import { snapshotPost } from './snapshotPost.ts';
@@ -95,7 +101,8 @@ async function postAt(wire: Wire, { profile, databases, bucket }: BystanderOptio
   const version = versionOf(await frontendsOf(wire));
   expectKnownRelease(version);
   const config = await configIfAllowed(wire);
-  const inForce = profileInForce(profile ?? profileOfRelease(version), config);
+  const release = profileOfRelease(version);
+  const inForce = profileInForce(asPatched(profile ?? release, version, release), config);
   if (config.get('run_mode') === 'shared_data') return snapshotPost(wire, inForce, bucket);
   return tabletPost(wire, inForce, databases);
 }

@@ -52,7 +52,7 @@ export async function discover(wire: Wire, given: Profile | undefined, named?: P
   return {
     version,
     topology: isShared ? await sharedTopologyOf(wire, frontends) : { backends: await backendsOf(wire) },
-    profile: profileInForce(given === undefined ? release : asPatched(given, version), config),
+    profile: profileInForce(given === undefined ? release : asPatched(given, version, release), config),
     behaviour: profileInForce(release, config),
     strangers: isShared ? await sharedStrangersOf(wire) : await strangersOf(wire),
     hasObservers: frontends.some(({ isObserver }) => isObserver),

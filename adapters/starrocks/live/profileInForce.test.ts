@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
-import { profileNamed } from '../../../model/profile.ts';
-import { expectKnownRelease, profileInForce, profileOfRelease, unseenOf, versionText } from './profileInForce.ts';
+import { profileNamed, profiles } from '../../../model/profile.ts';
+import {
+  asPatched,
+  expectKnownRelease,
+  profileInForce,
+  profileOfRelease,
+  unseenOf,
+  versionText,
+} from './profileInForce.ts';
 
 const documented = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -87,4 +94,11 @@ test('releases before 3.4 are refused in one sentence', () => {
   expect(() => expectKnownRelease('branch-3.3-abcdef')).toThrow('before 3.4');
   expect(() => expectKnownRelease('2.5.22')).toThrow('before 3.4');
   expect(() => expectKnownRelease('NULL')).toThrow('try again soon');
+});
+
+test('the jobs of 3.4 and 3.5 may wait for their images, by whichever profile they are judged', () => {
+  const waits = ['3.4.3', '3.5.2', '4.0.0'].map(
+    (version) => asPatched(profiles['documented-3.4'], version, profileOfRelease(version)).imageWaitMs,
+  );
+  expect(waits).toEqual([60_000, 60_000, undefined]);
 });

@@ -60,10 +60,19 @@ function isRelease42(version: string): boolean {
   return /^(?:branch-)?4\.2(?!\d)/.test(version);
 }
 
-/** The profile of a release as one of its patches is: up to 3.5.2 nobody tells what a move evens out. */
-export function asPatched(profile: Profile, version: string): Profile {
+/** So seldom the checkpoint workers of 3.4 and of early 3.5 look for work. The 10 s of later ones fit into the steps of a job. */
+const CHECKPOINT_POLL_MS = 60_000;
+
+/**
+ * A profile with what only the version of a frontend tells: how long its images may take, and that up to 3.5.2 nobody tells what a
+ * move evens out.
+ * @param release the one that the version is taken for
+ */
+export function asPatched(profile: Profile, version: string, release = profile): Profile {
   const isSilent = profile.name === 'starrocks-3.5' && /^3\.5\.[0-2](?!\d)/.test(version);
-  return isSilent ? { ...profile, showsBalanceTypes: false } : profile;
+  const patched = isSilent ? { ...profile, showsBalanceTypes: false } : profile;
+  const pollsSeldom = release.name === 'starrocks-3.4' || release.name === 'starrocks-3.5';
+  return pollsSeldom ? { ...patched, imageWaitMs: CHECKPOINT_POLL_MS } : patched;
 }
 
 /**
