@@ -31,8 +31,8 @@ const FOR_LAST_DOUBTS = { share: 1 / 15, mostMs: 120_000 };
 /** No repetition of a failure in doubt begins after this share of a limited time. */
 const SHARE_FOR_A_DOUBT = 1 / 6;
 
-/** For confirming findings on a stepped target, the time of so many starts of a process is kept. */
-const STARTS_FOR_CONFIRMING = 2.5;
+/** For confirming findings on a stepped target, the time of so many starts of a process is kept. With shared data a restart is real then, and uses that process up. */
+const STARTS_FOR_CONFIRMING = { replicas: 2.5, sharedData: 4.5 };
 
 /** A campaign, or one job of it, while it is under way. */
 export interface Underway {
@@ -76,11 +76,12 @@ function withScriptedSchemaChanges(
 
 /** When shrinking must end: the more has failed, the longer the report takes. A stepped target runs only what is new again, on a fresh process. */
 export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
-  const { stepping } = options.adapter;
+  const { stepping, topology } = options.adapter;
   if (stepping === undefined) return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
   const news = [...gathered.found.values()].filter((found) => isNew(options, found)).length;
   const confirms = options.pool !== undefined && news > 0;
-  return endMs - (options.reportMs?.(news) ?? 0) - (confirms ? STARTS_FOR_CONFIRMING * stepping.startMs : 0);
+  const starts = STARTS_FOR_CONFIRMING[topology?.sharedData === undefined ? 'replicas' : 'sharedData'];
+  return endMs - (options.reportMs?.(news) ?? 0) - (confirms ? starts * stepping.startMs : 0);
 }
 
 /** When scenarios must end; long ago once a finding has ended the search. */

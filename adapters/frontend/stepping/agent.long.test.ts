@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../adapter.ts';
-import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
+import { agentExports, agentSources, buildAgent, classCacheOptions } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
 import { play, START_MS, sourceOf, tool, toyBench } from '../testing/toy.ts';
 import { Listing } from './listing.ts';
@@ -21,6 +21,25 @@ test('waits take their virtual time, rounded up to milliseconds', async () => {
   expect(await play(toy, ['monitor'])).toEqual(['[30, 40]']);
   expect(await play(toy, ['signals'])).toEqual(['[7, 7]']);
   expect(await play(toy, ['interrupt'])).toEqual(['21']);
+});
+
+test('a daemon whose interval is zero lets time pass', async () => {
+  expect(await play(await startToy(0, 20), ['restless'])).toEqual(['3']);
+});
+
+test('a JVM that starts from the classes of another behaves alike, and has the same probes', async () => {
+  const home = folder();
+  const log = join(home, 'loaded');
+  const run = async () => {
+    const toy = await start('Toy', { options: [...classCacheOptions(home), `-Xlog:class+load:file=${log}`] });
+    const seen = [await play(toy, ['monitor', 'luck', '3']), await toy.order('hits')];
+    await toy.order('saveClasses');
+    return seen;
+  };
+  const first = await run();
+  expect(first[1]).toMatch(/Quorum\t\d/);
+  expect(await run()).toEqual(first);
+  expect(readFileSync(log, 'utf8')).toMatch(/toy\.Toy source: .*classes\.jar/);
 });
 
 test('luck is the same in another JVM with another past, and is not the same each time', async () => {

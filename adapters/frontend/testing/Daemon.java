@@ -2,6 +2,7 @@ package com.starrocks.toy;
 
 /** A thread that has a round each second, and survives whatever a round throws, as those of the frontend do. */
 final class Daemon extends Thread {
+    long intervalMs = 1000;
     private final Round round;
 
     /** Work that may wait. */
@@ -23,7 +24,7 @@ final class Daemon extends Thread {
                 e.printStackTrace();
             }
             try {
-                sleep(1000);
+                sleep(intervalMs);
             } catch (InterruptedException e) {
                 System.exit(1);
             }

@@ -107,6 +107,14 @@ public final class Toy {
             return List.of(count, Starter.rounds);
         }
 
+        static Object restless() throws InterruptedException {
+            Daemon daemon = new Daemon("restless", () -> count++);
+            daemon.intervalMs = 0;
+            daemon.start();
+            Thread.sleep(1200);
+            return count;
+        }
+
         static Object deadlock() throws Exception {
             return inPool(() -> lockBoth(STATE, POOL), () -> lockBoth(POOL, STATE));
         }

@@ -24,6 +24,8 @@ interface Launch {
   readonly bootMs?: number;
   readonly hangSeconds?: number;
   readonly classPath?: string;
+  /** More options for Java. */
+  readonly options?: readonly string[];
   /** The arguments of its main method. */
   readonly words?: readonly string[];
 }
@@ -38,8 +40,14 @@ export function toyBench(sources: readonly string[]) {
     execFileSync(tool('javac'), ['-J-XX:TieredStopAtLevel=1', '-g', '-d', root, ...sources.map(sourceOf)]);
   });
   afterAll(() => rmSync(root, { recursive: true }));
-  const start = (main: string, { bootMs = 0, hangSeconds = 100, classPath = root, words = [] }: Launch = {}) =>
-    stepped([...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath, `com.starrocks.toy.${main}`, ...words], root);
+  const start = (
+    main: string,
+    { bootMs = 0, hangSeconds = 100, classPath = root, options = [], words = [] }: Launch = {},
+  ) =>
+    stepped(
+      [...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath, ...options, `com.starrocks.toy.${main}`, ...words],
+      root,
+    );
   return { root, cache, asm, folder: () => mkdtempSync(join(root, 'f')), start };
 }
 

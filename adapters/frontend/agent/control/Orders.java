@@ -87,6 +87,9 @@ final class Orders {
             case "dieAfter":
                 Journal.dieAfter(Integer.parseInt(argument));
                 break;
+            case "saveClasses":
+                ClassCache.save();
+                break;
             case "changeLeader":
                 Journal.changeLeader(argument.equals("image"));
                 break;
@@ -106,9 +109,6 @@ final class Orders {
                 break;
             case "configured":
                 Journal.forgetSlotNumber();
-                break;
-            case "saveClasses":
-                ClassCache.save();
                 break;
             case "saveTimers":
                 Baseline.saveTimers();

@@ -25,7 +25,9 @@ public final class Waits {
     /** For Thread.sleep. */
     public static void sleep(long ms, String site) throws InterruptedException {
         Actor me = Scheduler.me();
-        if (me == null || ms <= 0) {
+        // A daemon whose interval is set to zero would keep the clock from ever moving.
+        long spanMs = ms == 0 && Scheduler.isBetweenRounds(site) ? 1 : ms;
+        if (me == null || spanMs <= 0) {
             Thread.sleep(ms);
             return;
         }
@@ -34,7 +36,7 @@ public final class Waits {
         }
         throwIfInterrupted();
         if (!Isolation.runsTasks()) {
-            Scheduler.block(me, ms, site);
+            Scheduler.block(me, spanMs, site);
         }
         throwIfInterrupted();
     }
