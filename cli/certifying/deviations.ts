@@ -7,7 +7,7 @@ import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.
 import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
-import { replayedDeviations } from '../../fixtures/deviations/replayed.ts';
+import { type ReplayedBugs, replayedBugs } from '../../fixtures/deviations/replayed.ts';
 import { shippedDeviations, shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { OutputError } from '../../fixtures/errors.ts';
@@ -80,25 +80,33 @@ export async function listingFor(
     const isOfRelease = list.deviations.some(({ habit }) => habit !== undefined);
     return { deviations: { ...list, deviations: [] }, remarks: [], ...(isOfRelease && { conventions: true }) };
   }
-  const more = given === undefined ? await replayedOn(target, list, options) : [];
-  const remarks = [...new Set(more.map(({ habit }) => habit))].map(
-    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${target.release}`,
-  );
+  const replayed = given === undefined ? await replayedOn(target, list, options) : nothingReplayed;
+  const kept = list.deviations.filter(({ habit = '' }) => !replayed.absent.includes(habit));
   return {
-    deviations: listFor(target.adapter.target, { ...list, deviations: [...list.deviations, ...more] }),
-    remarks,
+    deviations: listFor(target.adapter.target, { ...list, deviations: [...kept, ...replayed.added] }),
+    remarks: remarksOn(replayed, target),
   };
+}
+
+const nothingReplayed: ReplayedBugs = { added: [], absent: [] };
+
+function remarksOn({ added, absent }: ReplayedBugs, { release }: OpenTarget): readonly string[] {
+  const shown = [...new Set(added.map(({ habit }) => habit))].map(
+    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${release}`,
+  );
+  const passed = `the fixtures of these known bugs of ${release} pass, so they are not tolerated: ${absent.join(', ')}`;
+  return absent.length === 0 ? shown : [...shown, passed];
 }
 
 async function replayedOn(
   target: OpenTarget,
   { deviations: listed }: Deviations,
   { profile }: ProfileOptions,
-): Promise<readonly KnownDeviation[]> {
+): Promise<ReplayedBugs> {
   const { adapter, configItemsOfMain: configItems = new Set<string>() } = target;
   const release = profileNamed(target.release ?? '');
-  if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return [];
-  return replayedDeviations({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed });
+  if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return nothingReplayed;
+  return replayedBugs({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed });
 }
 
 /** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */
