@@ -4,7 +4,7 @@ import { seededFor } from '../scenarios/seeded.ts';
 import { chosenWalk, type RealTimeSource } from '../scenarios/sources.ts';
 
 /** The core promises are checked only after the last command, so a scenario that the time limit cuts short is wasted. */
-const MOST_COMMANDS = 25;
+const WALK_LENGTH = 25;
 
 const source: RealTimeSource = 'walk';
 
@@ -33,7 +33,7 @@ export class AuditedSearch {
    */
   async run(): Promise<void> {
     const { options, gathered } = this.#underway;
-    const drawing = { options: walkOptionsOf({ ...options, length: Math.min(options.length, MOST_COMMANDS) }) };
+    const drawing = { options: walkOptionsOf({ ...options, length: Math.min(options.length, WALK_LENGTH) }) };
     while (this.isOpen) {
       const scenario = chosenWalk(drawing, seededFor(options.seed, source, gathered.runs));
       await judgeScenario(this.#underway, { scenario, run: gathered.runs + 1, source }).catch(nothingIfRestless);
