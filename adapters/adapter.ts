@@ -3,6 +3,7 @@ import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts'
 import type { Capability } from './contract/capabilities.ts';
 import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
 import type { Details } from './contract/details.ts';
+import type { Handover, HandoverOrder } from './contract/handover.ts';
 import type { Inspection } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
@@ -14,6 +15,7 @@ export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/details.ts';
 export * from './contract/errors.ts';
+export * from './contract/handover.ts';
 export * from './contract/inspection.ts';
 export * from './contract/inventory.ts';
 export * from './contract/laws.ts';
@@ -49,6 +51,8 @@ export interface AsyncSession {
    * @param isLast no command follows, so the checks that cost too much for every command are due.
    */
   inspect?(isLast: boolean): Promise<Inspection>;
+  /** Asked right before a change of the leader, to try an upgrade. Undefined if the metadata cannot be written or read apart from the leader. */
+  handOver?(order: HandoverOrder): Promise<Handover | undefined>;
   /** A stepped system takes its free choices in another way from now on: one for each number from 1. */
   reschedule?(schedule: number): Promise<void>;
   /**

@@ -15,7 +15,7 @@ import {
 import { comparisonJobReport } from '../../reports/comparison/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
 import { counted, plain } from '../../reports/text.ts';
-import { Builds, deterministicTarget, recordedFileOf } from '../comparing/builds.ts';
+import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../comparing/builds.ts';
 import { Progress } from '../comparing/progress.ts';
 import { Session, timeLeft } from '../comparing/session.ts';
 import { comparisonText } from '../comparing/text.ts';
@@ -44,6 +44,7 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
   readonly out: string;
   readonly time?: number;
   readonly bail?: true;
+  readonly upgrade?: true;
   readonly confirm: boolean;
   readonly fixedBugs: boolean;
   readonly without?: readonly CommandKind[];
@@ -77,6 +78,12 @@ export function defineCompare(command: Command, context: Context): void {
       'the build with the change: frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
     )
     .addOption(recording.conflicts(['target', 'accept', 'bail']))
+    .addOption(
+      new Option(
+        '--upgrade',
+        'only try the upgrade from one frontend to the other, and the way back (20 scenarios by default)',
+      ).conflicts(['record', 'suite', 'length']),
+    )
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
@@ -120,6 +127,8 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     throw new UsageError('name the changed build with --target, or a file for the base with --record');
   const { out, without = [], shrink: shrinkExecutions, time: timeMs } = options;
   const target = deterministicTarget(options.target, context.env);
+  if (options.upgrade === true && !('open' in given && isFrontend(given) && isFrontend(target)))
+    throw new UsageError('--upgrade needs frontend:FOLDER for both --base and --target');
   const accepted = options.accept === undefined ? [] : readAcceptedChanges(options.accept);
   expectComparisonFolder(out);
   const progress = new Progress(context.stderr);

@@ -29,7 +29,10 @@ const shares = { ending: 0.04, least: 0.3, replicas: 0.55 };
 
 /** What the command line asks for. */
 export interface Request
-  extends Pick<ComparisonOptions, 'seed' | 'runs' | 'length' | 'bail' | 'confirm' | 'fixedBugs' | 'shrinkExecutions'> {
+  extends Pick<
+    ComparisonOptions,
+    'seed' | 'runs' | 'length' | 'bail' | 'upgrade' | 'confirm' | 'fixedBugs' | 'shrinkExecutions'
+  > {
   readonly base: TargetSpec | RecordedBase;
   readonly target: TargetSpec;
   readonly profile: Profile;
@@ -71,7 +74,8 @@ export class Session {
   async run(): Promise<ComparisonResult> {
     const { base, target, suites } = this.#request;
     const hasSharedData = suites?.every(isSharedDataSuite) === true;
-    const mayChoose = 'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData;
+    const mayChoose =
+      'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData && this.#request.upgrade !== true;
     const result = await (mayChoose ? this.#byCluster() : this.#with(hasSharedData, (opened) => this.#compare(opened)));
     return { ...result, remarks: [...new Set([...result.remarks, ...this.#remarks])] };
   }

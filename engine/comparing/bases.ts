@@ -21,6 +21,7 @@ import { OtherKit } from './traces/otherKit.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
 import { recordedTrace, type Trace, timelineOf } from './traces/trace.ts';
 import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
+import { Upgrades } from './upgrades/upgrades.ts';
 
 /** How many shorter scenarios are tried for a symptom. */
 const budgets = {
@@ -43,6 +44,8 @@ export interface Sides {
   readonly examiner: Examiner;
   /** Absent if the base was recorded. */
   readonly outcomes?: Outcomes;
+  /** Only for two frontends with replicas. */
+  readonly upgrades?: Upgrades;
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
   /** Present if another version of the kit has recorded the base. */
@@ -68,6 +71,8 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   return {
     ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
     outcomes: new Outcomes(pair),
+    ...(pair.isStepped &&
+      adapter.topology?.sharedData === undefined && { upgrades: new Upgrades(pair, budget, options.accepted) }),
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
       const fixed = first[number - 1];

@@ -10,16 +10,18 @@ import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
+import { needsWorkloads, upgradesFor } from './scenarios/extras.ts';
 import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
+import { isAboutUpgrade } from './upgrades/upgrades.ts';
 
 /** The ends of the time limit that are kept for the last scenario's differences: for shrinking and checking, and for checking alone. */
 const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 0.06, mostMs: 10_000 } };
 
 /** So many scenarios of the search come before any others, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
-/** The source files that decide where replicas go, and when. */
-const SCHEDULING = /\/clone\//;
+/** So many scenarios try an upgrade where nothing else is compared, and no option says how many. */
+const UPGRADE_RUNS = 20;
 
 /**
  * Runs the same scenarios on two builds, and tells what the target does differently. The adapters stay open.
@@ -29,7 +31,7 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
   const comparison = new Comparison(options);
   options.onStart?.((reason) => comparison.result(new TargetError('unable', reason)));
   try {
-    await comparison.search();
+    await (options.upgrade === true ? comparison.tryUpgrades() : comparison.search());
     await comparison.confirm();
     return comparison.result();
   } catch (error) {
@@ -48,6 +50,7 @@ class Comparison {
   #holding: readonly Acceptance[] = [];
   readonly #announced = new Set<Example | Symptom>();
   readonly #workloads = { due: 0, done: 0 };
+  readonly #upgrades = { due: 0, done: 0 };
   /** Set once the search has ended. */
   #changes: readonly Change[] | undefined;
 
@@ -79,6 +82,16 @@ class Comparison {
     await this.#runExtras();
   }
 
+  /** In place of the search. */
+  async tryUpgrades(): Promise<void> {
+    const { runs, timeLimitMs, accepted = [] } = this.#options;
+    if (this.#sides.upgrades === undefined)
+      throw new TargetError('unable', 'an upgrade needs two frontends with replicas');
+    this.#holding = accepted.filter(({ kind }) => isAboutUpgrade(kind));
+    await this.#runUpgrades(runs ?? (timeLimitMs === undefined ? UPGRADE_RUNS : Number.POSITIVE_INFINITY));
+    this.#announce();
+  }
+
   async #examine(run: Run): Promise<void> {
     const { onActivity, bail } = this.#options;
     if (run.number > (this.#sides.replayed ?? 0)) onActivity?.('examining');
@@ -90,7 +103,19 @@ class Comparison {
 
   /** Runs what the changed code calls for, whether the builds have differed or not. */
   async #runExtras(): Promise<void> {
-    if (this.#coverage?.files.some((file) => SCHEDULING.test(file)) === true) await this.#runWorkloads();
+    if (this.#coverage === undefined) return;
+    if (needsWorkloads(this.#coverage)) await this.#runWorkloads();
+    await this.#runUpgrades(upgradesFor(this.#coverage));
+  }
+
+  async #runUpgrades(count: number): Promise<void> {
+    const [{ upgrades, seed }, tally] = [this.#sides, this.#upgrades];
+    if (upgrades === undefined) return;
+    tally.due = Number.isFinite(count) ? count : 0;
+    for (; tally.done < count && this.#goesOn(); tally.done += 1) {
+      this.#options.onExtra?.(`trying upgrade ${tally.done + 1}`);
+      await upgrades.try(upgrades.plan(seed, tally.done));
+    }
   }
 
   async #runWorkloads(): Promise<void> {
@@ -135,13 +160,9 @@ class Comparison {
     const { counts } = this.#findings;
     const { cycles, remarks } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : (this.#changes ?? this.#found());
-    const { incomparable = 0, isInDoubt = false, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
-    const idle =
-      incomparable > 0
-        ? 'the kit has changed too much since the base was recorded: record it again'
-        : 'no command was run';
-    const reason = (error && withoutRealTime(error.message)) ?? (counts.commands === 0 || isInDoubt ? idle : undefined);
-    const lapsed = accepted.filter((each) => !this.#holding.includes(each));
+    const { incomparable = 0, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
+    const reason = (error && withoutRealTime(error.message)) ?? this.#whyIdle();
+    const lapsed = this.#options.upgrade === true ? [] : accepted.filter((each) => !this.#holding.includes(each));
     return {
       verdict: verdictOf(changes, reason),
       ...(reason === undefined ? {} : { reason }),
@@ -158,6 +179,7 @@ class Comparison {
       remarks: [
         ...this.#sides.remarks,
         ...this.#shortfalls(),
+        ...(this.#sides.upgrades?.remarks ?? []),
         ...ofKit,
         ...remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
@@ -165,9 +187,24 @@ class Comparison {
     };
   }
 
-  #extraCounts(): Pick<ComparisonResult, 'replayed' | 'workloads'> {
+  #whyIdle(): string | undefined {
+    const { incomparable = 0, isInDoubt = false } = this.#sides.otherKit ?? {};
+    if (this.#options.upgrade === true)
+      return this.#sides.upgrades?.counts.readings ? undefined : 'no upgrade could be tried';
+    if (this.#findings.counts.commands > 0 && !isInDoubt) return undefined;
+    return incomparable > 0
+      ? 'the kit has changed too much since the base was recorded: record it again'
+      : 'no command was run';
+  }
+
+  #extraCounts(): Pick<ComparisonResult, 'replayed' | 'workloads' | 'upgrades'> {
+    const upgrades = this.#sides.upgrades?.counts;
     const replayed = Math.min(this.#findings.counts.runs, this.#sides.replayed ?? 0);
-    return { ...(replayed > 0 && { replayed }), ...(this.#workloads.done > 0 && { workloads: this.#workloads.done }) };
+    return {
+      ...(replayed > 0 && { replayed }),
+      ...(this.#workloads.done > 0 && { workloads: this.#workloads.done }),
+      ...(upgrades !== undefined && upgrades.readings > 0 && { upgrades: { ...upgrades } }),
+    };
   }
 
   /** What the time limit has left undone. */
@@ -176,7 +213,11 @@ class Comparison {
     const { runs: recorded, replayed = 0, otherKit } = this.#sides;
     const due = Math.min(this.#options.runs ?? recorded ?? 0, recorded ?? Number.POSITIVE_INFINITY);
     const done = Math.max(0, this.#findings.counts.runs + (otherKit?.incomparable ?? 0) - replayed);
-    return Object.entries({ scenarios: { due, done }, workloads: this.#workloads })
+    return Object.entries({
+      scenarios: { due: this.#options.upgrade === true ? 0 : due, done },
+      workloads: this.#workloads,
+      upgrades: this.#upgrades,
+    })
       .filter(([, count]) => count.done < count.due)
       .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`);
   }
@@ -204,9 +245,12 @@ class Comparison {
   }
 
   #symptoms(): Symptom[] {
-    return [...this.#findings.symptoms, ...(this.#sides.outcomes?.symptoms ?? []), ...this.#laws].filter(
-      (symptom) => !isAccepted(symptom, this.#holding),
-    );
+    return [
+      ...this.#findings.symptoms,
+      ...(this.#sides.outcomes?.symptoms ?? []),
+      ...(this.#sides.upgrades?.symptoms ?? []),
+      ...this.#laws,
+    ].filter((symptom) => !isAccepted(symptom, this.#holding));
   }
 }
 

@@ -109,7 +109,20 @@ export interface Regression extends Limit {
 export const comparedPromises = {
   harm: { id: 'CM-1', title: 'the target recovers from whatever the base recovers from' },
   repair: { id: 'CM-2', title: 'while a fault lasts, the target repairs what the base repairs' },
+  journal: { id: 'UG-1', title: "each build replays the other's journal" },
+  image: { id: 'UG-2', title: "each build loads the other's image" },
+  takeOver: { id: 'UG-3', title: "each build goes on with the other's work as a new leader" },
 } as const;
+
+/** What goes wrong when one build gets the metadata of the other. */
+export interface Incompatibility {
+  readonly direction: 'upgrade' | 'downgrade';
+  /** The build that gets it, at the first change of the leader. */
+  readonly reader: Side;
+  readonly scenario: Scenario;
+  /** It is among the symptom's `breaks` too, if it is certain and StarRocks promises this way. */
+  readonly failure: Broken;
+}
 
 /** A scenario that shows a change. */
 export interface Example extends Both<Conduct> {
@@ -142,13 +155,15 @@ export interface Symptom {
   readonly baseLacksPoint?: true;
   /** What the target achieves less well, where that is the symptom. */
   readonly regression?: Regression;
+  /** What fails in an upgrade or a downgrade, where that is the symptom. */
+  readonly incompatibility?: Incompatibility;
   /** Promises that only the target breaks. */
   readonly breaks: readonly Broken[];
   /** Promises that only the base breaks. */
   readonly fixes: readonly Broken[];
   /** What differs in its first moment and before, the most telling first. Symptoms are grouped by these. */
   readonly aspects: readonly string[];
-  /** Absent for a law. */
+  /** Absent for a law and an incompatibility. */
   readonly example?: Example;
   readonly law?: Counterexample;
   /** Whether a violation was seen again on fresh processes; false if it was not tried. Only on the first symptom of stepped builds. */
@@ -252,6 +267,8 @@ export interface ComparisonOptions extends SearchOptions {
   readonly accepted?: readonly Acceptance[] | undefined;
   /** How many shorter scenarios may be tried for each symptom. */
   readonly shrinkExecutions?: number | undefined;
+  /** Only upgrades and downgrades are tried, in 20 scenarios unless `runs` or the time limit say otherwise. It needs two frontends. */
+  readonly upgrade?: boolean | undefined;
   /** The first scenario that shows a change ends the search. */
   readonly bail?: boolean | undefined;
   /** Unless false, stepped builds run the first change and the violations again on fresh processes, which log all that they do. */
@@ -281,6 +298,8 @@ export interface ComparisonResult extends Both<string> {
   readonly replayed?: number;
   /** How many further scenarios were run to measure repair and balancing. */
   readonly workloads?: number;
+  /** How often one build has read the other's journal and image, and how often it has then taken over as the leader. */
+  readonly upgrades?: { readonly readings: number; readonly takeOvers: number };
   readonly commands: number;
   /** Commands up to the point at which the builds parted. The others are only checked for broken promises. */
   readonly compared: number;

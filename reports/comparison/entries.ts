@@ -9,6 +9,8 @@ import {
   type Difference,
   EXISTS,
   type Example,
+  type Incompatibility,
+  opposite,
   type Side,
   type State,
   type Symptom,
@@ -92,6 +94,8 @@ function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 
     ...doubtfulIncident(symptom),
   ];
   const words = { sentence: titleOf(symptom), summary: summaryOf(symptom), promises, stacks: stacksOf(symptom) };
+  if (symptom.incompatibility !== undefined)
+    return { ...words, messages: [], table: [], ...upgradeWords(symptom.incompatibility, breaks.length > 0) };
   if (example === undefined) return { ...words, messages: [], steps: [], table: [] };
   if (symptom.regression !== undefined)
     return { ...words, messages: [], steps: stepsOf(example), table: regressionRows(symptom.regression) };
@@ -106,6 +110,27 @@ function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 
     steps: stepsOf(example),
     table: isSeen ? tableOf(example, states) : [],
   };
+}
+
+function upgradeWords(
+  { direction, reader, scenario, failure }: Incompatibility,
+  isViolation: boolean,
+): Pick<Told, 'steps' | 'promises' | 'stacks'> {
+  const handover = scenario.commands.findIndex((command) => command.do === 'changeLeader');
+  const claim = isViolation
+    ? `The ${direction} breaks ${failure.property} ("${titleOfPromise(failure)}")`
+    : 'This may be intended';
+  return {
+    steps: stepsOf({ scenario }).map((step, nth) =>
+      nth === handover ? `${step}, from the ${opposite[reader]} to the ${reader}` : step,
+    ),
+    promises: [`${claim}: ${failure.message}`],
+    stacks: failure.stacks ?? [],
+  };
+}
+
+function titleOfPromise({ property, kind }: Pick<Broken, 'property' | 'kind'>): string {
+  return [...allProperties, ...Object.values(comparedPromises)].find(({ id }) => id === property)?.title ?? kind;
 }
 
 function stacksOf({ incident, example }: Symptom): Stack[] {
@@ -131,7 +156,7 @@ function doubtfulIncident({ incident, breaks, fixes, baseLacksPoint }: Symptom):
   ];
 }
 
-function stepsOf({ scenario: { commands, topology } }: Example): string[] {
+function stepsOf({ scenario: { commands, topology } }: Pick<Example, 'scenario'>): string[] {
   const place =
     topology.sharedData === undefined
       ? `on ${counted(topology.backends.length, 'backend')}${disksText(topology)}`
@@ -151,7 +176,7 @@ function disksText({ backends }: Topology): string {
 }
 
 function promiseText(side: Side, { property, kind, message, index }: Broken, example: Example | undefined): string {
-  const title = [...allProperties, ...Object.values(comparedPromises)].find(({ id }) => id === property)?.title ?? kind;
+  const title = titleOfPromise({ property, kind });
   return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${named(message, example, side)}`;
 }
 

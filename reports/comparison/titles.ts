@@ -28,7 +28,8 @@ export const labels: Record<Change['severity'], string> = { violation: 'Violatio
 
 /** The worst that is known of a symptom: what the target does not recover from, an incident, a promise, or else the first difference. */
 export function titleOf(symptom: Symptom): string {
-  const { example, incident, breaks, fixes, regression } = symptom;
+  const { example, incident, breaks, fixes, regression, incompatibility } = symptom;
+  if (incompatibility !== undefined) return `in the ${incompatibility.direction}, ${incompatibility.failure.kind}`;
   if (regression !== undefined) return regressionTitle(regression);
   const side = breaks.length === 0 && fixes.length > 0 ? 'base' : 'target';
   const promise = worstOf(side === 'base' ? fixes : breaks);
@@ -49,7 +50,9 @@ function worstOf(promises: readonly Broken[]): Broken | undefined {
 /** What a reader needs right after the title, one sentence each. */
 export function summaryOf(symptom: Symptom): string[] {
   const { example, isConfirmed, incident, fixes } = symptom;
-  if (example === undefined) return [];
+  const confirmation =
+    isConfirmed === undefined ? [] : [isConfirmed ? 'Confirmed on a fresh JVM.' : 'Not tried on a fresh JVM.'];
+  if (example === undefined) return confirmation;
   const { methods = [], step } = example;
   const [title, first] = [titleOf(symptom), firstDifference(example)];
   return [
@@ -64,7 +67,7 @@ export function summaryOf(symptom: Symptom): string[] {
       `${step === 0 ? 'From the start' : `At step ${step}`} ${first}.`,
     methods.length > 0 && `Changed code that ran: ${some(methods, ', ')}.`,
     recoveryOf(example, title),
-    isConfirmed !== undefined && (isConfirmed ? 'Confirmed on a fresh JVM.' : 'Not tried on a fresh JVM.'),
+    ...confirmation,
   ].filter((line) => line !== false);
 }
 

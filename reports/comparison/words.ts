@@ -3,9 +3,10 @@ import { counted } from '../text.ts';
 import { codeLines, codeShare } from './code.ts';
 
 /** The verdict in one line. */
-export function verdictLine({ verdict, changes, accepted, reason, code }: ComparisonResult): string {
+export function verdictLine({ verdict, changes, accepted, reason, code, runs, upgrades }: ComparisonResult): string {
+  const nothing = runs === 0 && upgrades !== undefined ? 'no incompatibility' : 'no change';
   const lines = {
-    unchanged: accepted.length === 0 ? 'no change' : 'no change but what is accepted',
+    unchanged: accepted.length === 0 ? nothing : `${nothing} but what is accepted`,
     changed: `changed: ${counted(changes.length, 'change')} to review`,
     violates: 'violates: the target breaks a promise that the base keeps',
     unknown: `no verdict: ${reason}`,
@@ -19,13 +20,17 @@ export const SCOPE = 'What was compared';
 /** What was compared, and what was not. */
 export function scopeLines(result: ComparisonResult): string[] {
   const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
+  const { upgrades } = result;
   const held = result.code === undefined ? '' : ' or a thread was held';
   const fixtures = result.replayed === undefined ? '' : ` and ${counted(result.replayed, 'fixture')} of fixed bugs`;
   const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
   return [
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
-    `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
+    (runs > 0 || upgrades === undefined) &&
+      `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
     result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
+    upgrades !== undefined &&
+      `one build read the other's journal and image ${counted(upgrades.readings, 'time')}, and took over as the leader in ${upgrades.takeOvers} of them`,
     cosmetic + freeChoices > 0 &&
       `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
     result.incomparable !== undefined &&

@@ -13,6 +13,7 @@ import {
   type Difference,
   type Example,
   harms,
+  type Incompatibility,
   type MethodCoverage,
   measureNames,
   type Point,
@@ -130,6 +131,16 @@ const regression = closed<Regression>({
   ),
 });
 
+const incompatibility = closed<Incompatibility>({
+  direction: oneOf(['upgrade', 'downgrade']),
+  reader: described(
+    "The build that gets the other's metadata, at the first change of the leader.",
+    oneOf(['base', 'target']),
+  ),
+  scenario,
+  failure: broken,
+});
+
 const symptom = closed<Symptom>({
   kind,
   run: described('In which run it was found; 0 outside the search, as for a law.', count),
@@ -137,6 +148,7 @@ const symptom = closed<Symptom>({
   incident: optional('What a check inside only one build has reported, where that is the symptom.', broken),
   baseLacksPoint: optional('The incident needs a pause at a point which the base does not have.', exactly(true)),
   regression: optional('What the target achieves less well, where that is the symptom.', regression),
+  incompatibility: optional('What fails in an upgrade or a downgrade, where that is the symptom.', incompatibility),
   breaks: described('Promises that only the target breaks.', promises),
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),
@@ -200,6 +212,10 @@ const comparison = closed<ComparisonDocument>({
   runs: count,
   replayed: optional('How many of them were fixtures of fixed bugs.', count),
   workloads: optional('How many further scenarios were run to measure repair and balancing.', count),
+  upgrades: optional(
+    "How often one build has read the other's journal and image, and how often it has then taken over as the leader.",
+    closed<NonNullable<ComparisonDocument['upgrades']>>({ readings: count, takeOvers: count }),
+  ),
   commands: count,
   compared: described('Commands up to the point at which the builds parted.', count),
   cosmetic: described('Scenarios that differed only in ids, wording, new columns or the order of rows.', count),

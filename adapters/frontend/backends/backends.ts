@@ -94,6 +94,16 @@ export class Backends {
     for (const { reports } of this.#all.values()) reports.forget();
   }
 
+  /** The tablets of each backend with their pending loads, as a text that is the same for the same ones. */
+  holdings(): string {
+    const lines = [...this.#all.values()].flatMap(({ id, storage }) =>
+      [...storage.tablets.values()].map((tablet) =>
+        [id, ...Object.values(tablet.info()), ...tablet.pending.keys()].join(),
+      ),
+    );
+    return lines.sort().join('\n');
+  }
+
   /** Says what a row of these tablets takes on a disk. */
   weigh(tabletIds: readonly number[], rowBytes: number): void {
     for (const { storage } of this.#all.values())

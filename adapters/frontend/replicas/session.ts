@@ -7,6 +7,8 @@ import type { Command, CreateTable, Outcome, Topology } from '../../../model/sce
 import {
   type Audit,
   type Details,
+  type Handover,
+  type HandoverOrder,
   type Inspection,
   mayStayOpen,
   type Observation,
@@ -19,6 +21,7 @@ import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import { openIfBlocked } from '../../starrocks/live/blocklist.ts';
+import { frontendsOf, versionOf } from '../../starrocks/live/frontends.ts';
 import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { Names } from '../../starrocks/names.ts';
@@ -30,9 +33,10 @@ import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
 import type { Reader } from '../../starrocks/views/reader.ts';
 import type { Backends } from '../backends/backends.ts';
 import { vouchBy } from '../launching/owner.ts';
-import { type Jvm, START_MS } from '../stepping/jvm.ts';
+import { type Jvm, protect, START_MS } from '../stepping/jvm.ts';
 import { monitor } from '../stepping/monitoring.ts';
 import { carryOutPause } from '../stepping/pause.ts';
+import { handOver } from '../stepping/replaying/handover.ts';
 import { runStatement } from '../stepping/statements.ts';
 import type { Views } from '../stepping/views.ts';
 import { audited } from './audited.ts';
@@ -78,6 +82,8 @@ export class SteppedSession {
   #isPaused = false;
   /** The scenario has told the leader to die in the middle of its work. */
   #mayDie = false;
+  /** New leaders start from metadata that was handed over, whose image may have another password. */
+  #hasAdopted = false;
   #ticksAtLook: number | undefined;
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
   #nowMs = 0;
@@ -166,6 +172,14 @@ export class SteppedSession {
     if (this.#isPaused) return { views: [], orders: [] };
     const tables = this.#look.tables.map(({ name }) => name);
     return { views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables), orders: this.#orders.splice(0) };
+  }
+
+  /** Writes or reads metadata for the next leader. */
+  async handOver(order: HandoverOrder): Promise<Handover | undefined> {
+    const version = versionOf(await frontendsOf(this.#jvm.readingWire));
+    const handed = await handOver(this.#jvm.simulation, order);
+    this.#hasAdopted = handed?.isAdopted === true;
+    return handed && { ...handed, version, holdings: this.#backends.holdings() };
   }
 
   /** The process that leads. */
@@ -341,6 +355,7 @@ export class SteppedSession {
     await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
     this.#backends.forgetReports();
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
+    if (this.#hasAdopted) await protect(this.#jvm.wire, this.#jvm.access.password);
     await this.#scene.settings.repeat();
     await simulation.order('configured');
   }

@@ -178,7 +178,8 @@ async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duple
   }
 }
 
-async function protect(wire: Wire, password: string): Promise<void> {
+/** Gives root its password, if it has one. */
+export async function protect(wire: Wire, password: string): Promise<void> {
   if (password !== '') await mustDo(wire, `SET PASSWORD = PASSWORD('${password}')`);
 }
 

@@ -99,6 +99,7 @@ export class Instance {
       details: () => explained(keeper, session.details()).catch(withCure),
       inspect: (isLast) =>
         explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
+      ...(session instanceof SteppedSession && { handOver: (order) => explained(keeper, session.handOver(order)) }),
       reschedule: async (schedule) => void (await this.leading.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();

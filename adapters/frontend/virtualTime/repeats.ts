@@ -45,6 +45,10 @@ export class Repeats {
         isUsual = false;
         await session.reschedule?.(schedule);
       },
+      handOver: async (order) => {
+        isUsual = false;
+        return session.handOver?.(order);
+      },
       close: () => {
         if (isUsual) this.#due.push({ topology, events });
         return session.close();

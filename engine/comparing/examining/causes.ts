@@ -60,6 +60,7 @@ function areRelated(one: Symptom, other: Symptom): boolean {
 
 /** They concern the same promise, or what differs first in one also differs in the other. A law goes with its family of properties. */
 function leadsInto(one: Symptom, other: Symptom): boolean {
+  if ((one.incompatibility ?? other.incompatibility) !== undefined) return one.aspects[0] === other.aspects[0];
   const named = ({ property }: { property: string }): string =>
     one.example === undefined ? property.replace(/-.*/, '') : property;
   const share = (how: 'breaks' | 'fixes'): boolean =>

@@ -4,6 +4,7 @@ import type { Sides } from '../bases.ts';
 import type { Build } from '../traces/build.ts';
 import { digestOf } from '../traces/state.ts';
 import type { Acceptance, Symptom } from '../types.ts';
+import { isAboutUpgrade } from '../upgrades/upgrades.ts';
 
 /** What accepts this symptom. */
 export function acceptanceOf({ kind, example }: Symptom): Acceptance {
@@ -18,6 +19,7 @@ export async function holdingOf(
   laws: readonly Symptom[],
 ): Promise<Acceptance[]> {
   const holds = async ({ kind, example }: Acceptance): Promise<boolean> => {
+    if (isAboutUpgrade(kind)) return true;
     if (example === undefined) return laws.some((law) => law.kind === kind && law.breaks.length === 0);
     const isBaseAlike = base === undefined || (await digestOn(base, example.scenario)) === example.base;
     return isBaseAlike && (await digestOn(target, example.scenario)) === example.target;

@@ -32,6 +32,10 @@ export class UnconfirmedError extends TargetError {
  */
 export async function triedAfresh(symptom: Symptom, sides: Sides): Promise<Symptom> {
   const { example } = symptom;
+  if (symptom.incompatibility !== undefined && symptom.breaks.length > 0) {
+    if (await sides.upgrades?.showsAfresh(symptom)) return { ...symptom, isConfirmed: true };
+    throw new UnconfirmedError(symptom);
+  }
   if (example === undefined) return symptom;
   const pair = sides.base && new Pair(sides.base, sides.target);
   const scenario = pair === undefined ? example.scenario : showing(symptom, example.scenario, pair);

@@ -58,10 +58,18 @@ export class Build {
     return this.#trace({ scenario, checked: this.#checked, isFresh: true });
   }
 
+  /** The same as `measure`, with metadata that is handed over at the first change of the leader. */
+  handOver(order: Pick<ExecutionOrder, 'scenario' | 'handover' | 'schedule' | 'isFresh'>): Promise<Trace> {
+    return this.#trace({ ...order, checked: this.#checked, isMeasured: true }, this.onHits);
+  }
+
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
-    const { looks, broken, incidents, hits, logged } = await execute(this.adapter, { ...order, profile: this.profile });
+    const { looks, broken, incidents, hits, logged, handover } = await execute(this.adapter, {
+      ...order,
+      profile: this.profile,
+    });
     if (hits !== undefined) onHits?.(hits);
-    return { ...traceOf(looks, broken, incidents), logged, reached: hits && this.#reached(hits) };
+    return { ...traceOf(looks, broken, incidents), logged, handover, reached: hits && this.#reached(hits) };
   }
 
   #reached(hits: Hits): Trace['reached'] {

@@ -1,4 +1,12 @@
-import { type Adapter, type AsyncAdapter, type Details, type Hits, TargetError } from '../../../adapters/adapter.ts';
+import {
+  type Adapter,
+  type AsyncAdapter,
+  type Details,
+  type Handover,
+  type HandoverOrder,
+  type Hits,
+  TargetError,
+} from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { propertiesWithSafety } from '../../../properties/catalog.ts';
@@ -36,6 +44,8 @@ export interface ExecutionOrder {
   readonly isMeasured?: boolean;
   /** A stepped build runs it on a process that has run nothing before. */
   readonly isFresh?: boolean;
+  /** Carried out before the first change of the leader. */
+  readonly handover?: HandoverOrder;
 }
 
 /** What it has shown, as plain data. */
@@ -48,6 +58,7 @@ export interface Execution {
   readonly hits?: Hits | undefined;
   /** The exceptions that a fresh process has logged. */
   readonly logged?: readonly string[];
+  readonly handover?: Handover | undefined;
 }
 
 /** Stands for an adapter in another thread. */
@@ -76,13 +87,14 @@ async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execu
   };
   const compared = stepsBeforePause(order.scenario);
   const measured: Hits[] = [];
+  const handovers: (Handover | undefined)[] = [];
   const details: Details[] = [];
   const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
   const marked = adapter.stepping === undefined ? order.scenario : withMarkedSettings(order.scenario);
   const scenario = schedule === undefined ? marked : withOtherChoices(marked, schedule);
   if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
   else {
-    const watched = detailed(rescheduled(used, schedule), compared, details);
+    const watched = detailed(rescheduled(handingOver(used, order.handover, handovers), schedule), compared, details);
     await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
   }
   const broken = judge.failures
@@ -93,6 +105,7 @@ async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execu
     broken,
     incidents: judge.incidents,
     hits: measured[0],
+    handover: handovers[0],
   };
 }
 
@@ -156,6 +169,24 @@ function detailed(adapter: AsyncAdapter, steps: number, details: Details[]): Asy
       return seen;
     };
     return { ...session, observe };
+  };
+  return { ...adapter, open };
+}
+
+/** Carries out the order before the first change of the leader, and adds its result to a list. */
+function handingOver(
+  adapter: AsyncAdapter,
+  order: HandoverOrder | undefined,
+  results: (Handover | undefined)[],
+): AsyncAdapter {
+  if (order === undefined) return adapter;
+  const open: AsyncAdapter['open'] = async (...given) => {
+    const session = await adapter.open(...given);
+    const apply: typeof session.apply = async (command, choices) => {
+      if (command.do === 'changeLeader' && results.length === 0) results.push(await session.handOver?.(order));
+      return session.apply(command, choices);
+    };
+    return { ...session, apply };
   };
   return { ...adapter, open };
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Details, Observation } from '../../../adapters/adapter.ts';
+import type { Details, Handover, Observation } from '../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { StepIncident } from '../../running/checker/incidents.ts';
 import { Aliases } from '../../running/timeline/aliases.ts';
@@ -28,6 +28,8 @@ export interface Trace {
   readonly reached?: readonly { readonly method: string; readonly step: number }[] | undefined;
   /** The exceptions that a fresh process has logged. */
   readonly logged?: readonly string[] | undefined;
+  /** Where the run has tried an upgrade. */
+  readonly handover?: Handover | undefined;
   /** After so many commands; empty beyond the last one. */
   at(step: number): State;
 }

@@ -21,6 +21,8 @@ final class Orders {
                 return Views.show(parts[1].split("\n"));
             case "monitor":
                 return Monitoring.read(parts[1].split("\n"));
+            case "handover":
+                return Handovers.obey(parts[1]);
             case "replay":
                 return ReplayChecks.obey(parts[1]);
             default:

@@ -4,6 +4,8 @@ import static tabletproof.Member.Use.ALWAYS;
 import static tabletproof.Member.Use.MONITORING;
 import static tabletproof.Member.Use.SHARED_DATA;
 import static tabletproof.Member.Use.SHARED_NOTHING;
+import static tabletproof.Member.Use.SKIPPING;
+import static tabletproof.Member.Use.TAKE_OVERS;
 import static tabletproof.Member.Use.TWINS;
 import static tabletproof.Member.Use.VIEWS;
 
@@ -49,6 +51,9 @@ enum Member {
     NO_OPERATION(TWINS, "~persist.OperationType", "OP_INVALID"),
     META_FOLDER(TWINS, "~common.Config", "meta_dir"),
     GLOBAL_VARIABLE(TWINS, "~qe.GlobalVariable", "version"),
+    CAN_SKIP(SKIPPING, STATE, "canSkipBadReplayedJournal(Throwable)"),
+    FRONTENDS(TAKE_OVERS, NODES, "frontends"),
+    NEW_ENTRY(TAKE_OVERS, "~common.io.DataOutputBuffer", "new()"),
 
     NEW_STREAM_TRANSPORT(ALWAYS, "org.apache.thrift.transport.TIOStreamTransport", "new(InputStream,OutputStream)"),
     NEW_SOCKET_TRANSPORT(ALWAYS, "org.apache.thrift.transport.TSocket", "new(Socket)"),
@@ -132,7 +137,7 @@ enum Member {
     NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
     /** What needs a member. Without those of the views, the kit reads by SQL; without TWINS it checks no replay. */
-    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, VIEWS, MONITORING }
+    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, SKIPPING, TAKE_OVERS, VIEWS, MONITORING }
 
     private final Use use;
     private final String className;

@@ -114,6 +114,10 @@ public final class Entries {
         return ALL;
     }
 
+    static int inBaseline() {
+        return inBaseline;
+    }
+
     static long lacking() {
         return lacking;
     }
@@ -127,14 +131,19 @@ public final class Entries {
         return text.toString();
     }
 
+    /** From a line of {@link #text}. */
+    static Entry parse(String line) {
+        String[] cells = line.split(" ");
+        Entry entry = new Entry(Base64.getDecoder().decode(cells[2]), Long.parseLong(cells[1]));
+        entry.step = Integer.parseInt(cells[0]);
+        return entry;
+    }
+
     /** Takes those that it lacks from the {@link #text} of an earlier process, and says how many these were. */
     static int inherit(String text) {
         List<Entry> earlier = new ArrayList<>();
         for (String line : List.of(text.split("\n")).subList(0, (int) lacking)) {
-            String[] cells = line.split(" ");
-            Entry entry = new Entry(Base64.getDecoder().decode(cells[2]), Long.parseLong(cells[1]));
-            entry.step = Integer.parseInt(cells[0]);
-            earlier.add(entry);
+            earlier.add(parse(line));
         }
         ALL.addAll(0, earlier);
         attributed += earlier.size();

@@ -22,6 +22,10 @@ final class Findings {
     }
 
     void addFailure(String check, String doing, int step, Throwable thrown) {
+        failures.add(failure(check, doing, step, thrown));
+    }
+
+    static Map<String, Object> failure(String check, String doing, int step, Throwable thrown) {
         Throwable cause = thrown;
         while (cause.getCause() != null) {
             cause = cause.getCause();
@@ -29,7 +33,7 @@ final class Findings {
         List<String> frames = Stream.of(cause.getStackTrace()).map(String::valueOf)
                 .takeWhile(frame -> !frame.contains("tabletproof.Reflection")).filter(frame -> !frame.contains(".reflect."))
                 .limit(MOST_FRAMES).collect(Collectors.toList());
-        failures.add(Map.of("check", check, "doing", doing, "step", step, "type", cause.getClass().getSimpleName(),
-                "message", String.valueOf(cause.getMessage()), "frames", frames));
+        return Map.of("check", check, "doing", doing, "step", step, "type", cause.getClass().getSimpleName(),
+                "message", String.valueOf(cause.getMessage()), "frames", frames);
     }
 }

@@ -46,6 +46,11 @@ final class ReplayChecks {
         current = new ReplayChecks();
     }
 
+    /** Ends the checks of this scenario, whose leader goes on from another journal. */
+    static void suspend() {
+        current.isStuck = true;
+    }
+
     /** The process writes its first entry. */
     static void noteStart(boolean hasPast) throws Exception {
         atStart = hasPast ? Copier.copy(Member.STATE.call(), false, null) : null;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Twin {
     /** What twins take for `meta_dir`. */
     static final String FOLDER = System.getenv("STARROCKS_HOME") + "/twin";
-    private static final Path IMAGES = Path.of(FOLDER, "image");
+    static final Path IMAGES = Path.of(FOLDER, "image");
 
     private static Boolean isPossible;
 
@@ -60,6 +60,12 @@ final class Twin {
             Member.REPLAY_ENTRY.of(Member.EDIT_LOG.of(state), state, read);
             return Journal.replayedId(state).incrementAndGet();
         });
+    }
+
+    /** Whether the frontend's own loop would go on after this failure of a replay. */
+    boolean skips(Exception failure) throws Exception {
+        return Member.missing(Member.Use.SKIPPING).isEmpty()
+                && (Boolean) Isolation.run(state, isCheckpoint, Clock.millis(), () -> Member.CAN_SKIP.of(state, failure));
     }
 
     /** Each frontend does that by its own clock, and a checkpoint before it saves. */

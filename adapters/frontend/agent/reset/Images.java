@@ -45,7 +45,7 @@ public final class Images {
         return files;
     }
 
-    private static Path folder() {
+    static Path folder() {
         return Path.of(System.getenv("STARROCKS_HOME"), "meta/image");
     }
 

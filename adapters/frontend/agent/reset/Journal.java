@@ -1,5 +1,6 @@
 package tabletproof;
 
+import java.io.DataOutput;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class Journal {
     private static boolean isInMemory;
     /** So many more entries the leader writes before it dies; negative if it lives on. */
     private static int entriesLeft = -1;
+    private static Metadata adopted;
+    private static boolean isImageAdopted;
 
     private Journal() {}
 
@@ -30,6 +33,7 @@ public final class Journal {
     static void beginAnew() {
         isInMemory = true;
         entriesLeft = -1;
+        adopted = null;
         ENTRIES.clear();
     }
 
@@ -70,15 +74,23 @@ public final class Journal {
         isInMemory = true;
     }
 
+    /** The next leader starts from the journal or the image of this metadata, which another build may have written. */
+    static void adopt(Metadata metadata, boolean asImage) {
+        adopted = metadata;
+        isImageAdopted = asImage;
+    }
+
     /** The frontend forgets all, and replays its journal. With an image it then makes one, and starts from that. */
     static void changeLeader(boolean withImage) throws Exception {
         long nowMs = Clock.millis();
         Object state = Member.STATE.call();
         Baseline.restore(nowMs);
         entriesLeft = -1;
-        persist();
-        replayedId(state).set(baseId);
-        Member.REPLAY.of(state, lastId());
+        if (adopted != null) {
+            takeOver(state, adopted);
+            return;
+        }
+        replay(state);
         if (withImage) {
             Images before = new Images();
             Member.SAVE_IMAGE.of(state);
@@ -88,6 +100,33 @@ public final class Journal {
             Member.IS_ALIVE.field().set(Member.OWN_RECORD.of(Member.NODES.of(state)), true);
             before.restore();
         }
+    }
+
+    private static void replay(Object state) throws Exception {
+        persist();
+        replayedId(state).set(baseId);
+        Member.REPLAY.of(state, lastId());
+    }
+
+    private static void takeOver(Object state, Metadata metadata) throws Exception {
+        adopted = null;
+        ENTRIES.clear();
+        for (Entries.Entry entry : metadata.entries.subList(metadata.inBaseline, metadata.entries.size())) {
+            DataOutput buffer = (DataOutput) Member.NEW_ENTRY.call();
+            buffer.write(entry.bytes);
+            ENTRIES.add(buffer);
+        }
+        if (!isImageAdopted) {
+            replay(state);
+            return;
+        }
+        Images before = new Images();
+        // The image lists the process that has written it, under another name and other ports.
+        Object frontends = Member.FRONTENDS.of(Member.NODES.of(state));
+        metadata.writeImageTo(Images.folder());
+        Images.load(state);
+        Member.FRONTENDS.field().set(Member.NODES.of(state), frontends);
+        before.restore();
     }
 
     /** A real new leader has its settings before its first round, so it does not take the number of slots for a change. */

@@ -4,6 +4,7 @@ import type { Command } from '../../../../model/scenario.ts';
 import type { Inspection } from '../../../adapter.ts';
 import { START_MS, toyBench } from '../../testing/toy.ts';
 import type { Simulation } from '../simulation.ts';
+import { handOver } from './handover.ts';
 import { ReplayInspector } from './replayInspector.ts';
 import { tellSavedFields } from './savedFields.ts';
 
@@ -53,11 +54,17 @@ async function played(toy: Simulation, bug: string, isInspected = true) {
   return { incidents, checked: all.at(-1)?.checked, shown };
 }
 
-test('a sound program passes with its caches and counters, and does the same without the checks', async () => {
+test('a sound program passes with its caches and counters, does the same without the checks, and hands over its metadata', async () => {
   const toy = await bench.start('Catalog');
   const { shown } = await played(toy, 'none', false);
   expect(shown).toEqual([expect.stringContaining('t1 2')]);
   expect(await played(toy, 'none')).toEqual({ incidents: [], checked: ['follower', 'image'], shown });
+  const written = await handOver(toy, {});
+  await played(toy, 'garbledImage');
+  expect((await handOver(toy, {}))?.image.failures).toMatchObject([{ doing: 'loadImage' }]);
+  await scenarioOn(toy);
+  const kept = { failures: [], fields: { 'Table.name': { t1: 1 }, 'Table.version': { 2: 1 } } };
+  expect(await handOver(toy, { metadata: written?.metadata })).toMatchObject({ journal: kept, image: kept });
 });
 
 test('a follower that differs or throws is reported once, with the command that caused it', async () => {

@@ -47,7 +47,8 @@ const hop = closed<Hop>({
 });
 const values = { how: words, expected: words, actual: words };
 const difference = record({ check, since: step, step, operations: texts, path: listOf(hop), ...values });
-const failure = record({ check, step, doing: words, type: words, message: words, frames: texts });
+/** As `Findings.java` writes an exception. */
+export const failure = record({ check, step, doing: words, type: words, message: words, frames: texts });
 const report = record({ checked: listOf(check), differences: listOf(difference), failures: listOf(failure) });
 const validate = validatorOf(report, 'the comparison with a follower');
 

@@ -72,7 +72,14 @@ export function statementsWithLeaders(nth: number, options: WalkOptions, random:
   return scenarioOf([...first, ...withMonitors(terms, 20, random)], options);
 }
 
-/** The same with shared data, through a snapshot, a restart, and the erasure of what was dropped. */
+/** Objects of every kind, a new leader, and more statements. */
+export function statementsWithUpgrade(options: WalkOptions, random: Random): Scenario {
+  const writer = new Writer(withBackends, random);
+  const before = [Script.createTable(), Script.load('l1'), ...writer.opening(), ...writer.some(25), wait(2_000)];
+  return scenarioOf([...before, changeLeader, wait(4_000), ...writer.some(20), Script.query], options);
+}
+
+/** Statements with shared data, through a snapshot, a restart, and the erasure of what was dropped. */
 export function statementsWithRestart(nth: number, options: WalkOptions, random: Random): Scenario {
   const writer = writerFor(nth, withSharedData, random);
   if (nth % 4 === 1) return scenarioOf(withoutBuiltinVolume(writer), options);
