@@ -23,8 +23,10 @@ test('waits take their virtual time, rounded up to milliseconds', async () => {
   expect(await play(toy, ['interrupt'])).toEqual(['21']);
 });
 
-test('a daemon whose interval is zero lets time pass', async () => {
-  expect(await play(await startToy(0, 20), ['restless'])).toEqual(['3']);
+test('a daemon whose interval is zero lets time pass, and is not delayed if it waits by itself', async () => {
+  const toy = await startToy(0, 20);
+  expect(await play(toy, ['restless'])).toEqual(['3003']);
+  expect(await play(toy, ['busy'])).toEqual(['18']);
 });
 
 test('a JVM that starts from the classes of another behaves alike, and has the same probes', async () => {

@@ -108,7 +108,18 @@ public final class Toy {
         }
 
         static Object restless() throws InterruptedException {
-            Daemon daemon = new Daemon("restless", () -> count++);
+            return roundsWithoutInterval(() -> count++);
+        }
+
+        static Object busy() throws InterruptedException {
+            return roundsWithoutInterval(() -> {
+                count++;
+                Thread.sleep(70);
+            });
+        }
+
+        static int roundsWithoutInterval(Daemon.Round round) throws InterruptedException {
+            Daemon daemon = new Daemon("restless", round);
             daemon.intervalMs = 0;
             daemon.start();
             Thread.sleep(1200);

@@ -42,6 +42,8 @@ final class Actor extends Timer {
     boolean isUnwatched;
     /** It only reads views, for an observation or for `monitor`. */
     boolean isObserver;
+    /** Its sleeps of no length since it has last waited. */
+    int spins;
     /** Lets whoever waits for its work go on without it, when a pause holds it. */
     Runnable whenHeld = () -> { };
     /** Its locks, in the order in which it took them. Calls through List would not be inlined. */

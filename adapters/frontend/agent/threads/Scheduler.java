@@ -89,6 +89,7 @@ final class Scheduler {
         Isolation.refuseWait();
         synchronized (LOCK) {
             actor.site = site;
+            actor.spins = 0;
             if (ms != FOREVER) {
                 Timers.arm(actor, ms, isBetweenRounds(site));
             } else if (actor.wanted != null) {

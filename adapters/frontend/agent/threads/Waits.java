@@ -8,6 +8,12 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Sleeping and parking. A wait inside a library is real and keeps the turn: it is just a slow call. */
 public final class Waits {
+    /**
+     * After so many sleeps of no length without a wait, one takes time, or the clock would never move. Daemons such as
+     * the journal's writer have no interval either, but wait for their work, and must not be delayed.
+     */
+    private static final int MOST_SPINS = 1000;
+
     private interface Wait {
         void run() throws InterruptedException;
     }
@@ -25,8 +31,7 @@ public final class Waits {
     /** For Thread.sleep. */
     public static void sleep(long ms, String site) throws InterruptedException {
         Actor me = Scheduler.me();
-        // A daemon whose interval is set to zero would keep the clock from ever moving.
-        long spanMs = ms == 0 && Scheduler.isBetweenRounds(site) ? 1 : ms;
+        long spanMs = ms == 0 && me != null && ++me.spins > MOST_SPINS ? 1 : ms;
         if (me == null || spanMs <= 0) {
             Thread.sleep(ms);
             return;
