@@ -41,6 +41,8 @@ export interface TableView {
   readonly medium: Medium;
   /** A schema change is under way. */
   readonly altering: boolean;
+  /** Absent unless the target shows one. */
+  readonly hasPrimaryKey?: boolean;
   readonly partitions: readonly PartitionView[];
 }
 

@@ -10,6 +10,8 @@ import { executeScenario } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
+import { at } from '../../model/util/vector.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { clusterNamed } from './cluster.ts';
 
@@ -69,9 +71,9 @@ class Store {
   }
 }
 
-function namesOfOneTablet(): Names {
-  const tablets = [{ tabletId: '1', replicas: [], missing: 0 }];
-  const partitions = [{ id: '1', name: 'p1', visibleVersion: 1, replicationNum: 1, tablets }];
+function namesOfOneTablet(replicas: readonly ReplicaStatusRow[] = []): Names {
+  const tablets = [{ tabletId: '1', replicas, missing: 0 }];
+  const partitions = [{ id: '1', name: 'p1', visibleVersion: 2, replicationNum: 1, tablets }];
   const table = {
     name: 't1',
     replicationNum: 1,
@@ -157,7 +159,47 @@ test('the trace says which rows are wrong', async () => {
   expect(JSON.stringify((await run('keeps overwritten rows')).read)).toContain('l1/l1+l2, expected l1/l2');
 });
 
+test.for([
+  [1, 'indefinite'],
+  [2, 'loaded'],
+] as const)('while writes are to fail on a replica at version %i, a load is %s', async ([Version, kind]) => {
+  const session = memoryAdapter(profile).open(plainCluster(1));
+  session.apply({ do: 'createTable', ...into, replicationNum: 1, buckets: 1 }, []);
+  const row = at(session.observe().tablets, 0)?.replicas[0] ?? expect.fail('no replica');
+  const [names, store] = [namesOfOneTablet([{ ...row, Version }]), new Store(undefined)];
+  const tables = new PrimaryKeyTables(names, store);
+
+  tables.note({ do: 'failWrites', backend: names.nameOf(row.BackendId), on: true });
+  expect(await tables.carryOut(store, { do: 'load', load: 'l1', ...into })).toMatchObject({ kind });
+  tables.note({ do: 'heal' });
+  expect(await tables.carryOut(store, { do: 'load', load: 'l2', ...into })).toMatchObject({ kind: 'loaded' });
+});
+
 test('only keys=primary asks for such tables', () => {
   expect(['', '?keys=primary'].map((query) => clusterNamed(`cluster:x${query}`).hasPrimaryKeys)).toEqual([false, true]);
   expect(() => clusterNamed('cluster:x?keys=unique')).toThrow('keys must be duplicate or primary');
+});
+
+test.for([
+  [false, ['stale clone accepted']],
+  [true, []],
+] as const)('a replica below the version of its finished clone; primary key: %s', async ([hasPrimaryKey, kinds]) => {
+  const [reference, topology] = [memoryAdapter(profile), plainCluster(2)];
+  const session = reference.open(topology);
+  const observe = () => {
+    const seen = session.observe();
+    const ended = seen.ended.map((task) => ({ ...task, VisibleVer: task.VisibleVer + 1 }));
+    return { ...seen, ended, tables: seen.tables.map((table) => ({ ...table, hasPrimaryKey })) };
+  };
+  const adapter = { ...reference, open: () => ({ apply: session.apply.bind(session), observe }) };
+  const repair: readonly Command[] = [
+    ...commands.slice(0, 2),
+    { do: 'alterReplicationNum', table: 't1', replicationNum: 2 },
+    { do: 'advance', seconds: 300 },
+  ];
+  const scenario: Scenario = { profile: profile.name, suite: 'replication', topology, commands: repair, choices: [] };
+  const properties = propertiesOf(['replication']).filter(({ id }) => id === 'CL-6');
+  const { failures } = await executeScenario(adapter, scenario, properties, profile);
+
+  expect(failures.map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -95,6 +95,7 @@ const table = open<TableView>({
   writeQuorum: words,
   medium,
   altering: flag,
+  hasPrimaryKey: optional(flag),
   partitions: listOf(partition),
 });
 const tablet = open<TabletView>({

@@ -162,6 +162,7 @@ export class LiveSession implements AsyncSession {
 
   /** What no view shows at once, and a wait must know. */
   #note(command: Command): void {
+    this.#keyed?.note(command);
     if (command.do === 'createTable') this.#catalog.layouts.noteCreation(command);
     this.#reader.takesAnyLayout = this.#catalog.layouts.hasAny;
     if (command.do === 'loseReplica') this.#lost.add(this.#names.replicaId(command, command.backend));

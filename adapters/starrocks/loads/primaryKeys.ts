@@ -23,10 +23,20 @@ export class PrimaryKeyTables {
   readonly #loads = new Map<string, Map<number, readonly KeyedLoad[]>>();
   /** By label. */
   readonly #begun = new Map<string, readonly KeyedLoad[]>();
+  /** The backends whose writes are to fail. */
+  readonly #failing = new Set<string>();
 
   constructor(names: Names, steps: Steps) {
     this.#names = names;
     this.#steps = steps;
+  }
+
+  /** Takes note of a command that was done. */
+  note(command: Command): void {
+    if (command.do === 'heal') this.#failing.clear();
+    if (command.do !== 'failWrites') return;
+    if (command.on) this.#failing.add(command.backend);
+    else this.#failing.delete(command.backend);
   }
 
   /** Undefined if the command is to be carried out as usual. */
@@ -35,9 +45,9 @@ export class PrimaryKeyTables {
       case 'createTable':
         return this.#create(wire, command);
       case 'load':
-        return this.#insert(wire, command);
+        return this.#withheld(command) ?? this.#insert(wire, command);
       case 'beginLoad':
-        return this.#begin(command);
+        return this.#withheld(command) ?? this.#begin(command);
       case 'commitLoad':
         return acknowledging(this.#begun.get(command.load) ?? [], await this.#steps.carryOut(command));
       case 'query':
@@ -46,6 +56,20 @@ export class PrimaryKeyTables {
       default:
         return undefined;
     }
+  }
+
+  /**
+   * Writes are made to fail by a limit of zero rowsets, which an empty primary-key replica does not exceed (storage/delta_writer.cpp,
+   * _init). It would store a load that the properties expect it to miss.
+   */
+  #withheld({ table, partitions }: Of<'load' | 'beginLoad'>): Outcome | undefined {
+    const written = this.#names.table(table)?.partitions.filter(({ name }) => partitions.includes(name)) ?? [];
+    const empty = written.flatMap(({ tablets, visibleVersion }) =>
+      tablets.flatMap(({ replicas }) => replicas.filter(({ Version }) => Version === 1 || visibleVersion === 1)),
+    );
+    const backend = empty.map(({ BackendId }) => this.#names.nameOf(BackendId)).find((name) => this.#failing.has(name));
+    if (backend === undefined) return undefined;
+    return { kind: 'indefinite', message: `not sent: writes to an empty replica on ${backend} cannot be made to fail` };
   }
 
   async #create(wire: Wire, command: CreateTable): Promise<Outcome> {

@@ -7,6 +7,7 @@ export interface TableProperties {
   readonly writeQuorum: string;
   /** HDD when the statement does not name one, as for a release that then goes by the disks; see SHOW PARTITIONS. */
   readonly medium: Medium;
+  readonly hasPrimaryKey?: boolean;
 }
 
 /**
@@ -19,7 +20,8 @@ export function tablePropertiesIn(statement: string): TableProperties | undefine
   if (replicationNum === undefined || !/^\d{1,9}$/.test(replicationNum)) return undefined;
   const writeQuorum = propertyIn(properties, 'write_quorum') ?? 'MAJORITY';
   const medium = mediumNamed(propertyIn(properties, 'storage_medium') ?? 'HDD');
-  return medium === undefined ? undefined : { replicationNum: Number(replicationNum), writeQuorum, medium };
+  const keys = /^PRIMARY KEY\(/m.test(statement) && { hasPrimaryKey: true };
+  return medium === undefined ? undefined : { replicationNum: Number(replicationNum), writeQuorum, medium, ...keys };
 }
 
 /** The medium of that name, whose case does not matter; undefined when there is none. */

@@ -86,6 +86,7 @@ describe('what a live FE answered', () => {
     const statements = recordedLines.filter(({ sql = '' }) => sql.startsWith('show create table'));
     const properties = statements.map(({ rows }) => tablePropertiesIn(rows?.[0]?.[1] ?? ''));
     expect(properties).toHaveLength(3);
+    expect(properties.filter((each) => each?.hasPrimaryKey)).toHaveLength(1);
     for (const each of properties) expect(each).toMatchObject({ replicationNum: 3, medium: 'HDD' });
   });
 
