@@ -46,7 +46,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
     addEarlier(gathered, earlier);
-    await baseline?.conclude(gathered, tried);
+    await baseline?.conclude(underway, tried);
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
   await confirmAfresh(underway);

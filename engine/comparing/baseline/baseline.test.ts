@@ -182,3 +182,13 @@ describe('a stored bug', () => {
     ]);
   });
 });
+
+test('a search that has had no time still plays the script of a vacuous MUST', async () => {
+  const timeLimitMs = 3_600_000;
+  const result = await campaign(inspectedAdapter(sound), inspectedAdapter(sound), [], {
+    properties: properties.filter(({ id }) => id === 'SL-6'),
+    suites: ['balancing'],
+    ...{ runs: 100, length: 150, timeLimitMs, reportMs: () => timeLimitMs },
+  });
+  expect(result).toMatchObject({ runs: 1, properties: [{ id: 'SL-6', verdict: 'pass' }] });
+});

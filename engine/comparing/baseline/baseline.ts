@@ -1,6 +1,7 @@
 import type { Adapter } from '../../../adapters/adapter.ts';
 import type { CampaignOptions } from '../../campaign/options.ts';
 import { keep, withHarm } from '../../campaign/shrinkFindings.ts';
+import type { Underway } from '../../campaign/underway.ts';
 import { interruption } from '../../running/execute.ts';
 import { type Counterexample, findingKey, unshrunk } from '../../running/findings.ts';
 import type { EndMs } from '../../running/pacing/timeLimit.ts';
@@ -9,6 +10,7 @@ import { checked } from '../../tolerating/accusations.ts';
 import { judgedWithBaseline } from '../../verdict/deviations.ts';
 import { type Gathered, resultOf } from '../../verdict/result.ts';
 import type { CampaignResult } from '../../verdict/types.ts';
+import { exerciseVacuous } from './overtime.ts';
 import { Tracker } from './tracker.ts';
 import { BaselineTriage, type Upheld } from './triage.ts';
 
@@ -42,10 +44,12 @@ export class Baseline {
   }
 
   /**
-   * After the search: updates the old bugs, and adds the counterexamples of the new failures.
+   * After the search: exercises what is still vacuous, updates the old bugs, and adds the counterexamples of the new failures.
    * @param tried gets their keys, since they must not be shrunk without the baseline
    */
-  async conclude(gathered: Gathered, tried: Set<string>): Promise<void> {
+  async conclude(underway: Underway, tried: Set<string>): Promise<void> {
+    const { gathered } = underway;
+    gathered.interrupted ??= await interruption(() => exerciseVacuous(underway));
     if (!gathered.bailed) gathered.interrupted ??= await interruption(async () => this.#tracker?.update());
     for (const [key, upheld] of this.#triage.upheld) {
       if (!this.#counts(key, upheld)) continue;

@@ -147,11 +147,16 @@ export const scriptCount = scriptsForTablets.length;
 
 /** The nth script about tablets, from 0, on a cluster of its own. Undefined after the last, and where the target cannot run it. */
 export function scriptedScenario(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
+  return scriptedEpisode(nth, options, random)?.scenario;
+}
+
+/** The same script with its stages, which name the properties that it exercises. */
+export function scriptedEpisode(nth: number, options: WalkOptions, random: Random): Episode | undefined {
   const author = scriptsForTablets[nth];
   if (author === undefined) return undefined;
   const simulated = { ...options, sharesFaults: true };
-  const { scenario, obstacle } = episodeOf(author, simulated, plainCluster(FEWEST_BACKENDS + 1), random);
-  return obstacle === undefined && scenario.commands.length <= options.length ? scenario : undefined;
+  const episode = episodeOf(author, simulated, plainCluster(FEWEST_BACKENDS + 1), random);
+  return episode.obstacle === undefined && episode.scenario.commands.length <= options.length ? episode : undefined;
 }
 
 function obstacleTo(commands: readonly Command[], options: WalkOptions, topology: Topology): string | undefined {
