@@ -8,6 +8,7 @@ export const ports = {
   heartbeat: 9050,
   agent: 9060,
   backendHttp: 8040,
+  brpc: 8060,
 } as const;
 
 export const SUBNET = '10.77.0.0/24';

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { constants, existsSync, realpathSync } from 'node:fs';
 import { freemem } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isAllowed } from '../frontend/keeper/home.ts';
 import { GIB, gibText, memoryBytes } from '../frontend/keeper/memory.ts';
 import { keeperEnvironment } from '../frontend/launching/environment.ts';
 import { firstUsable } from '../frontend/launching/preflight/choice.ts';
-import { javas } from '../frontend/launching/preflight/javas.ts';
+import { anyJava, javas } from '../frontend/launching/preflight/javas.ts';
 
 /** How a supervisor is started on this machine. */
 export interface Launch {
@@ -49,13 +49,16 @@ export function launchFor(
   logFiles: readonly string[],
   tell: (line: string) => void,
 ): Launch {
-  const folder = releaseIn(named);
+  const folder = size.frontends > 0 ? releaseIn(named) : backendIn(named);
   if (process.platform !== 'linux')
     throw new Error('a cluster is started only on Linux; with Docker, use containers:FOLDER');
   const lacking = whyLacking(programs);
   if (lacking !== undefined) throw new Error(`a cluster ${lacking}`);
   expectMemory(size);
-  const JAVA_HOME = firstUsable(javas(join(folder, 'fe'), { clock: 'real' }, process.env), tell);
+  const JAVA_HOME = firstUsable(
+    size.frontends > 0 ? javas(join(folder, 'fe'), { clock: 'real' }, process.env) : anyJava(process.env),
+    tell,
+  );
   const used = [folder, JAVA_HOME, process.execPath, fileURLToPath(import.meta.url), ...logFiles];
   const mountPoint = mountPointBeside(used);
   const env = { ...keeperEnvironment(process.env), PATH: systemPath(), JAVA_HOME, TMPDIR: mountPoint, TZ: 'UTC' };
@@ -73,6 +76,16 @@ export function releaseIn(named: string): string {
   const cure =
     'name an unpacked release, or the output of build.sh --fe --be; for a frontend alone use frontend:FOLDER';
   throw new Error(`${named} has no readable ${missing}: ${cure}`);
+}
+
+/** The same where only backends run. Their own folder `be` may be named too. */
+function backendIn(named: string): string {
+  if (!existsSync(named)) throw new Error(`there is no folder ${named}`);
+  const isOwn = basename(resolve(named)) === 'be' && !existsSync(join(named, 'be'));
+  const folder = resolve(named, isOwn ? '..' : '.');
+  const missing = parts.find((part) => part.startsWith('be/') && !isAllowed(join(folder, part), constants.R_OK));
+  if (missing === undefined) return folder;
+  throw new Error(`${folder} has no readable ${missing}: name an unpacked release, or the output of build.sh --be`);
 }
 
 /** Which of these programs are missing, and their packages, as the rest of a sentence; undefined when none is. */

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { Socket } from 'node:net';
+import { Server, Socket } from 'node:net';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { GoneError, TargetError } from '../adapter.ts';
@@ -10,7 +10,7 @@ const program = fileURLToPath(new URL(`./supervisor/main${extname(import.meta.ur
 /** The first process of a namespace must collect orphans, which a shell does and Node.js does not. */
 const init = ['bash', '-c', '"$@"; exit', 'tabletproof-cluster'];
 
-type Received = Reply & { readonly socket?: Socket | undefined };
+type Received = Reply & { readonly handle?: Socket | Server | undefined };
 
 /** The kit's end of the line to the process that holds a cluster. That line is the only way into it. */
 export class Supervisor {
@@ -21,8 +21,14 @@ export class Supervisor {
   readonly #child: ChildProcess;
   readonly #ended: Promise<void>;
   readonly #waiting = new Map<number, (reply: Received) => void>();
+  readonly #sockets = new Set<Socket>();
   #sent = 0;
   #whyGone: string | undefined;
+  #tellGone: (why: string) => void = () => {};
+  /** Resolves with the cause when a node has ended by itself, or the cluster was stopped. */
+  readonly gone = new Promise<string>((resolve) => {
+    this.#tellGone = resolve;
+  });
 
   /** Starts the process. */
   constructor({ confinement, env, ...places }: Launch, options: Pick<Belongings, 'logFiles' | 'cloneMs'>) {
@@ -42,11 +48,12 @@ export class Supervisor {
     child.stderr?.on('data', (chunk) => {
       printed += chunk;
     });
-    child.on('message', (message: Message, socket?: Socket) => this.#hear(message, socket));
+    child.on('message', (message: Message, handle?: Socket | Server) => this.#hear(message, handle));
     this.#child = child;
     this.#ended = new Promise((resolve) => child.on('exit', resolve).on('error', resolve)).then(() =>
       this.#lose(`the process that holds the cluster was killed or has failed. ${printed}`.trim()),
     );
+    void this.#ended.then(() => [...this.#sockets].map((socket) => socket.destroy()));
   }
 
   /**
@@ -65,9 +72,24 @@ export class Supervisor {
    */
   readonly dial = async (host: string, port: number): Promise<Socket> => {
     const reply = await this.#ask('connect', { host, port });
-    if (reply.socket !== undefined) return reply.socket;
+    if (reply.handle instanceof Socket) return this.#owned(reply.handle);
     throw new TargetError('unreachable', 'error' in reply ? reply.error : `${host}:${port} has closed the connection`);
   };
+
+  /** Takes the connections that nodes make to a port of the router, until the cluster is gone. */
+  async listen(port: number, serve: (connection: Socket) => void): Promise<void> {
+    const { handle } = await this.#ask('listen', port);
+    if (!(handle instanceof Server)) throw new TargetError('unable', `the port ${port} of the router cannot be opened`);
+    // Nodes are killed in the middle of their calls.
+    handle.on('connection', (connection) =>
+      serve(
+        this.#owned(connection)
+          .setNoDelay()
+          .on('error', () => {}),
+      ),
+    );
+    void this.gone.then(() => handle.close());
+  }
 
   /** @throws GoneError with the end of its log when a node has ended by itself, or the cluster was stopped */
   expectRunning(): void {
@@ -92,17 +114,25 @@ export class Supervisor {
     return reply;
   }
 
-  #hear(message: Message, socket?: Socket): void {
+  #hear(message: Message, handle?: Socket | Server): void {
     if ('id' in message) {
-      const waiting = this.#waiting.get(message.id) ?? (() => socket?.destroy());
+      const waiting =
+        this.#waiting.get(message.id) ?? (() => (handle instanceof Server ? handle.close() : handle?.destroy()));
       this.#waiting.delete(message.id);
-      waiting({ ...message, socket });
+      waiting({ ...message, handle });
     } else if (this.mayEnd.has(message.host)) this.ended.add(message.host);
     else this.#lose(message.death);
   }
 
+  /** The network may vanish before it has told a connection of its end. */
+  #owned(socket: Socket): Socket {
+    this.#sockets.add(socket);
+    return socket.on('close', () => this.#sockets.delete(socket));
+  }
+
   #lose(why: string): void {
     this.#whyGone ??= why;
+    this.#tellGone(why);
     for (const id of this.#waiting.keys()) this.#hear({ id, error: why });
   }
 }

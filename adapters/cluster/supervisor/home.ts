@@ -36,6 +36,7 @@ export async function removeHome(home: string, { disks }: NodeSpec): Promise<voi
   rmSync(home, { recursive: true, force: true });
 }
 
-function diskIn(home: string, nth: number): string {
+/** The folder of a disk. */
+export function diskIn(home: string, nth: number): string {
   return join(home, `disk${nth}`);
 }

@@ -1,6 +1,8 @@
 import { once } from 'node:events';
-import { connect, Socket } from 'node:net';
+import { connect, createServer, Server, Socket } from 'node:net';
+import { ROUTER } from '../addresses.ts';
 import { Relay } from '../relay/relay.ts';
+import { awaitSweep, countFiles } from './disks.ts';
 import { Network } from './network.ts';
 import type { Belongings, Given, Message, Order, OrderName, Result } from './orders.ts';
 import { Processes } from './processes.ts';
@@ -33,6 +35,12 @@ const handlers: Handlers = {
   turn: async ({ host, name, on, tabletIds }) => relay.switchesOf(host).turn(name, on, tabletIds),
   lastWords: async (host) => processes.logs.lastWords(host),
   connect: connectUnread,
+  listen: async (port) => {
+    const server = createServer().listen(port, ROUTER);
+    return once(server, 'listening').then(() => server);
+  },
+  awaitSweep: (host) => Promise.all(processes.disks(host).map(awaitSweep)),
+  countFiles: async ({ host, tabletIds }) => processes.disks(host).map((disk) => countFiles(disk, tabletIds)),
   runScript: (script) => processes.runScript(script),
 };
 
@@ -44,15 +52,16 @@ async function connectUnread(place: Given<'connect'>): Promise<Socket> {
   return socket;
 }
 
-function say(message: Message, socket?: Socket): void {
-  process.send?.(message, socket);
+function say(message: Message, handle?: Socket | Server): void {
+  // A server that is sent would go on taking connections here too.
+  process.send?.(message, handle, {}, () => handle instanceof Server && handle.close());
 }
 
 async function carryOut<Name extends OrderName>({ id, name, given }: Order<Name>): Promise<void> {
   try {
     await ready;
     const result = await handlers[name](given);
-    if (result instanceof Socket) say({ id, result: 'null' }, result);
+    if (result instanceof Socket || result instanceof Server) say({ id, result: 'null' }, result);
     else say({ id, result: JSON.stringify(result ?? null) });
   } catch (error) {
     say({ id, error: error instanceof Error ? error.message : String(error) });

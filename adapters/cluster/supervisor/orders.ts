@@ -1,5 +1,6 @@
 import type { DiskSpec } from '../../../model/scenario.ts';
 import type { SwitchName } from '../../frontend/backends/switches.ts';
+import type { FileCount } from './disks.ts';
 
 /** What a supervisor is started with. */
 export interface Belongings {
@@ -51,6 +52,12 @@ export interface Orders {
   lastWords(host: string): string;
   /** The connection comes with the answer. */
   connect(place: { readonly host: string; readonly port: number }): null;
+  /** Opens a port of the router. The server comes with the answer. */
+  listen(port: number): null;
+  /** Waits until the backend on a host begins to sweep. */
+  awaitSweep(host: string): null;
+  /** How many data files of these tablets are on each disk of a host. */
+  countFiles(of: { readonly host: string; readonly tabletIds: readonly number[] }): readonly (readonly FileCount[])[];
   /** Runs a script for bash, which may kill and start nodes. `$RSH HOST COMMAND` runs a command on one. */
   runScript(script: {
     readonly text: string;

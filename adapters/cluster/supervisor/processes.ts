@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { configureHome, makeHome, removeHome } from './home.ts';
+import { configureHome, diskIn, makeHome, removeHome } from './home.ts';
 import { NodeLogs } from './logs.ts';
 import type { Network } from './network.ts';
 import type { Belongings, Given, NodeSpec, ScriptRun } from './orders.ts';
@@ -89,6 +89,12 @@ export class Processes {
     });
     await once(child, 'exit');
     return { exitCode: child.exitCode, output: readFileSync(at('output'), 'utf8') };
+  }
+
+  /** The folders of a node's disks. */
+  disks(host: string): readonly string[] {
+    const node = this.#nodes.get(host);
+    return node?.disks.map((_, nth) => diskIn(this.#homeOf(node), nth)) ?? [];
   }
 
   #homeOf({ host, kind }: NodeSpec): string {

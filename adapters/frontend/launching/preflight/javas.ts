@@ -31,6 +31,11 @@ export function javas(folder: string, use: Use, env: NodeJS.ProcessEnv, systemFo
   };
 }
 
+/** The Javas for a backend, which only links their library. */
+export function anyJava(env: NodeJS.ProcessEnv): Choice {
+  return { what: 'Java', candidates: javaHomes(env), flawOf: () => undefined, cure: JAVA_CURE };
+}
+
 function javaNamedBy(lines: readonly string[]): string | undefined {
   const home = variableIn(lines, 'JAVA_HOME');
   return home !== undefined && hasJava(home) ? home : undefined;
