@@ -96,6 +96,23 @@ test('a tablet moves to another disk, unless a load is open', async () => {
   expect((await carryOut(move))?.tablets).toMatchObject([{ pathHash }]);
 });
 
+test('a move fails if a load is published meanwhile, and so does a change to a medium that is not there', async () => {
+  const { own, carryOut } = setting([plainDisk, plainDisk]);
+  const tablet = holding(own, 2);
+  const { pathHash } = own.storage.disks.find((disk) => disk !== tablet.disk) ?? expect.unreachable();
+  const moving = carryOut({
+    type: taskTypes.clone,
+    signature: 7,
+    clone: { tabletId: 7, sources: [], isLocal: true, pathHash },
+  });
+  tablet.pending.set(5, { rows: [], ageMs: () => 0 });
+  tablet.publish(5, 3);
+  expect(whyOf(await moving)).toMatch(/Version does not match/);
+  expect(whyOf(await carryOut({ type: taskTypes.migrate, signature: 7, migrate: { tabletId: 7, medium: 1 } }))).toMatch(
+    /medium/,
+  );
+});
+
 test('a version after a gap is published, but neither reported nor read', async () => {
   const { own, carryOut } = setting();
   const tablet = holding(own);
@@ -114,8 +131,8 @@ test('a version that was merged a moment ago can still be read', () => {
 
 test('a task of an unknown type fails with a message, and is named', async () => {
   const { carryOut, notOffered } = setting();
-  expect(whyOf(await carryOut({ type: 26, signature: 1 }))).toMatch(/do not know a task of type 26/);
-  expect(notOffered).toEqual(['a task of type 26']);
+  expect(whyOf(await carryOut({ type: 27, signature: 1 }))).toMatch(/do not know a task of type 27/);
+  expect(notOffered).toEqual(['a task of type 27']);
 });
 
 test('a fault for some tablets spares the others, and ends with all faults', async () => {

@@ -2,6 +2,7 @@ import type { Obeys } from '../../../model/commands/switches.ts';
 import {
   type AlterRequest,
   type CreateRequest,
+  keysTypes,
   type Report,
   type Task,
   type TaskResult,
@@ -10,9 +11,11 @@ import {
 import { ok, type Status, statusCodes } from '../wire/messages/common.ts';
 import { alter } from './alter.ts';
 import { wait } from './clock.ts';
-import { clone, migrate } from './clone.ts';
+import { clone } from './clone.ts';
 import type { Life } from './machine.ts';
+import { changeMedium } from './migration.ts';
 import { orderOf } from './orders.ts';
+import { PrimaryTablet } from './primaryTablet.ts';
 import { publish } from './publish.ts';
 import { given, NotOffered, Refusal, refusalOf } from './refusal.ts';
 import { Tablet } from './tablet.ts';
@@ -39,6 +42,8 @@ export const delaysMs = [3_000, 0, 4_500, 1_500, 0];
 const SLOW_MS = 65_000;
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
+/** The releases that are known to drop a tablet while it is being cloned. */
+const dropsDuringClones = /^3\.(?:[0-4]\.|5\.[0-2]\b)/;
 
 /** Carries out the tasks of the frontend (agent/agent_server.cpp, agent/agent_task.cpp). A crash ends it, and they are forgotten. */
 export class Agent {
@@ -152,10 +157,13 @@ export class Agent {
         return clone(life, given(task.clone, 'a tablet to clone'));
       case taskTypes.migrate: {
         const { tabletId, medium } = given(task.migrate, 'a tablet to migrate');
-        return migrate(life, tabletId, life.machine.storage.diskFor(medium));
+        return changeMedium(life, tabletId, medium);
       }
       case taskTypes.drop:
-        return this.#drop(given(task.drop, 'a tablet to drop').tabletId);
+        return this.#drop(given(task.drop, 'a tablet to drop'));
+      case taskTypes.compact:
+        for (const id of given(task.compact, 'tablets').tabletIds) life.machine.storage.tablets.get(id)?.merge();
+        return {};
       case taskTypes.clearTransaction:
         return this.#clear(given(task.clearTransaction, 'a transaction to clear').transactionId);
       default:
@@ -178,22 +186,30 @@ export class Agent {
     const empty = { backendId: 0, version, rowsets: [{ first: 1, last: version, loads: [] }] };
     const [known, base] = [tabletId, baseTabletId].map((id) => storage.tablets.get(id));
     if (baseTabletId > 0 && (known ?? base) === undefined) throw new Refusal('base tablet not exist');
-    const tablet = known ?? new Tablet(identity, base?.disk ?? storage.diskFor(medium), empty);
+    if (known === undefined && storage.dropped.has(tabletId))
+      throw new Refusal('tablet still resident in shutdown queue');
+    const Kind = schema.keysType === keysTypes.primary ? PrimaryTablet : Tablet;
+    const tablet = known ?? new Kind(identity, base?.disk ?? storage.diskFor(medium), empty);
     tablet.isReady = known?.isReady ?? base === undefined;
     storage.tablets.set(tabletId, tablet);
     this.#life.surroundings.witness.holds(this.#life.machine, tablet);
     this.#reportVersion += 1;
-    return { tablets: [tablet.info()] };
+    return { tablets: [{ ...tablet.info(), version, rows: 0, bytes: 0 }] };
   }
 
   /** storage/tablet_manager.cpp, drop_tablet */
-  #drop(tabletId: number): TaskResult {
-    const { tablets, ruins } = this.#life.machine.storage;
-    ruins.delete(tabletId);
-    if (tablets.has(tabletId) && this.#running.get(taskTypes.clone)?.has(tabletId) === true)
+  #drop({ tabletId, isForced = false }: NonNullable<Task['drop']>): TaskResult {
+    const { machine, surroundings } = this.#life;
+    const tablet = machine.storage.tablets.get(tabletId);
+    machine.storage.ruins.delete(tabletId);
+    if (tablet === undefined) return {};
+    if (
+      this.#running.get(taskTypes.clone)?.has(tabletId) === true &&
+      !dropsDuringClones.test(surroundings.version ?? '')
+    )
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
-    if (tablets.delete(tabletId))
-      this.#life.surroundings.witness.note(this.#life.machine, tabletId, { saw: 'dropped' });
+    machine.storage.drop(tablet, isForced);
+    surroundings.witness.note(machine, tabletId, { saw: 'dropped' });
     return {};
   }
 

@@ -1,7 +1,7 @@
-import { blankCopy, cloned } from '../../../model/replication/copies.ts';
 import type { AlterRequest, TaskResult } from '../wire/messages/agent.ts';
 import { wait } from './clock.ts';
 import type { Life } from './machine.ts';
+import { using } from './migration.ts';
 import { Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
 
@@ -11,7 +11,7 @@ export async function alter(life: Life, { baseTabletId, tabletId, version }: Alt
   await machine.switches.outwait('alters stall', [baseTabletId], signal);
   const [base, tablet] = [baseTabletId, tabletId].map((id) => machine.storage.tablets.get(id));
   if (base === undefined || tablet === undefined) throw new Refusal('alter failed: fail to find tablet');
-  if (!tablet.isReady) await convert(life, base, tablet, version);
+  if (!tablet.isReady) await using(life, base, false, () => convert(life, base, tablet, version));
   if (tablet.copy.version < version) throw new Refusal('alter failed: version missed');
   surroundings.witness.holds(machine, tablet);
   return { tablets: [tablet.info()] };
@@ -19,12 +19,13 @@ export async function alter(life: Life, { baseTabletId, tabletId, version }: Alt
 
 /** All that the base has at the start is converted, and replaces what loads have written up to that version. */
 async function convert({ surroundings, signal }: Life, base: Tablet, tablet: Tablet, version: number): Promise<void> {
-  const { copy, newest } = base;
-  if (newest > copy.version) throw new Refusal('alter failed: capture consistent versions failed');
-  if (newest < version) throw new Refusal(`alter failed: max_version ${newest} is less than request_version`);
+  const copy = base.snapshot()?.copy;
+  if (copy === undefined) throw new Refusal('alter failed: capture consistent versions failed');
+  if (copy.version < version)
+    throw new Refusal(`alter failed: max_version ${copy.version} is less than request_version`);
   await wait(surroundings.clock, surroundings.cloneMs);
   signal.throwIfAborted();
-  tablet.copy = [copy, tablet.copy].reduce((sum, part) => cloned(sum, part, Number.POSITIVE_INFINITY), blankCopy(0));
+  tablet.fill(copy);
   tablet.rowBytes = base.rowBytes;
   tablet.isReady = true;
 }

@@ -32,6 +32,8 @@ const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30 
 
 /** `thrift_rpc_timeout_ms` of the frontend. */
 const CALL_TIMEOUT_MS = 10_000;
+/** `min_garbage_sweep_interval` */
+const SWEEP_MS = 180_000;
 
 interface Process {
   readonly life: Life;
@@ -86,6 +88,8 @@ export class Backend implements Machine {
       life.call(Messages.finishTask, { backend: this.#identity, ...task }),
     );
     this.#process = { life, agent, end };
+    this.storage.reload();
+    every(clock, SWEEP_MS, end.signal, () => this.storage.sweep());
     every(clock, inventoryMs, end.signal, () => this.report(this.#leader?.pullsTablets !== true));
     if (inventoryMs !== reportMs) every(clock, reportMs, end.signal, () => this.#send(({ agent }) => [agent.report()]));
     const servers = this.#servers(life, agent, new Fragments(life, this.#exchanges));

@@ -1,11 +1,10 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
-import { blankCopy, cloned, hasSingly, missingVersions } from '../../../model/replication/copies.ts';
-import type { Copy } from '../../../model/replication/state.ts';
 import type { CloneRequest, TaskResult } from '../wire/messages/agent.ts';
-import { wait } from './clock.ts';
-import type { Life, Machine } from './machine.ts';
+import { copyFiles } from './download.ts';
+import type { Life } from './machine.ts';
+import { migrate, using } from './migration.ts';
 import { given, Refusal } from './refusal.ts';
-import { type Disk, Tablet } from './tablet.ts';
+import type { Disk, Tablet } from './tablet.ts';
 
 /** What switches do to clones. */
 export type Obeyed = Obeys<'clone', { 'clones fail': true; 'clones stall': true }>;
@@ -25,73 +24,57 @@ async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult>
   if (sourceId !== undefined)
     witness.note(life.machine, request.tabletId, { saw: 'cloneOrder', version, sourceId: String(sourceId) });
   const local = storage.tablets.get(request.tabletId);
-  const missing = local === undefined ? undefined : missingVersions(local.copy, bounded(version));
   const formerBytes = local?.bytes ?? 0;
-  const tablet = local !== undefined && missing?.length === 0 ? local : await download(life, request, local, missing);
+  const tablet = await (local
+    ? using(life, local, false, () => repair(life, request, local))
+    : copyWhole(life, request));
   if (tablet === local || tablet.copy.version >= version) witness.holds(life.machine, tablet);
   // _set_tablet_info
-  if (tablet.copy.version < version) throw new Refusal('new version less than committed version');
+  if (tablet.copy.version < version) {
+    if (tablet !== local) storage.drop(tablet, false);
+    throw new Refusal('new version less than committed version');
+  }
   storage.tablets.set(request.tabletId, tablet);
   return { tablets: [tablet.info()], copiedBytes: tablet.bytes - formerBytes, copyMs: msSince(life, startMs) };
 }
 
-/** Moves a tablet to another disk of its backend (storage/task/engine_storage_migration_task.cpp). */
-export async function migrate(life: Life, tabletId: number, disk: Disk): Promise<TaskResult> {
-  const startMs = life.surroundings.clock.now();
-  movable(life.machine, tabletId, disk);
-  await copyFiles(life, life.machine, tabletId);
-  const tablet = movable(life.machine, tabletId, disk);
-  tablet.disk = disk;
-  return { tablets: [tablet.info()], copiedBytes: tablet.bytes, copyMs: msSince(life, startMs) };
+async function repair(life: Life, request: CloneRequest, local: Tablet): Promise<Tablet> {
+  const version = bounded(request.version ?? 0);
+  const missing = local.missing(version, sourceOf(life, request).original);
+  if (missing.length === 0) return local;
+  const { snapshot, original } = await download(life, request, local.disk, missing);
+  local.rowBytes = original.rowBytes;
+  local.load(snapshot, version);
+  if (life.machine.storage.tablets.get(request.tabletId) !== local)
+    throw new Refusal('clone success, but get tablet info failed.');
+  return local;
 }
 
-function movable({ storage }: Machine, tabletId: number, disk: Disk): Tablet {
-  const tablet = storage.tablets.get(tabletId);
-  if (tablet === undefined) throw new Refusal(`Not found tablet: ${tabletId}`);
-  if (!tablet.isReady) throw new Refusal('storage migrate failed, tablet is in schemachange process.');
-  if (tablet.disk === disk) return tablet;
-  if (tablet.pending.size > 0) throw new Refusal('could not migration because has unfinished txns.');
-  if (!storage.hasRoom(disk, tablet.bytes)) throw new Refusal(`No space left to migration. tablet_id: ${tabletId}`);
-  return tablet;
+async function copyWhole(life: Life, request: CloneRequest): Promise<Tablet> {
+  const { storage } = life.machine;
+  const disk = request.pathHash === undefined ? storage.diskFor(request.medium) : storage.diskAt(request.pathHash);
+  storage.purge(request.tabletId);
+  const { snapshot, original } = await download(life, request, disk);
+  return original.copiedTo(disk, snapshot.copy);
+}
+
+function sourceOf({ surroundings }: Life, { sources, tabletId }: CloneRequest) {
+  const { host } = given(sources[0], 'a source');
+  const source = surroundings.peers.get(host);
+  return { host, source, original: source?.isUp === true ? source.storage.tablets.get(tabletId) : undefined };
 }
 
 /** The snapshot is taken first, so what is loaded during the download is not in it (_do_clone, _clone_copy). */
-async function download(
-  life: Life,
-  { tabletId, sources, pathHash, medium }: CloneRequest,
-  local: Tablet | undefined,
-  missing: readonly number[] | undefined,
-): Promise<Tablet> {
-  const { storage } = life.machine;
-  const disk = local?.disk ?? (pathHash === undefined ? storage.diskFor(medium) : storage.diskAt(pathHash));
-  const { host } = given(sources[0], 'a source');
-  const source = life.surroundings.peers.get(host);
-  const original = source?.isUp === true ? source.storage.tablets.get(tabletId) : undefined;
-  const snapshot = original === undefined ? undefined : snapshotOf(original, missing);
+async function download(life: Life, request: CloneRequest, disk: Disk, missing?: readonly number[]) {
+  const { host, source, original } = sourceOf(life, request);
+  const snapshot = original?.snapshot(missing);
   if (source === undefined || original === undefined || snapshot === undefined)
     throw new Refusal(`make snapshot failed. backend_ip: ${host}`);
-  await copyFiles(life, source, tabletId);
-  const bytes = original.rowBytes * snapshot.rowsets.flatMap(({ loads }) => loads).length;
-  if (!storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
-  const tablet = local ?? new Tablet(original.identity, disk, blankCopy(0));
-  tablet.rowBytes = original.rowBytes;
-  tablet.copy = cloned(tablet.copy, snapshot, Number.POSITIVE_INFINITY);
-  return tablet;
-}
-
-/** Exactly the missing versions, or else all, unless there is a gap (storage/snapshot_manager.cpp, snapshot_incremental and snapshot_full). */
-function snapshotOf({ copy, newest }: Tablet, missing: readonly number[] | undefined): Copy | undefined {
-  if (missing !== undefined && hasSingly(copy, missing))
-    return { ...copy, version: 0, rowsets: copy.rowsets.filter(({ first }) => missing.includes(first)) };
-  return newest === copy.version ? copy : undefined;
-}
-
-async function copyFiles({ machine, surroundings, signal }: Life, source: Machine, tabletId: number): Promise<void> {
-  await wait(surroundings.clock, surroundings.cloneMs);
-  signal.throwIfAborted();
-  await machine.switches.outwait('clones stall', [tabletId], signal);
-  if (!source.isUp || [source, machine].some(({ switches }) => switches.has('clones fail', tabletId)))
-    throw new Refusal(`download snapshot failed. backend_ip: ${source.host}`);
+  life.surroundings.onSnapshot?.(snapshot);
+  await copyFiles(life, source, request.tabletId);
+  const bytes = original.rowBytes * snapshot.copy.rowsets.flatMap(({ loads }) => loads).length;
+  if (!life.machine.storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
+  return { snapshot, original };
 }
 
 /** The missing versions are listed one by one, and no run comes near so many. */

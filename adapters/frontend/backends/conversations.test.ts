@@ -60,7 +60,13 @@ describe.each(recordedReleases)('in a conversation with the frontend of %s', (re
 
   test('they end each task as the frontend accepted it', () => {
     const ended = (calls: readonly Buffer[]) =>
-      argumentsOf(finishTask, calls).map((task) => ({ ...task, reportVersion: 0, copyMs: 0 }));
+      argumentsOf(finishTask, calls).map((task) => ({
+        ...task,
+        // The recordings are older than what real backends have shown of this field.
+        tablets: task.tablets?.map((each) => ({ ...each, minReadableVersion: 0 })),
+        reportVersion: 0,
+        copyMs: 0,
+      }));
     expect(inAnyOrder(ended(replay.calls))).toEqual(inAnyOrder(ended(recordedCalls(conversation))));
     const { create, publish, clone, drop } = taskTypes;
     expect(ended(replay.calls).map(({ type }) => type)).toEqual(expect.arrayContaining([create, publish, clone, drop]));

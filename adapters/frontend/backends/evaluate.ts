@@ -127,7 +127,7 @@ async function storedRows(nodeId: number, { life, instance }: Running): Promise<
 async function rowsOf({ machine, surroundings }: Life, tabletId: number, version: number): Promise<readonly string[]> {
   if (machine.worker !== undefined) return (await machine.worker.tablet(tabletId)).rowsAt(version);
   surroundings.witness.note(machine, tabletId, { saw: 'read', version });
-  const tablet = machine.storage.tablets.get(tabletId);
+  const tablet = machine.storage.readable(tabletId);
   if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${tabletId}`);
   return tablet.rowsAt(version);
 }

@@ -72,7 +72,7 @@ export function disturb(backend: Backend, action: UnmodelledFault): void {
     stallAlters: () => switches.turn('stallAlters', true),
     endDelays: () =>
       (['delayTasks', 'slowTasks', 'delayAnswers', 'stallAlters'] as const).map((name) => switches.turn(name, false)),
-    sweepVersions: () => tablets.map((tablet) => tablet.sweep()),
+    sweepVersions: () => [storage, ...tablets].map((each) => each.sweep()),
     removeDisk: () => storage.removeDisk(),
   };
   effects[action]();

@@ -5,6 +5,7 @@ import type { Clock } from './clock.ts';
 import type { Protocols, Worker } from './computeNodes/worker.ts';
 import type { Storage } from './storage.ts';
 import type { Switches } from './switches.ts';
+import type { Snapshot } from './tablet.ts';
 import type { Witness } from './witness.ts';
 
 /** A backend as its own tasks and the other backends see it. */
@@ -28,6 +29,8 @@ export interface Surroundings {
   /** All backends, by their hosts. */
   readonly peers: ReadonlyMap<string, Machine>;
   readonly witness: Witness;
+  /** The release whose backends they follow, such as `3.4.3-a01aa59`; the newest when absent or unknown. */
+  readonly version?: string | undefined;
   /** How long a clone takes. */
   readonly cloneMs: number;
   /** How often a backend reports by itself. */
@@ -39,6 +42,8 @@ export interface Surroundings {
   onOrder?(order: Order): void;
   /** Told of the rows of each load that they have stored. */
   onWrite?(write: Write): void;
+  /** Told of each snapshot that a clone begins to download. */
+  onSnapshot?(snapshot: Snapshot): void;
   /** Told of each plan and task that was refused because the backends do not know it. */
   onNotOffered(what: string): void;
 }

@@ -22,7 +22,9 @@ export async function publish(
   await switches.outwait('publish stalls', tabletIds, signal);
   const targets = concerned();
   const broken = targets.filter(
-    ({ tabletId, tablet }) => switches.has('publish fails', tabletId) && tablet.pending.has(transactionId),
+    ({ tabletId, tablet }) =>
+      tablet.writers.has(transactionId) ||
+      (switches.has('publish fails', tabletId) && tablet.pending.has(transactionId)),
   );
   const published = targets.filter(
     (each) => !broken.includes(each) && each.tablet.publish(transactionId, each.version),

@@ -11,6 +11,8 @@ const PROTECTED_SHARE = 0.1;
 
 /** A frontend has taken in one of so many reports. */
 const HEARD_REPORTS = 2;
+/** Backends in real time outlive their scenarios, so the trash forgets the oldest beyond so many. */
+const MOST_TRASH = 1_000;
 
 /** The disks of a backend and the tablets on them (storage/storage_engine.cpp). They outlast a crash. */
 export class Storage {
@@ -19,6 +21,10 @@ export class Storage {
   readonly tablets = new Map<number, Tablet>();
   /** Those that cannot be used any more, but are reported until the frontend has them dropped (storage/tablet.h, is_used). */
   readonly ruins = new Map<number, { readonly tablet: Tablet; reports: number }>();
+  /** A dropped tablet answers queries until the next sweep (storage/tablet_manager.cpp, `_shutdown_tablets`). */
+  readonly dropped = new Map<number, { readonly tablet: Tablet; readonly isForced: boolean }>();
+  /** What was dropped without force. It takes no room here, while a real one does until its disk is nearly full. */
+  readonly trash: Tablet[] = [];
   #turn = 0;
 
   /** @param host tells the hashes of its paths from those of other backends (storage/data_dir.cpp) */
@@ -71,9 +77,48 @@ export class Storage {
     return disk.isOnline && !isFull;
   }
 
+  /** Drops a tablet, whose files stay for now. */
+  drop(tablet: Tablet, isForced: boolean): void {
+    const { tabletId } = tablet.identity;
+    if (isForced) tablet.erase();
+    this.purge(tabletId);
+    this.tablets.delete(tabletId);
+    this.dropped.set(tabletId, { tablet, isForced });
+  }
+
+  /** Deletes the files of a dropped tablet, or moves them to the trash (delete_shutdown_tablet). */
+  purge(tabletId: number): void {
+    const dropped = this.dropped.get(tabletId);
+    if (dropped?.isForced === false && this.trash.push(dropped.tablet) > MOST_TRASH) this.trash.shift();
+    this.dropped.delete(tabletId);
+  }
+
+  /** The same for all of them (start_trash_sweep). */
+  sweep(): void {
+    for (const tabletId of this.dropped.keys()) this.purge(tabletId);
+  }
+
+  /** The tablet that a query reads. */
+  readable(tabletId: number): Tablet | undefined {
+    return this.tablets.get(tabletId) ?? this.dropped.get(tabletId)?.tablet;
+  }
+
+  /** A backend that starts reads its tablets from their metadata, which a forced drop has deleted (storage/data_dir.cpp, load). */
+  reload(): void {
+    for (const tablet of this.tablets.values()) {
+      tablet.writers.clear();
+      tablet.reload();
+    }
+    for (const [tabletId, { tablet, isForced }] of this.dropped) {
+      if (isForced) this.dropped.delete(tabletId);
+      else tablet.reload();
+    }
+  }
+
   /** The data of a tablet is destroyed. */
   lose(tablet: Tablet, leavesRuin: boolean): void {
     this.tablets.delete(tablet.identity.tabletId);
+    this.dropped.delete(tablet.identity.tabletId);
     if (leavesRuin) this.ruins.set(tablet.identity.tabletId, { tablet, reports: 0 });
   }
 
@@ -99,7 +144,8 @@ export class Storage {
   fail(disk: Disk): void {
     disk.isOnline = false;
     for (const [id, tablet] of this.tablets) if (tablet.disk === disk) this.tablets.delete(id);
-    for (const [id, { tablet }] of this.ruins) if (tablet.disk === disk) this.ruins.delete(id);
+    for (const gone of [this.ruins, this.dropped])
+      for (const [id, { tablet }] of gone) if (tablet.disk === disk) gone.delete(id);
   }
 
   /**

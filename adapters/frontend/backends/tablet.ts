@@ -1,5 +1,5 @@
-import { compacted, loadsAt, missingVersions, withRowset } from '../../../model/replication/copies.ts';
-import type { Copy } from '../../../model/replication/state.ts';
+import { cloned, compacted, missingVersions, withRowset } from '../../../model/replication/copies.ts';
+import type { Copy, Rowset } from '../../../model/replication/state.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { media, type TabletInfo } from '../wire/messages/agent.ts';
 import { statusCodes } from '../wire/messages/common.ts';
@@ -23,6 +23,12 @@ export interface Identity {
   readonly schemaHash: number;
 }
 
+/** The rowsets that a clone downloads. */
+export interface Snapshot {
+  readonly isFull: boolean;
+  readonly copy: Copy;
+}
+
 /** What a row takes on a disk, unless a scenario says otherwise. */
 export const ROW_BYTES = 1024;
 
@@ -37,10 +43,20 @@ export class Tablet {
   rowBytes = ROW_BYTES;
   /** False from its creation for a schema change or rollup until its rows are converted (`TABLET_NOTREADY`). */
   isReady = true;
+  /** The clones and schema changes that hold its `_migration_lock`, and the migration that runs. Each ends with its process. */
+  readonly users = new Set<{ readonly moves: boolean; readonly signal: AbortSignal }>();
+  /** The transactions whose rows are still being written. A crash ends them. */
+  readonly writers = new Set<number>();
   /** Rows that are written but not published, by their transaction. They outlast a crash. */
   readonly pending = new Map<number, { readonly rows: readonly string[]; ageMs(): number }>();
   /** Queries can still read what a compaction has replaced (`tablet_rowset_stale_sweep_time_sec`). */
-  readonly #stale: Copy[] = [];
+  #stale: readonly Rowset[] = [];
+  /** Only versions that were published here can be cloned singly, until they expire (`inc_rowset_expired_sec`). */
+  #increments: readonly Rowset[] = [];
+  /** A publication does not save the tablet's metadata, so a restart keeps only these of them. */
+  #savedIncrements: readonly Rowset[] = [];
+  /** `min_readable_version`, which is -1 until the versions are first swept or loaded anew (storage/version_graph.cpp). */
+  oldest = -1;
 
   constructor(identity: Identity, disk: Disk, copy: Copy) {
     this.identity = identity;
@@ -68,8 +84,10 @@ export class Tablet {
    */
   publish(transactionId: number, version: number): boolean {
     const written = this.pending.get(transactionId);
-    if (written !== undefined)
-      this.copy = withRowset(this.copy, { first: version, last: version, loads: written.rows });
+    if (written === undefined) return false;
+    const rowset = { first: version, last: version, loads: written.rows };
+    this.copy = withRowset(this.copy, rowset);
+    if (this.copy.rowsets.includes(rowset)) this.#increments = [...this.#increments, rowset];
     return this.pending.delete(transactionId);
   }
 
@@ -78,16 +96,106 @@ export class Tablet {
     for (const [id, { rows }] of this.pending) this.pending.set(id, { rows, ageMs: () => EXPIRED_MS + 1 });
   }
 
-  /** Merges all versions below the first gap, so long ago that no clone gets them singly any more (`inc_rowset_expired_sec`). */
-  compact(): void {
-    this.#stale.push(this.copy);
-    this.copy = compacted(this.copy, this.copy.version);
+  /** The tablet that a clone or migration makes of these rowsets. */
+  copiedTo(disk: Disk, copy: Copy): Tablet {
+    const tablet = new Tablet(this.identity, disk, copy);
+    tablet.rowBytes = this.rowBytes;
+    tablet.reload();
+    return tablet;
   }
 
-  /** Compacts, so long ago that the merged versions cannot be read any more (delete_expired_stale_rowset). */
+  /** The versions that a clone asks for. A gap counts as a whole, also beyond the version (calc_missed_versions). */
+  missing(version: number, _source: Tablet | undefined): readonly number[] {
+    return missingVersions(this.copy, this.copy.rowsets.find(({ last }) => last >= version)?.last ?? version);
+  }
+
+  /** Exactly these versions, or else all, unless there is a gap (storage/snapshot_manager.cpp, snapshot_incremental and snapshot_full). */
+  snapshot(missing?: readonly number[]): Snapshot | undefined {
+    const rowsets = this.#increments.filter(({ last }) => missing?.includes(last));
+    if (rowsets.length === missing?.length) return { isFull: false, copy: { ...this.copy, version: 0, rowsets } };
+    return this.newest === this.copy.version ? { isFull: true, copy: this.copy } : undefined;
+  }
+
+  /**
+   * Takes in what a clone has downloaded (storage/task/engine_clone_task.cpp, _clone_incremental_data and _clone_full_data).
+   * @throws Refusal when that does not fit to what the tablet has by now
+   */
+  load({ isFull, copy }: Snapshot, version: number): void {
+    if (this.copy.rowsets.some(({ first, last }) => first <= copy.version && copy.version < last))
+      throw new Refusal('clone version conflict with local version');
+    const isLacking = (wanted: number): boolean => copy.rowsets.every(({ last }) => last !== wanted);
+    if (!isFull && this.missing(version, undefined).some(isLacking)) throw new Refusal('version not found');
+    if (isFull) this.fill(copy);
+    else this.add(copy);
+    this.#save();
+    this.reload();
+  }
+
+  /** These rowsets replace its own up to their version. */
+  fill(base: Copy): void {
+    this.#stale = [...this.#stale, ...this.copy.rowsets.filter(({ last }) => last <= base.version)];
+    this.copy = this.copy.rowsets.reduce(withRowset, base);
+    this.#save();
+  }
+
+  /** Adds the rowsets that it lacks. */
+  protected add(part: Copy): void {
+    this.copy = cloned(this.copy, part, Number.POSITIVE_INFINITY);
+  }
+
+  /** A compaction: all versions without a gap between them become one rowset (storage/size_tiered_compaction_policy.cpp). */
+  merge(): void {
+    const rowsets: Rowset[] = [];
+    for (const next of this.copy.rowsets) {
+      const before = rowsets.at(-1)?.last === next.first - 1 ? rowsets.pop() : undefined;
+      rowsets.push(before ? { ...next, first: before.first, loads: [...before.loads, ...next.loads] } : next);
+    }
+    if (rowsets.length < this.copy.rowsets.length) this.#replaceBy({ ...this.copy, rowsets });
+  }
+
+  /** A sweep finds all that has expired (delete_expired_inc_rowsets and delete_expired_stale_rowset). */
+  expire(): void {
+    this.oldest = Math.max(this.oldest, ...this.#endsOf(this.#stale));
+    this.#stale = [];
+    this.#save([]);
+  }
+
+  /** A forced drop deletes its metadata, which queries of this kind of tablet do not need. */
+  erase(): void {}
+
+  /** It is read from its saved metadata, as after a restart. */
+  reload(): void {
+    this.#stale = [];
+    this.#increments = this.#savedIncrements;
+    this.oldest = Math.max(1, ...this.#endsOf(this.copy.rowsets.filter(({ first, last }) => first < last)));
+  }
+
+  /** Merges all versions below the first gap, so long ago that no clone gets them singly any more. */
+  compact(): void {
+    this.#replaceBy(compacted(this.copy, this.copy.version));
+    this.#save(this.#increments.filter(({ last }) => last > this.copy.version));
+  }
+
+  /** Compacts, so long ago that the merged versions cannot be read any more. */
   sweep(): void {
     if (this.isReady) this.compact();
-    this.#stale.length = 0;
+    this.expire();
+  }
+
+  #replaceBy(copy: Copy): void {
+    this.#stale = [...this.#stale, ...this.copy.rowsets.filter((each) => !copy.rowsets.includes(each))];
+    this.copy = copy;
+    this.#save();
+  }
+
+  #save(increments = this.#increments): void {
+    this.#increments = increments;
+    this.#savedIncrements = increments;
+  }
+
+  /** The last versions of those that lie below the first gap. */
+  #endsOf(rowsets: readonly Rowset[]): readonly number[] {
+    return rowsets.map(({ last }) => last).filter((last) => last <= this.copy.version);
   }
 
   /**
@@ -102,7 +210,8 @@ export class Tablet {
       version: lost.first - 1,
       rowsets: this.copy.rowsets.filter(({ last }) => last < lost.first),
     };
-    this.#stale.length = 0;
+    this.#save(this.#savedIncrements.filter(({ last }) => last < lost.first));
+    this.reload();
   }
 
   /**
@@ -110,14 +219,18 @@ export class Tablet {
    * @throws Refusal when a version up to it is missing, or merged with a later one
    */
   rowsAt(version: number): readonly string[] {
-    const endsThere = (copy: Copy): boolean =>
-      version <= copy.version && copy.rowsets.some(({ last }) => last === version);
-    const readable = [this.copy, ...this.#stale].find(endsThere);
-    if (readable !== undefined) return loadsAt(readable, version);
+    const isHeld = version <= this.copy.version && this.isReadable(version);
+    const rowsets = isHeld ? pathTo(version, [...this.copy.rowsets, ...this.#stale]) : undefined;
+    if (rowsets !== undefined) return rowsets.flatMap(({ loads }) => loads);
     const place = `tablet_id: ${this.identity.tabletId}, version: ${version} tablet_max_version:${this.copy.version}`;
     throw version > this.newest || missingVersions(this.copy, version).length > 0
       ? new Refusal(`version not found. ${place}`, statusCodes.notFound)
       : new Refusal(`version already been compacted. ${place}`, statusCodes.versionAlreadyMerged);
+  }
+
+  /** Whether a version may be read whose rowsets are there. */
+  protected isReadable(_version: number): boolean {
+    return true;
   }
 
   /** How it is reported (storage/tablet.cpp, build_tablet_report_info). */
@@ -132,7 +245,7 @@ export class Tablet {
       version,
       versionHash: 0,
       maxReadableVersion: version,
-      minReadableVersion: (this.#stale[0] ?? this.copy).rowsets[0]?.last,
+      minReadableVersion: this.oldest,
       hasGap: this.newest > version || undefined,
       rowsets: rowsets.length,
       rows: this.#rows,
@@ -142,4 +255,12 @@ export class Tablet {
       expiredTransactions: expired.length > 0 ? expired : undefined,
     };
   }
+}
+
+/** Rowsets that have each version up to this one exactly once. */
+function pathTo(version: number, rowsets: readonly Rowset[]): readonly Rowset[] | undefined {
+  const byLast = new Map(rowsets.map((each) => [each.last, each]));
+  const path: Rowset[] = [];
+  for (let next = byLast.get(version); next !== undefined; next = byLast.get(next.first - 1)) path.push(next);
+  return path.at(-1)?.first === 1 ? path.reverse() : undefined;
 }

@@ -21,6 +21,8 @@ const SETUP_MS = 22_000;
 export interface Setting {
   readonly jvm: Jvm;
   readonly startAudit: StartAudit;
+  /** Of the frontend, whose release the backends follow. */
+  readonly version?: string;
   /** Observations go over the MySQL port too. */
   readonly readsBySql: boolean;
   /** Told what the backends print. */
@@ -78,7 +80,13 @@ function backendsFor(setting: Setting): Pick<Setup, 'backends' | 'orders' | 'aud
     },
   };
   const timings = setting.hasDefaultTimings === true ? realPace : pace;
-  const backends = new Backends({ ...timings, ...listeners, network: simulation.newNetwork(), clock });
+  const backends = new Backends({
+    ...timings,
+    ...listeners,
+    network: simulation.newNetwork(),
+    clock,
+    version: setting.version,
+  });
   return { backends, orders, audits };
 }
 

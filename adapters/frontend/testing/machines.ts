@@ -1,5 +1,5 @@
 import { plainDisk } from '../../../model/plainCluster.ts';
-import { newCopy, withRowset } from '../../../model/replication/copies.ts';
+import { newCopy } from '../../../model/replication/copies.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { realClock } from '../backends/clock.ts';
 import type { Life, Machine, Surroundings } from '../backends/machine.ts';
@@ -44,11 +44,11 @@ export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
 
 /** Gives a backend the tablet 7 of the partition 70, with one row for each of these versions. */
 export function holding({ storage }: Machine, ...versions: readonly number[]): Tablet {
-  const copy = versions.reduce(
-    (sum, first) => withRowset(sum, { first, last: first, loads: [`v${first}`] }),
-    newCopy(0),
-  );
-  const tablet = new Tablet({ tabletId: 7, partitionId: 70, schemaHash: 0 }, storage.diskFor(), copy);
+  const tablet = new Tablet({ tabletId: 7, partitionId: 70, schemaHash: 0 }, storage.diskFor(), newCopy(0));
+  for (const version of versions) {
+    tablet.pending.set(0, { rows: [`v${version}`], ageMs: () => 0 });
+    tablet.publish(0, version);
+  }
   storage.tablets.set(7, tablet);
   return tablet;
 }

@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, GoneError, type StartAudit, TargetError } from '../../adapter.ts';
 import { configOf } from '../../starrocks/live/discovery.ts';
+import { frontendsOf, versionOf } from '../../starrocks/live/frontends.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../launching/keeper.ts';
 import { SteppedSession } from '../replicas/session.ts';
@@ -37,6 +38,7 @@ export class Instance {
   readonly #boot: Boot;
   readonly #startAudit: StartAudit;
   #config: Setting['config'] = new Map();
+  #version = '';
   /** Of the latest scenario with shared data. */
   #leader: Leader | undefined;
 
@@ -51,6 +53,7 @@ export class Instance {
     const jvm = await explained(keeper, startJvm(keeper, own));
     const instance = new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own, startAudit);
     instance.#config = await configOf(jvm.readingWire);
+    instance.#version = versionOf(await frontendsOf(jvm.readingWire));
     return instance;
   }
 
@@ -77,6 +80,7 @@ export class Instance {
       jvm,
       startAudit: this.#startAudit,
       config: this.#config,
+      version: this.#version,
       readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),
       notOffered: keeper.notOffered,

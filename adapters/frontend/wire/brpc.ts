@@ -17,7 +17,7 @@ const MAGIC = 'PRPC';
 
 const metaType = message({
   request: optional(1, message({ service: optional(1, string), method: needed(2, string) })),
-  response: optional(2, message({ errorCode: optional(1, int32) })),
+  response: optional(2, message({ errorCode: optional(1, int32), errorText: optional(2, string) })),
   compression: optional(3, int32),
   correlation: optional(4, int64),
   attachmentSize: optional(5, int32),

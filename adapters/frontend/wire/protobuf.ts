@@ -55,6 +55,12 @@ export const bool: ProtoType<boolean> = {
 /** Text in UTF-8. */
 export const string: ProtoType<string> = sized(String, (value) => Buffer.from(value));
 
+/** Any bytes. */
+export const bytes: ProtoType<Buffer> = sized(
+  (value) => value,
+  (value) => value,
+);
+
 /** A field that comes once for each value. Numbers may also come packed into one. */
 export function repeated<T>({ wire, read, write }: ProtoType<T>): ProtoType<readonly T[]> {
   const writeEach = (values: readonly T[]): readonly Buffer[] => values.map((value) => write(value));

@@ -9,14 +9,25 @@ export interface ThriftType<T> {
   write(out: Output, value: T): void;
 }
 
-const codes = { stop: 0, bool: 2, i32: 8, i64: 10, binary: 11, struct: 12, map: 13, set: 14, list: 15 } as const;
+const codes = {
+  stop: 0,
+  bool: 2,
+  i16: 6,
+  i32: 8,
+  i64: 10,
+  binary: 11,
+  struct: 12,
+  map: 13,
+  set: 14,
+  list: 15,
+} as const;
 
 /** How many bytes a value has, by the code of its type. */
 const widths: ReadonlyMap<number, number> = new Map([
   [codes.bool, 1],
   [3, 1],
   [4, 8],
-  [6, 2],
+  [codes.i16, 2],
   [codes.i32, 4],
   [codes.i64, 8],
 ]);
@@ -26,6 +37,13 @@ export const bool: ThriftType<boolean> = {
   code: codes.bool,
   read: (cursor) => cursor.byte() !== 0,
   write: (out, value) => out.integer(Number(value), 1),
+};
+
+/** A number of 16 bits. */
+export const i16: ThriftType<number> = {
+  code: codes.i16,
+  read: (cursor) => cursor.integer(2),
+  write: (out, value) => out.integer(value, 2),
 };
 
 /** A number of 32 bits, or a member of an enum. */

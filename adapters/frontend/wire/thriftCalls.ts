@@ -89,18 +89,32 @@ export function serveThrift(
 /** Makes one call on a connection, and ends it. Rejects when it breaks, or the other side answers with an exception. */
 export function callThrift<Arguments, Result>(
   connection: Duplex,
-  { name, arguments: type, result }: ThriftMethod<Arguments, Result>,
+  called: ThriftMethod<Arguments, Result>,
   given: Arguments,
 ): Promise<Result> {
   return new Promise((resolve, reject) => {
-    connection.on('error', reject).on('close', () => reject(new Error(`${name}: the connection was closed`)));
+    connection.on('error', reject).on('close', () => reject(new Error(`${called.name}: the connection was closed`)));
     onMessages(connection, (cursor) => {
-      if (readHead(cursor).kind === kinds.reply) resolve(result.read(cursor).result);
-      else reject(readException(name, cursor));
+      const reply = readReply(called, cursor);
+      if (reply instanceof Error) reject(reply);
+      else resolve(reply);
       connection.end();
     });
-    connection.write(message(kinds.call, name, 1, encode(type, given)));
+    connection.write(callOf(called, given));
   });
+}
+
+/** The bytes of a call. */
+export function callOf<Arguments, Result>(called: ThriftMethod<Arguments, Result>, given: Arguments): Buffer {
+  return message(kinds.call, called.name, 1, encode(called.arguments, given));
+}
+
+/** Reads the answer to a call, which may be an exception. */
+export function readReply<Arguments, Result>(
+  { name, result }: ThriftMethod<Arguments, Result>,
+  cursor: Cursor,
+): Result | Error {
+  return readHead(cursor).kind === kinds.reply ? result.read(cursor).result : readException(name, cursor);
 }
 
 function readException(name: string, cursor: Cursor): Error {

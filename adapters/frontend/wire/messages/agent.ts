@@ -8,6 +8,9 @@ import { addressType, outcomeType, statusType } from './common.ts';
 /** The media, each at the place of its number. */
 export const media = ['HDD', 'SSD'] as const;
 
+/** The kinds of tables that the backends keep. */
+export const keysTypes = { primary: 0, duplicate: 1 } as const;
+
 /** The types of the tasks that the backends carry out. */
 export const taskTypes = {
   create: 0,
@@ -17,9 +20,11 @@ export const taskTypes = {
   publish: 16,
   clearTransaction: 18,
   alter: 22,
+  compact: 26,
 } as const;
 
-const backendType = struct({ host: needed(1, text), agentPort: needed(2, i32), httpPort: needed(3, i32) });
+/** Where a backend takes calls. */
+export const backendType = struct({ host: needed(1, text), agentPort: needed(2, i32), httpPort: needed(3, i32) });
 
 const leaderType = struct({
   address: needed(1, addressType),
@@ -62,11 +67,13 @@ const tabletInfoType = struct({
   isUsable: optional(12, bool),
   partitionId: optional(13, i64),
   minReadableVersion: optional(16, i64),
+  hasError: optional(18, bool),
   maxReadableVersion: optional(19, i64),
 });
 export type TabletInfo = ValueOf<typeof tabletInfoType>;
 
-const tabletsType = map(i64, struct({ infos: needed(1, list(tabletInfoType)) }));
+/** The tablets of a report, by their ids. */
+export const tabletsType = map(i64, struct({ infos: needed(1, list(tabletInfoType)) }));
 
 const diskType = struct({
   path: needed(1, text),
@@ -81,7 +88,7 @@ export type DiskInfo = ValueOf<typeof diskType>;
 
 const createType = struct({
   tabletId: needed(1, i64),
-  schema: needed(2, struct({ hash: needed(2, i32), version: optional(12, i32) })),
+  schema: needed(2, struct({ hash: needed(2, i32), keysType: optional(3, i32), version: optional(12, i32) })),
   version: needed(3, i64),
   medium: optional(5, i32),
   /** For a schema change or a rollup. */
@@ -124,6 +131,7 @@ export const taskType = struct({
   publish: optional(19, publishType),
   clearTransaction: optional(21, struct({ transactionId: needed(1, i64) })),
   alter: optional(24, alterType),
+  compact: optional(28, struct({ tabletIds: needed(1, list(i64)) })),
 });
 export type Task = ValueOf<typeof taskType>;
 
