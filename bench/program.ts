@@ -6,6 +6,7 @@ import { withFormat } from '../cli/options.ts';
 import { progressLine } from '../cli/progress.ts';
 import { type Format, integerValue, seedValue } from '../cli/values.ts';
 import { messageOf } from '../fixtures/errors.ts';
+import { backendRate } from './backends.ts';
 import { documentOf } from './document.ts';
 import { type GateCost, gateAims, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
@@ -24,6 +25,7 @@ interface Options {
   readonly gate?: string;
   readonly gateSuite?: string;
   readonly gateBase?: string;
+  readonly backend?: string;
   readonly gateSeconds: number;
   readonly history?: string;
   readonly ways: readonly Way[];
@@ -41,6 +43,7 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
   try {
     const command = commandFor(io).parse([...args], { from: 'user' });
     const options = command.opts<Options>();
+    if (options.backend !== undefined) return measureBackends(options.backend, options, io);
     if (options.history !== undefined) return scoreHistory(options.history, options, io);
     return await (options.gate === undefined ? measureAndPrint(options, io) : measureGate(options.gate, options, io));
   } catch (error) {
@@ -68,6 +71,7 @@ function commandFor(io: Io): Command {
     )
     .option('--gate-suite <suites>', 'the suites of that gate, such as snapshot,restore')
     .option('--gate-base <folder>', 'that gate is a comparison with this frontend')
+    .option('--backend <folder>', 'only counts the operations that are checked on these backends in --gate-seconds')
     .option(
       '--gate-seconds <n>',
       'how long that gate runs, and each run of --history',
@@ -114,6 +118,14 @@ async function measureGate(frontend: string, options: Options, io: Io): Promise<
   if (![cost, earlier].some((each) => each?.exitCode === exits.violates)) return exits.conforms;
   io.stderr.write('bench: the frontend has failed, so some of the time went into shrinking\n');
   return exits.violates;
+}
+
+function measureBackends(folder: string, { format, gateSeconds, seed }: Options, io: Io): number {
+  const rate = backendRate(folder, gateSeconds, seed);
+  print(io, format, rate, () =>
+    [...rate.remarks, `${rate.operations} operations in ${rate.seconds} s: ${rate.verdict}`].join('\n'),
+  );
+  return rate.verdict === 'violates' ? exits.violates : exits.conforms;
 }
 
 function measureAndPrint({ format, ...effort }: Options, io: Io): number {

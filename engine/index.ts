@@ -26,6 +26,12 @@ export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/underway.ts';
 export { runJob, wireLawSamples } from './campaign/work.ts';
+export { BACKENDS_REVISION } from './comparing/traces/otherKit.ts';
+export { compareWithSimulator } from './realTime/backend/compare.ts';
+export { isCaseOf, type KnownBackendBug, presentBugs } from './realTime/backend/known.ts';
+export { DIFFERENCE, isAlike, runRound, sightingsIn } from './realTime/backend/round.ts';
+export { type BackendFinding, type BackendResult, searchBackends, standingOf } from './realTime/backend/search.ts';
+export { copiesOf, lengthOf, repeat } from './realTime/backend/shrink.ts';
 export { type Rehearsal, rehearse } from './realTime/staging/rehearsal.ts';
 export {
   type StagedRun,
@@ -134,4 +140,4 @@ export type {
   Tally,
 } from './verdict/types.ts';
 export { oldBugStatuses } from './verdict/types.ts';
-export { isUnfinished, situationsLacking } from './verdict/verdict.ts';
+export { isUnfinished, overallVerdict, situationsLacking } from './verdict/verdict.ts';

@@ -86,6 +86,12 @@ export function writeFindings(findings: Findings, more: FolderContent, recording
   return reportOf(result, complete);
 }
 
+/** Writes a report that has only these files, and keeps the logs and the counterexamples of earlier runs. */
+export function replaceReport(folder: string, files: FolderContent, complete: boolean): void {
+  const kept = new Map([...earlierFindings(folder, files, complete).files, ...ownLogs(folder)]);
+  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, kept });
+}
+
 /**
  * Makes sure, before anything is judged, that the report of a new run can be written there.
  *

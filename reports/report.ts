@@ -144,7 +144,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
  * The folders of counterexamples within a report, one each: named after the property, and after the kind of divergence too
  * where one property broke in several ways.
  */
-export function foldersOf(counterexamples: readonly Counterexample[]): readonly string[] {
+export function foldersOf(counterexamples: readonly Pick<Counterexample, 'property' | 'kind'>[]): readonly string[] {
   const taken = new Set<string>();
   return counterexamples.map(({ property, kind }) => {
     const name = [slug(property), `${slug(property)}-${slug(kind)}`].find((candidate) => !taken.has(candidate));

@@ -8,6 +8,7 @@ import { renderProperties } from './renderProperties.ts';
 import { renderReleases } from './renderReleases.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
+import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
@@ -52,6 +53,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   deviationsSchema,
   explanationSchema,
   faultsSchema,
+  backendFixtureSchema,
   fixtureSchema,
   lawSchema,
   lawTypesSchema,

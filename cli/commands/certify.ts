@@ -39,6 +39,7 @@ import {
   takesAnySuite,
   withSelection,
 } from '../selecting.ts';
+import { isBackendTarget } from '../targets/backend.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
@@ -59,6 +60,10 @@ export function defineCertify(command: Command, context: Context): void {
     const profile = options.deviations === undefined ? options.profile : undefined;
     const custom = await loadCustomProperties(options);
     const time = options.time ?? (isGiven('runs') ? undefined : parseTarget(options.target, context.env).usualTimeMs);
+    if (isBackendTarget(options.target)) {
+      const { certifyBackends } = await import('../backend/certify.ts');
+      return context.exitWith(await certifyBackends({ ...options, time }, command, context));
+    }
     context.exitWith(
       await certify(narrowed({ ...options, ...(time !== undefined && { time }), custom }, profile), isGiven, context),
     );

@@ -17,6 +17,7 @@ import { progressLine } from '../progress.ts';
 import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
 import { Simulations } from '../staging/simulations.ts';
 import { alignedTable } from '../table.ts';
+import { isBackendTarget } from '../targets/backend.ts';
 import { parseTarget } from '../targets/registry.ts';
 import { integerValue, profileValue } from '../values.ts';
 
@@ -56,8 +57,11 @@ export function defineReplay(command: Command, context: Context): void {
     )
     .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
-    async (paths: readonly string[], options: ReplayOptions) =>
-      context.exitWith(await replayFiles(paths, options, context)),
+    async (paths: readonly string[], options: ReplayOptions) => {
+      if (!isBackendTarget(options.target)) return context.exitWith(await replayFiles(paths, options, context));
+      const { replayOnBackends } = await import('../backend/replay.ts');
+      context.exitWith(await replayOnBackends(paths, options, command, context));
+    },
   );
 }
 

@@ -4,6 +4,7 @@ import { decodeText } from '../../adapters/documents/decode.ts';
 import { refined } from '../../adapters/documents/document.ts';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { parseYaml, topOfYaml } from '../../adapters/documents/yaml.ts';
+import { backendFixtureFile } from '../../fixtures/backend/fixture.ts';
 import { acceptedFile } from '../../fixtures/comparison/accepted.ts';
 import { containersFile } from '../../fixtures/containers.ts';
 import { deviationsFile } from '../../fixtures/deviations/read.ts';
@@ -66,6 +67,7 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
   if (kind === 'tabletproof-accepted') return checkYaml(path, text, options);
+  if (kind === 'tabletproof-backend-fixture') return checkedAs(backendFixtureFile, text, 'backend fixture');
   if (kind === 'tabletproof-old-bug') return checkedAs(oldBugFile, text, 'old bug');
   if (kind === 'tabletproof-comparison')
     return checkedAs({ parse: parseJson, check: checkComparisonForm }, text, 'comparison');

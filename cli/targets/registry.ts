@@ -3,6 +3,7 @@ import type { Profile } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
+import { backendTargets } from './backend.ts';
 import { clusterTargets } from './cluster.ts';
 import { containerTargets } from './containers.ts';
 import { frontendTargets } from './frontend.ts';
@@ -19,6 +20,7 @@ const kinds: readonly TargetKind[] = [
   memoryTargets,
   frontendTargets,
   clusterTargets,
+  backendTargets,
   mysqlTargets,
   stdioTargets,
   moduleTargets,

@@ -223,7 +223,7 @@ export function objectOf(members: AnyMembers, additionalProperties?: false): Sch
 function defsOf(schemas: readonly SchemaOf<never>[]): Readonly<Record<string, object>> {
   const all = schemas.flatMap(({ defs = {} }) => Object.entries(defs));
   const defs = Object.fromEntries(all);
-  const twice = all.find(([name, json]) => defs[name] !== json);
+  const twice = all.find(([name, json]) => defs[name] !== json && JSON.stringify(defs[name]) !== JSON.stringify(json));
   if (twice !== undefined) throw new RangeError(`two schemas are named ${twice[0]}`);
   return defs;
 }

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { RecordedBase } from '../../engine/comparing/index.ts';
+import { BACKENDS_REVISION } from '../../engine/index.ts';
 import { readBaseFile, writeBaseFile } from '../../fixtures/comparison/recordedBase.ts';
 import { version } from '../version.ts';
 
@@ -34,5 +35,5 @@ function exactVersion(): string {
     );
     for (const file of files.sort()) hash.update(readFileSync(join(folder, file)));
   }
-  return `${version}+${hash.digest('hex').slice(0, 8)}`;
+  return `${version}+${hash.digest('hex').slice(0, 8)}${BACKENDS_REVISION}`;
 }

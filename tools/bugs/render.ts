@@ -32,8 +32,8 @@ const onCluster = `## On a real cluster
 [\`replay --target cluster:FOLDER\`](../realCluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](tested.md) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the report's shell script showed the bug without the kit, and that a [control](../../fixtures/controls), which differs in one circumstance, passed.
 
-The harm there is what clients see about a minute after the faults have ended, and can be less than in the simulation. A simulated backend refuses to read a dropped tablet at once.
-A real one answers until its next sweep, which comes every 3 to 60 minutes. So the replica that a stale report brings back, and the clone that a delayed drop deletes, still returned their rows on real backends.`;
+The harm there is what clients see about a minute after the faults have ended, and can be less than in the simulation.
+A backend answers for a dropped tablet until its next sweep, which comes every 3 to 60 minutes. So the replica that a stale report brings back, and the clone that a delayed drop deletes, still returned their rows on real backends.`;
 
 const limits = `## Limits
 
@@ -41,6 +41,7 @@ const limits = `## Limits
 - Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](failures.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
+- [The backend's own bugs](../realBackends.md#known-bugs) have fixtures of another kind.
 - Three further bugs have no fixture: a real backend [can crash when a clone is dropped](../../examples/reproduced/backend-crashes-when-a-clone-is-dropped.bug-report.md), a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found`, by harm. */

@@ -8,12 +8,17 @@ import type { Trace } from './trace.ts';
 /** Rows that the kit collects by itself, so that another version may lack them, or some fields of an order. */
 const collected: readonly CanonicalRow['subject'][] = ['order', 'detail'];
 
+/** Ends the kit's version in a recorded base. Raise it whenever the simulated backends answer a frontend differently. */
+export const BACKENDS_REVISION = '.backends-2';
+
 /** A base that another version of the kit has recorded. Sets aside what differs because the kit has changed, and not the build. */
 export class OtherKit {
   /** Whether a difference was set aside that may be the target's. */
   isInDoubt = false;
   readonly #version: string;
-  /** It has stepped a frontend without the checks inside. Such a kit also played the backends differently. */
+  /** It has stepped a frontend without the checks inside. */
+  readonly #lacksIncidents: boolean;
+  /** Its simulated backends behaved differently. */
   readonly #simulatesOtherwise: boolean;
   /** The fields that it has recorded, for each subject. */
   readonly #fields = new Map<string, Set<string>>();
@@ -22,7 +27,8 @@ export class OtherKit {
 
   constructor(version: string, { runs }: RecordedBase, isStepped: boolean) {
     this.#version = version;
-    this.#simulatesOtherwise = isStepped && runs.every(({ incidents }) => incidents === undefined);
+    this.#lacksIncidents = isStepped && runs.every(({ incidents }) => incidents === undefined);
+    this.#simulatesOtherwise = isStepped && !version.endsWith(BACKENDS_REVISION);
     const rows = runs.flatMap(({ timeline }) => timeline.flatMap(({ changed }) => changed));
     for (const [subject, same] of grouped(rows, (row) => (collected.includes(row.subject) ? row.subject : undefined)))
       this.#fields.set(subject, new Set(same.flatMap(({ cells }) => Object.keys(cells))));
@@ -51,7 +57,7 @@ export class OtherKit {
     const mayBeKit = isSameBuild || this.#simulatesOtherwise;
     const reason =
       found === undefined
-        ? judgedDifferently({ base, target: whole }, mayBeKit)[0]
+        ? judgedDifferently({ base, target: whole }, isSameBuild || this.#lacksIncidents)[0]
         : isSameBuild || (mayBeKit && !breaksAt(found.step, { base, target }))
           ? found.kind
           : undefined;
@@ -73,7 +79,7 @@ export class OtherKit {
     };
     return {
       ...trace,
-      incidents: this.#simulatesOtherwise ? [] : trace.incidents,
+      incidents: this.#lacksIncidents ? [] : trace.incidents,
       at: (step) => new Map([...trace.at(step)].flatMap(recorded)),
     };
   }
