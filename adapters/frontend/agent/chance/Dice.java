@@ -81,6 +81,11 @@ public final class Dice extends Random {
         return new UUID(draw(site), draw(site));
     }
 
+    /** For the generator of query ids in 3.4 and 3.5, which has a random part and never goes back in time. */
+    public static UUID uuid(Object generator, String site) {
+        return uuid(site);
+    }
+
     /** For ThreadLocalRandom.current. */
     public static ThreadLocalRandom current(String site) {
         ThreadLocalRandom random = ThreadLocalRandom.current();

@@ -80,6 +80,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         withSite("java/util/Collections.sort(Ljava/util/List;Ljava/util/Comparator;)V", "Ties", "sort");
         withSite("java/util/Collections.sort(Ljava/util/List;)V", "Ties", "sort");
         withSite("java/lang/Math.random()D", "Dice", "random");
+        withSite("com/fasterxml/uuid/impl/TimeBasedGenerator.generate()Ljava/util/UUID;", "Dice", "uuid");
         withSite("java/util/UUID.randomUUID()Ljava/util/UUID;", "Dice", "uuid");
         withSite(CONCURRENT + "ThreadLocalRandom.current()L" + CONCURRENT + "ThreadLocalRandom;", "Dice", "current");
         replace("java/lang/String.format(Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/String;",
@@ -160,7 +161,8 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         String declaring = name.equals("wait") || name.startsWith("notify") ? "java/lang/Object" : owner;
         // A thread may call `sleep` as a method of its own class.
         declaring = name.equals("sleep") ? ClassFiles.declarerOf(owner, name + descriptor) : declaring;
-        return declaring.startsWith("j") ? substitutes.get(declaring + "." + name + descriptor) : null;
+        boolean mayHaveOne = declaring.startsWith("j") || name.equals("generate");
+        return mayHaveOne ? substitutes.get(declaring + "." + name + descriptor) : null;
     }
 
     private String pushSite(String descriptor) {
