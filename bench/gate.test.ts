@@ -40,4 +40,5 @@ test('a gate with a base is a comparison, whose commands are counted too', () =>
     'compare --base frontend:old?clock=virtual --target frontend:new?confined&clock=virtual --time 9s',
   );
   expect(commandsIn('63 scenarios with 1777 commands, of which 1766 came before')).toBe(1777);
+  expect(commandsIn('114 scenarios and 28 fixtures of fixed bugs with 5423 commands')).toBe(5423);
 });

@@ -29,6 +29,6 @@ export function usageOf(clone: string, kitArgs: readonly string[], cores?: strin
 
 /** How many commands `certify` or `compare` says that it has checked; undefined if it has given no result. */
 export function commandsIn(stdout: string): number | undefined {
-  const count = /(?:runs?,|scenarios?\swith)\s(\d+)\scommands/.exec(stdout)?.[1];
+  const count = /(?:runs?,|(?:scenarios?|bugs)\swith)\s(\d+)\scommands/.exec(stdout)?.[1];
   return count === undefined ? undefined : Number(count);
 }
