@@ -204,6 +204,7 @@
   cause: snapshots.md#dropping-the-volume
   fixtures:
     - { name: SN-14-volume-in-use-dropped, harm: stuck }
+    - { name: EX-1-volume-dropped-during-an-upload, harm: stuck }
 
 - title: No clone starts, because a lowered slot count is applied twice
   needs: '`tablet_sched_slot_num_per_path` at least halved just as a new leader learns of the disks'
