@@ -88,6 +88,11 @@ const harmless: readonly Harmless[] = [
     when: (difference) => Number(difference.actual) <= visibleVersionOf(difference),
   },
   {
+    reason: 'A backend reports -1 until it first sweeps a tablet. That allows every version, as 0 and 1 do.',
+    kinds: ['Replica.minReadableVersion lower'],
+    when: ({ expected, actual }) => actual === '-1' && Number(expected) <= 1,
+  },
+  {
     reason: 'Only the session that runs an INSERT uses them. They are shown in the history of loads.',
     of: 'follower',
     kinds: ['LoadJob.loadCommittedTimestamp', 'LoadJob.strictMode', 'LoadJob.timezone', 'LoadJob.authorizationInfo'],

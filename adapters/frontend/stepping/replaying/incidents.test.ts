@@ -28,6 +28,11 @@ test("a difference is told in the scenario's words, and its kind has no id", () 
   });
 });
 
+test('an oldest readable version of -1 is harmless only while the leader allows every version too', () => {
+  const beside = (expected: string) => lower('minReadableVersion', {}, { expected, actual: '-1' }).isHarmless;
+  expect(['0', '1', '2'].map(beside)).toEqual([true, true, undefined]);
+});
+
 test('a follower may lag only in a failed replica, or in an invisible version that is not journaled', () => {
   expect(lower('version', { version: '4', lastSuccessVersion: '4' }).isHarmless).toBe(true);
   expect(lower('version', { lastFailedVersion: '4' }).isHarmless).toBe(true);
