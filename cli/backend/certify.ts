@@ -52,6 +52,8 @@ export async function certifyBackends(options: BackendOptions, command: Command,
   const lacking = options.reporter?.find((name) => ['sarif', 'badge', 'itf'].includes(name));
   if (lacking) throw new UsageError(`backend:FOLDER has no reporter ${lacking}`);
   if ((options.deviations ?? 'none') !== 'none') throw new UsageError('backend:FOLDER takes only --deviations none');
+  if (options.time === undefined && !Number.isFinite(options.runs))
+    throw new UsageError('--runs unlimited needs --time');
   if (options.list) return list(options, context);
   const hasRuns = command.getOptionValueSource('runs') !== 'default';
   const all = await search({ ...options, runs: hasRuns ? options.runs : Number.POSITIVE_INFINITY }, context);
