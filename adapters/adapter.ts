@@ -85,8 +85,8 @@ export interface Stepping {
   readonly drawsPauses?: boolean;
   /** How many scenarios it has run a second time so far, with the same result. */
   repeated(): number;
-  /** Its code, where it measures coverage. */
-  code?(): Promise<Code>;
+  /** Its code, where it measures coverage. These further source files get probes first, in the process that runs now. */
+  code?(files?: readonly string[]): Promise<Code>;
   /** The switches that this code reads. */
   readonly switches?: readonly ConfigSwitch[];
   /** The long intervals that the same code reads. */

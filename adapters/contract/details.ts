@@ -19,6 +19,8 @@ export interface Order {
   readonly transactionId?: string;
   /** Its arguments, without ids and without those that are a free choice. */
   readonly terms: Readonly<Record<string, string | number | boolean | undefined>>;
+  /** All fields that the build defines for its message, by paths with dots, such as `task.clone_req.timeout_s`. */
+  readonly fields?: Readonly<Record<string, string>>;
 }
 
 /** What no property reads, but where two builds can differ long before an observation does. */

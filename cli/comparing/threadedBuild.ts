@@ -33,7 +33,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
   const beganMs = performance.now();
   const { switches, ...described } = valueIn(await thread.run('openBuild', order));
   const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
-  const code = async () => valueIn(await thread.run('codeOfBuild', undefined));
+  const code = async (files?: readonly string[]) => valueIn(await thread.run('codeOfBuild', files));
   return {
     ...{ ...described, mode: 'async', refusalOf, open: refuse, law: refuse, close: refuse },
     stepping: {

@@ -64,8 +64,8 @@ export function replayOnBuild(order: ReplayOrder): Promise<Reply<Replayed>> {
 }
 
 /** Lists its code. */
-export function codeOfBuild(): Promise<Reply<Code>> {
-  return replyOf(async ({ adapter }) => (await adapter.stepping?.code?.()) ?? { methods: [], others: {} });
+export function codeOfBuild(files: readonly string[] | undefined): Promise<Reply<Code>> {
+  return replyOf(async ({ adapter }) => (await adapter.stepping?.code?.(files)) ?? { methods: [], others: {} });
 }
 
 /** Ends it, and gives its remarks. */

@@ -81,6 +81,19 @@ describe('details', () => {
     expect([verdict, changes[0]?.symptoms[0].example?.differences]).toMatchObject(['changed', [difference]]);
   });
 
+  test('a sent field is compared if both builds define it, and its acceptance lapses when it changes again', async () => {
+    const sending = (fields: Record<string, string>): Quirks => ({
+      details: () => ({ orders: [{ verb: 'clone', terms: {}, fields }] }),
+    });
+    const base = sending({ 'task.a': '1' });
+    expect((await compare(base, sending({ 'task.a': '1', 'task.b': '2' }))).verdict).toBe('unchanged');
+    const symptomOf = async (value: string) =>
+      (await compare(base, sending({ 'task.a': value }))).changes[0]?.symptoms[0];
+    const [one, other] = [await symptomOf('2'), await symptomOf('3')];
+    expect(one?.kind).toBe('order task.a: higher');
+    expect(one?.example?.target.digest).not.toBe(other?.example?.target.digest);
+  });
+
   test('other ids, other wording and a new column are only counted', async () => {
     const target = publishing(() => 2, '8', { Reason: 'nothing', Retries: '0' });
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', cosmetic: 2 });

@@ -20,6 +20,7 @@ public final class Agent implements ClassFileTransformer {
             Class.forName(part.getName());
         }
         Frontend.caller();
+        ChangedClasses.use(instrumentation);
         ClassCache.open();
         Driver.connect(Integer.parseInt(descriptor));
         Watchdog.start();
@@ -47,7 +48,8 @@ public final class Agent implements ClassFileTransformer {
 
     private static byte[] rewrite(String name, byte[] bytes) {
         try {
-            ClassReader reader = ClassFiles.reader(Subjects.include(name) ? Probes.insertInto(bytes) : bytes);
+            boolean isMeasured = Subjects.include(name) || ChangedClasses.include(name);
+            ClassReader reader = ClassFiles.reader(isMeasured ? Probes.insertInto(bytes) : bytes);
             ClassWriter writer = new ClassWriter(reader, 0);
             reader.accept(new ClassRewriter(writer, name), 0);
             return writer.toByteArray();

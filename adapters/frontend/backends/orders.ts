@@ -2,6 +2,24 @@ import type { Order } from '../../adapter.ts';
 import { media, type Task, taskTypes } from '../wire/messages/agent.ts';
 import { quorums, type TableSink } from '../wire/messages/plans.ts';
 
+/** The Thrift message in which an order came. */
+export interface Sent {
+  readonly as: 'task' | 'sink';
+  readonly message: object;
+}
+
+const messages = new WeakMap<Order, Sent>();
+
+/** The message of an order that was made here. */
+export function messageOf(order: Order): Sent | undefined {
+  return messages.get(order);
+}
+
+function sentIn(sent: Sent, order: Order): Order {
+  messages.set(order, sent);
+  return order;
+}
+
 /** A task as a comparison sees it. The ends of a clone show in the scheduler's views. */
 export function orderOf(task: Task, backendId: number | undefined): Order {
   const { create, drop, clone, migrate, publish, clearTransaction, alter } = task;
@@ -9,7 +27,7 @@ export function orderOf(task: Task, backendId: number | undefined): Order {
     Object.entries(taskTypes).find(([, type]) => type === task.type) ?? [];
   const [onTablet, onLoad] = [create ?? drop ?? clone ?? migrate ?? alter, publish ?? clearTransaction];
   const versions = publish?.partitions.map(({ version }) => version).sort((one, other) => one - other);
-  return {
+  const order = {
     verb: kind === 'clearTransaction' ? 'clear' : kind,
     backendId: String(backendId),
     ...(onTablet && { tabletId: String(onTablet.tabletId) }),
@@ -24,11 +42,13 @@ export function orderOf(task: Task, backendId: number | undefined): Order {
       Synchronous: publish?.isSynchronous,
     },
   };
+  return sentIn({ as: 'task', message: task }, order);
 }
 
 /** Each replica that the plan of a load names. Which of them is the primary is a free choice. */
-export function ordersIn({ location, transactionId, replicationNum, quorum = 1 }: TableSink): Order[] {
-  return location.tablets.flatMap(({ tabletId, backendIds }) =>
+export function ordersIn(sink: TableSink): Order[] {
+  const { location, transactionId, replicationNum, quorum = 1 } = sink;
+  const orders = location.tablets.flatMap(({ tabletId, backendIds }) =>
     backendIds.map((backendId) => ({
       verb: 'write',
       backendId: String(backendId),
@@ -37,4 +57,5 @@ export function ordersIn({ location, transactionId, replicationNum, quorum = 1 }
       terms: { ReplicationNum: replicationNum, WriteQuorum: quorums[quorum] },
     })),
   );
+  return orders.map((order) => sentIn({ as: 'sink', message: sink }, order));
 }

@@ -42,6 +42,7 @@ import type { Views } from '../stepping/views.ts';
 import { audited } from './audited.ts';
 import { detailedViews } from './details.ts';
 import { inject, refusedBy, schemaChangesOf } from './disturbances.ts';
+import { withSentFields } from './sentFields.ts';
 import { type Setting, type Setup, setUp, started } from './setup.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { carryOutUnmodelled } from './unmodelled/actions.ts';
@@ -171,7 +172,10 @@ export class SteppedSession {
   async details(): Promise<Details> {
     if (this.#isPaused) return { views: [], orders: [] };
     const tables = this.#look.tables.map(({ name }) => name);
-    return { views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables), orders: this.#orders.splice(0) };
+    return {
+      views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables),
+      orders: await withSentFields(this.#orders.splice(0), this.#jvm.simulation),
+    };
   }
 
   /** Writes or reads metadata for the next leader. */

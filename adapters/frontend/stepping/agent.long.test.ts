@@ -181,7 +181,7 @@ test('the compiler has no warning about the agent', () => {
   expect(existsSync(join(out, 'tabletproof', 'Agent.class'))).toBe(true);
 });
 
-test('probes tell the lines and branches of one scenario, whatever ran before it', async () => {
+test('probes tell the lines and branches of one scenario, whatever ran before it, and can be added later', async () => {
   const toy = await startToy();
   const listing = await Listing.of(toy);
   const source = readFileSync(sourceOf('Quorum'), 'utf8').split('\n');
@@ -207,6 +207,13 @@ test('probes tell the lines and branches of one scenario, whatever ran before it
   for (const ms of [1000, 2000, 3000]) ends.push(await toy.advanceTo(START_MS + ms).then(() => toy.turns));
   const hits = await listing.hitsIn(toy, ends);
   expect(conditions.map(({ probe }) => hits.get(probe))).toEqual([1, 2, 2]);
+
+  const file = 'com/starrocks/toy/Toy.java';
+  await listing.measure(toy, [file]);
+  const added = listing.code.methods.flatMap((method) => (method.file === file ? method.lines : []));
+  const later = await covered('1');
+  expect([later.answers, listing.code.others[file]]).toEqual([first.answers, undefined]);
+  expect(new Set(added.map(({ probe }) => later.hits.has(probe)))).toEqual(new Set([true, false]));
 });
 
 test('edited lines are found in a jar, and shifted lines, slots, constants and lambdas are not', async () => {

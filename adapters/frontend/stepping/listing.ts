@@ -22,6 +22,12 @@ export class Listing {
     return listing;
   }
 
+  /** Has the agent put probes into these source files too, as far as it can. */
+  async measure(simulation: Simulation, files: readonly string[]): Promise<void> {
+    for (const row of rowsOf(await simulation.order('measure', files.join('\n')))) this.#add(row);
+    for (const { file } of this.#methods) delete this.#others[file];
+  }
+
   /**
    * What has run since the last reset.
    * @param ends the last turn of the setup, and then of each step

@@ -94,7 +94,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
     jobs: frontends,
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
-    code: () => coverage.code(pool),
+    code: (files) => coverage.code(pool, files),
     switches: switchesIn(items),
     intervals: longIntervalsIn(items),
     seeds: readSeedCorpus,

@@ -9,8 +9,20 @@ export class Coverage {
   #hasRun = false;
   #code: Code | undefined;
 
-  /** The code of the build. */
-  async code(pool: Pool<Instance>): Promise<Code> {
+  /** The code of the build, with probes in these further source files. */
+  async code(pool: Pool<Instance>, files: readonly string[] = []): Promise<Code> {
+    const code = await this.#listed(pool);
+    if (files.length === 0) return code;
+    const instance = await pool.take();
+    try {
+      await (await this.#listedBy(instance)).measure(instance.jvm.simulation, files);
+      return code;
+    } finally {
+      pool.give(instance);
+    }
+  }
+
+  async #listed(pool: Pool<Instance>): Promise<Code> {
     if (this.#listing !== undefined) return this.#code ?? (await this.#listing).code;
     const instance = await pool.take();
     try {

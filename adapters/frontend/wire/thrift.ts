@@ -9,7 +9,8 @@ export interface ThriftType<T> {
   write(out: Output, value: T): void;
 }
 
-const codes = {
+/** The numbers by which types are known on the wire. */
+export const codes = {
   stop: 0,
   bool: 2,
   i16: 6,
@@ -23,7 +24,7 @@ const codes = {
 } as const;
 
 /** How many bytes a value has, by the code of its type. */
-const widths: ReadonlyMap<number, number> = new Map([
+export const widths: ReadonlyMap<number, number> = new Map([
   [codes.bool, 1],
   [3, 1],
   [4, 8],

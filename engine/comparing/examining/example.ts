@@ -19,11 +19,11 @@ const MOST_CONSEQUENCES = 6;
 export function exampleOf(scenario: Scenario, traces: Both<Trace> | Recovery, ignored: readonly string[]): Example {
   const whole = 'seconds' in traces ? traces.scenario : scenario;
   const steps = scenario.commands.length;
-  const { step = steps, differences = [] } = divergenceOf(scenario, traces, ignored) ?? {};
+  const { step = steps, differences = [], kind } = divergenceOf(scenario, traces, ignored) ?? {};
   const conduct = (trace: Trace): Conduct => ({
     timeline: timelineOf(trace, steps),
     ending: endingOf(trace, whole, steps),
-    digest: digestOf(trace.at(steps)),
+    digest: digestOf(trace.at(steps), kind),
     aliases: aliasesIn(trace),
   });
   return {

@@ -21,8 +21,8 @@ export async function holdingOf(
   const holds = async ({ kind, example }: Acceptance): Promise<boolean> => {
     if (isAboutUpgrade(kind)) return true;
     if (example === undefined) return laws.some((law) => law.kind === kind && law.breaks.length === 0);
-    const isBaseAlike = base === undefined || (await digestOn(base, example.scenario)) === example.base;
-    return isBaseAlike && (await digestOn(target, example.scenario)) === example.target;
+    const isBaseAlike = base === undefined || (await digestOn(base, example.scenario, kind)) === example.base;
+    return isBaseAlike && (await digestOn(target, example.scenario, kind)) === example.target;
   };
   const holding: Acceptance[] = [];
   for (const acceptance of accepted) if (await holds(acceptance)) holding.push(acceptance);
@@ -36,7 +36,7 @@ export function isAccepted({ kind, breaks, example }: Symptom, holding: readonly
   );
 }
 
-async function digestOn(build: Build, scenario: Scenario): Promise<string | undefined> {
+async function digestOn(build: Build, scenario: Scenario, kind: string): Promise<string | undefined> {
   if (!scenario.commands.every((command) => carriesOut(build.adapter, command))) return undefined;
-  return digestOf((await build.run(scenario)).at(scenario.commands.length));
+  return digestOf((await build.run(scenario)).at(scenario.commands.length), kind);
 }

@@ -4,6 +4,9 @@ import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
 
+/** Changed files get probes on demand, unless there are more than in any pull request. */
+const MOST_FILES = 200;
+
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */
 export class ChangeCoverage implements Guide {
   readonly changed: readonly ChangedMethod[];
@@ -85,6 +88,13 @@ export async function changeCoverageOf({ base, target }: ComparisonOptions): Pro
     target.stepping?.code?.(),
   ]);
   if (before === undefined || after === undefined) return undefined;
+  const files = otherChangedFiles(before, after);
+  if ('mode' in base && files.length > 0 && files.length <= MOST_FILES) {
+    const [old = before, own = after] = await Promise.all(
+      [base, target].map(({ stepping }) => stepping?.code?.(files)),
+    );
+    return new ChangeCoverage(old, own);
+  }
   if ('mode' in base || base.recordedBy === undefined) return new ChangeCoverage(before, after);
   return new ChangeCoverage(probedAlike(before, after), probedAlike(after, before));
 }

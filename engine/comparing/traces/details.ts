@@ -21,7 +21,11 @@ export function detailRows(all: readonly Details[], names: Aliases): CanonicalRo
     }
   for (const order of all.flatMap(({ orders }) => orders)) {
     const name = orderName(order, names, labels);
-    add('order', name, { Sent: String(Number(rows.get(name)?.cells.Sent ?? 0) + 1), ...termsOf(order) });
+    add('order', name, {
+      Sent: String(Number(rows.get(name)?.cells.Sent ?? 0) + 1),
+      ...termsOf(order),
+      ...order.fields,
+    });
   }
   return [...rows.values()];
 }

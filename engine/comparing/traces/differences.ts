@@ -1,6 +1,6 @@
 import type { Command } from '../../../model/scenario.ts';
 import type { Both, CanonicalRow, Difference, State } from '../types.ts';
-import { uncompared } from './state.ts';
+import { isSentField, uncompared } from './state.ts';
 
 /** The column of a row that only one build has. */
 export const EXISTS = 'Exists';
@@ -41,13 +41,17 @@ export function differencesOf({ base, target }: Both<State>): Difference[] {
   return differences.sort((one, other) => rankOf(one) - rankOf(other) || one.name.localeCompare(other.name, 'en'));
 }
 
-/** A column that only the target lists is new, and no change. */
+/** A column that only the target lists is new, and no change. Nor is a field that only one build defines. */
 function differingColumns(base: CanonicalRow | undefined, target: CanonicalRow | undefined): string[] {
   if (base === undefined || target === undefined) return [EXISTS];
   if (base.subject === 'listing' && base.cells.Rows !== target.cells.Rows) return ['Rows'];
   const isView = base.subject === 'listing' || base.subject === 'detail';
   const columns = Object.keys(isView ? base.cells : { ...base.cells, ...target.cells });
-  return columns.filter((column) => base.cells[column] !== target.cells[column] && !uncompared.has(column));
+  const isShared = (column: string): boolean =>
+    !isSentField(column) || (column in base.cells && column in target.cells);
+  return columns.filter(
+    (column) => base.cells[column] !== target.cells[column] && !uncompared.has(column) && isShared(column),
+  );
 }
 
 function rankOf(difference: Difference): number {

@@ -12,6 +12,11 @@ type Cells = CanonicalRow['cells'];
 /** Wording, and what is made of ids. Reports show these cells, but they are never compared. */
 export const uncompared: ReadonlySet<string> = new Set(['Error', 'JournalIds', 'Path', 'Files']);
 
+/** Whether a column is a field of a message, under the name that the build has for it. */
+export function isSentField(column: string): boolean {
+  return /^(task|sink)\./.test(column);
+}
+
 /** The rows of the last of these observations, with the tasks and sightings of them all. */
 export function observedRows(looks: readonly Observation[], names: Aliases): CanonicalRow[] {
   const seen = looks.at(-1);
@@ -97,10 +102,15 @@ export function statesOf(timeline: readonly Delta[]): State[] {
   });
 }
 
-/** A short hash of the cells that are compared. */
-export function digestOf(state: State): string {
+/**
+ * A short hash of the cells that are compared.
+ * @param kind of the difference. Of the sent fields only the one that it names counts, so that an acceptance outlasts a new field.
+ */
+export function digestOf(state: State, kind = ''): string {
+  const isLeftOut = (column: string): boolean =>
+    uncompared.has(column) || (isSentField(column) && !kind.includes(` ${column}:`));
   const lines = [...state.values()].flatMap(({ name, cells }) =>
-    Object.entries(cells).flatMap(([column, value]) => (uncompared.has(column) ? [] : `${name} ${column} ${value}`)),
+    Object.entries(cells).flatMap(([column, value]) => (isLeftOut(column) ? [] : `${name} ${column} ${value}`)),
   );
   return createHash('sha256').update(lines.sort().join('\n')).digest('hex').slice(0, 12);
 }

@@ -21,6 +21,8 @@ final class Orders {
                 return Views.show(parts[1].split("\n"));
             case "monitor":
                 return Monitoring.read(parts[1].split("\n"));
+            case "measure":
+                return ChangedClasses.add(parts[1].split("\n"));
             case "handover":
                 return Handovers.obey(parts[1]);
             case "replay":
@@ -37,6 +39,8 @@ final class Orders {
                 return Listing.text();
             case "switches":
                 return Switches.text();
+            case "thriftNames":
+                return ThriftNames.text(argument);
             case "hits":
                 return Coverage.hits();
             case "catalog":

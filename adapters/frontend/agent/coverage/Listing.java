@@ -49,6 +49,16 @@ final class Listing {
         return text.toString();
     }
 
+    /** The rows of classes that get probes later. Their lines name no points, since a replay could not pause there. */
+    static String rowsOf(Iterable<String> types) throws IOException {
+        StringBuilder text = new StringBuilder();
+        Stamp stamp = new Stamp();
+        for (String type : types) {
+            appendSubject(text, type, ClassFiles.parse(stamp.removedFrom(read(type))));
+        }
+        return text.toString();
+    }
+
     private static void addFolder(Path root) throws IOException {
         if (!Files.isDirectory(root.resolve(Hooks.OWN))) {
             return;
@@ -100,7 +110,7 @@ final class Listing {
             appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
             for (SourceLine line : digests.lines) {
                 appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line),
-                        points.nameOf(Frames.nameOf(type, method.name), line));
+                        ChangedClasses.include(type) ? "" : points.nameOf(Frames.nameOf(type, method.name), line));
             }
         }
     }

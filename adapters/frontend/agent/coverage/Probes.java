@@ -34,7 +34,7 @@ final class Probes implements Opcodes {
         return writer.toByteArray();
     }
 
-    private static int countIn(ClassNode type) {
+    static int countIn(ClassNode type) {
         int count = 0;
         for (MethodNode method : type.methods) {
             for (SourceLine line : SourceLine.allOf(method)) {

@@ -1,6 +1,7 @@
 import { needed, optional, type ValueOf } from '../fields.ts';
 import { bool, i32, i64, list, map, set, struct, text } from '../thrift.ts';
 import { method, plainMethod } from '../thriftCalls.ts';
+import { remembering } from '../thriftFields.ts';
 import { addressType, outcomeType, statusType } from './common.ts';
 
 /** Heartbeats, tasks and reports: HeartbeatService, AgentService, BackendService and MasterService in StarRocks' `gensrc/thrift`. */
@@ -136,7 +137,7 @@ export const taskType = struct({
 export type Task = ValueOf<typeof taskType>;
 
 /** The frontend hands over tasks. Each is answered later, by {@link finishTask}. */
-export const submitTasks = method('submit_tasks', list(taskType), outcomeType);
+export const submitTasks = method('submit_tasks', list(remembering(taskType)), outcomeType);
 
 /** The frontend pulls a report of the tablets. */
 export const getTabletsInfo = plainMethod(

@@ -2,6 +2,7 @@ import { needed, optional, type ValueOf } from '../fields.ts';
 import * as Proto from '../protobuf.ts';
 import { binary, bool, i32, i64, list, map, opaque, struct, text } from '../thrift.ts';
 import { method } from '../thriftCalls.ts';
+import { remembering } from '../thriftFields.ts';
 import { addressType, outcomeType, replicasType, statusType, uniqueIdType } from './common.ts';
 
 /** Queries and loads: Exprs, PlanNodes, DataSinks, Descriptors and InternalService in StarRocks' `gensrc`. */
@@ -101,7 +102,7 @@ export type TableSink = ValueOf<typeof tableSinkType>;
 const sinkType = struct({
   type: needed(1, i32),
   stream: optional(2, struct({ nodeId: needed(1, i32) })),
-  table: optional(7, tableSinkType),
+  table: optional(7, remembering(tableSinkType)),
 });
 
 const tabletRangeType = struct({ version: needed(3, text), tabletId: needed(5, i64) });
