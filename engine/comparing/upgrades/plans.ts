@@ -1,5 +1,16 @@
 import { carriesOut, metadataForms } from '../../../adapters/adapter.ts';
-import { changeLeader, wait } from '../../../model/commands/script.ts';
+import {
+  changeLeader,
+  createTable,
+  fault,
+  heal,
+  load,
+  markBad,
+  settle,
+  switched,
+  wait,
+} from '../../../model/commands/script.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
@@ -7,10 +18,22 @@ import { inTurn, oneOf, type Random } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
 import { statementsWithUpgrade } from '../../scenarios/swarm/inspected/statements.ts';
 import { overlapScenario } from '../../scenarios/swarm/overlaps/overlap.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Plan } from './trial.ts';
 
-/** The nth plan, from 0. Two of three change the leader amid loads and repairs, and the third after statements about all else. */
+/** The new leader must finish a clone, a publication and a prepared load. Random events often end such work first. */
+const unfinishedWork: readonly Command[] = [
+  ...[createTable({ buckets: 2 }), createTable({ table: 't2' }), load('l1')],
+  ...[fault('stallClones', 'b3'), markBad('b3'), wait(8_000)],
+  { do: 'beginLoad', load: 'l2', table: 't2', partitions: ['p1'] },
+  { do: 'prepareLoad', load: 'l2' },
+  ...[...switched('stallPublish', ['b1', 'b2']), load('l3'), changeLeader, wait(2_000), heal],
+  { do: 'commitLoad', load: 'l2' },
+  settle,
+];
+
+/** The nth plan, from 0. */
 export function planFor({ base, target }: Pair, seed: number, nth: number): Plan {
   const { adapter, profile } = base;
   const random = seededFor(seed, 'upgrade', nth);
@@ -20,16 +43,27 @@ export function planFor({ base, target }: Pair, seed: number, nth: number): Plan
     suites: ['replication'],
     length: campaignDefaults.length,
   });
-  // A switch may be lacking in one release, or have another default there.
-  const drawn =
-    nth % 3 === 1
-      ? statementsWithUpgrade(options, random)
-      : interrupted(overlapScenario(nth, { ...options, switches: [] }, random), random);
+  const drawn = scenarioFor(nth, options, random);
   const commands = drawn.commands.filter((each) => carriesOut(adapter, each) && carriesOut(target.adapter, each));
   return {
     scenario: { ...drawn, profile: profile.name, commands, choices: commands.map(() => []) },
     startsFrom: inTurn(metadataForms, nth),
   };
+}
+
+/** One in three has statements about all kinds of objects. The script comes once for the journal, and once for the image. */
+function scenarioFor(nth: number, options: WalkOptions, random: Random): Scenario {
+  if (nth % 3 === 1) return statementsWithUpgrade(options, random);
+  if (nth === 0 || nth === 3)
+    return {
+      profile: options.profile.name,
+      suite: options.suite,
+      topology: plainCluster(3),
+      commands: unfinishedWork,
+      choices: [],
+    };
+  // A switch may be lacking in one release, or have another default there.
+  return interrupted(overlapScenario(nth, { ...options, switches: [] }, random), random);
 }
 
 /** The scenario with only one change of the leader, right after some activity has begun. */
