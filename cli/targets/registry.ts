@@ -46,8 +46,11 @@ export function parseTarget(text: string, env: Io['env']): TargetSpec {
   // Whatever else has a colon or an @ may hold a password, so that only its beginning is repeated.
   const shown = completed === undefined && /[:@]/.test(text) ? `${scheme}:...` : text;
   const schemes = kinds.map((each) => each.scheme);
-  const hint = completed === undefined ? didYouMean(scheme, schemes) : ` (did you mean ${completed}?)`;
-  throw new UsageError(`unknown target '${shown}'${hint}; there are: ${targetForms}`);
+  const hint =
+    completed === undefined
+      ? `${didYouMean(scheme, schemes)}; there are: ${targetForms}`
+      : ` (did you mean ${completed}?)`;
+  throw new UsageError(`unknown target '${shown}'${hint}`);
 }
 
 /**
