@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EarlierCase } from '../engine/index.ts';
+import { backendFixtureFile } from '../fixtures/backend/fixture.ts';
 import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
+import { readAs } from '../fixtures/fileForm.ts';
 import { readReplayable } from '../fixtures/read.ts';
 import { kindFoundOn } from './counterexample.ts';
 import { findingFolders } from './earlier.ts';
@@ -47,7 +49,17 @@ function readable(file: string, warn: (line: string) => void): Replayable[] {
     return [readReplayable(file)];
   } catch (error) {
     if (!(error instanceof DataError || error instanceof MissingInputError)) throw error;
-    warn(`not tried again: ${error.message}`);
+    if (!isOfBackends(file)) warn(`not tried again: ${error.message}`);
     return [];
+  }
+}
+
+/** A finding of `backend:FOLDER` is for no other target, but nothing is wrong with its file. */
+function isOfBackends(file: string): boolean {
+  try {
+    readAs(backendFixtureFile, file);
+    return true;
+  } catch {
+    return false;
   }
 }
