@@ -76,7 +76,11 @@ test('what runs only at the start is named apart', { tags: 'long' }, async () =>
     target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
     ...search,
   });
-  expect(scopeLines(result).slice(3)).toEqual(['ran at most while the frontend started: A.run']);
+  expect(scopeLines(result).slice(3)).toEqual([
+    'ran at most while the frontend started: A.run',
+    // These builds have no journal or image.
+    expect.stringContaining('the metadata could not be handed over'),
+  ]);
 });
 
 test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {

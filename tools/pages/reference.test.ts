@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandKinds, lawNames } from '../../adapters/adapter.ts';
+import { backendEdits } from '../../adapters/backend/mutants.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { soundVariants } from '../../adapters/variants/catalog.ts';
 import { commands } from '../../cli/commands.ts';
@@ -59,7 +60,7 @@ test('docs/reference/sqlTargets.md names every command of a scenario', () => {
 test('pages plant faults that exist', () => {
   const planted = found(pages.map(({ text }) => text).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
   expect(planted.length).toBeGreaterThan(3);
-  const variantNamed = (name: string) => soundVariants.find((variant) => variant.name === name);
+  const variantNamed = (name: string) => [...soundVariants, ...backendEdits].find((variant) => variant.name === name);
   for (const name of planted) expect(mutantNamed(name) ?? variantNamed(name) ?? profileNamed(name), name).toBeDefined();
 });
 
