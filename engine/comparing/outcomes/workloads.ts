@@ -23,7 +23,7 @@ const [light, heavy] = [filled(GIB), filled(100 * GIB)];
 const twoDisks = plainCluster(4, () => [plainDisk, plainDisk]);
 const crowded: Command = { do: 'fillDisk', backend: 'b1', disk: 0, usedBytes: 400 * GIB, isData: true };
 
-// biome-ignore format: each workload keeps one line
+// biome-ignore format: each workload keeps one line, so that they can be compared at a glance
 const table = [
   ['a failing source',      plainCluster(4), [...light, fault('failClones', 'b2'), addBackend('b5'), crash('b3')]],
   ['a failing destination', plainCluster(6), [...light, fault('failClones', 'b2'), crash('b3')]],
