@@ -1,15 +1,22 @@
-import { type BugFixture, type KnownBug, knownBugs } from '../../fixtures/bugs.ts';
+import { knownBugs } from '../../fixtures/bugs.ts';
 import { markdownTable } from '../../reports/text.ts';
 import { page } from '../page.ts';
-import { buildsOf, isSevere, reportOf, worstOf } from './evidence.ts';
+import { backendBugs, backendRow } from './backend.ts';
+import { frontendRow } from './frontend.ts';
+import { type BugRow, isSevere } from './row.ts';
 
-const legend = `- **Seen on** names the builds on which an unmodified frontend showed the bug, with simulated backends. 2025-12 and 2026-04 are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
-- **Fixed in** is the first build known to have a fix. Where the first two tables name none, the cause is still in the source of 2026-04.
-- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too.
+const legend = `- **Backend** marks the bugs of [real backends](../realBackends.md). The others are bugs of the frontend, found with simulated backends.
+- **Seen on** names the unmodified builds that showed the bug. 2025-12 and 2026-04 are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
+- **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
+- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit played the frontend; by its source, a real one can send the same tasks.
 - **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first two tables are written for filing upstream.`;
 
-const sections: readonly (readonly [harm: BugFixture['harm'], heading: string, meaning: string])[] = [
-  ['lost for good', 'Rows are lost', 'No replica can return some acknowledged rows.'],
+const sections: readonly (readonly [harm: BugRow['harm'], heading: string, meaning: string])[] = [
+  [
+    'lost for good',
+    'Rows are lost or wrong',
+    'No replica can return some acknowledged rows, or one returns wrong rows.',
+  ],
   ['stuck', 'Stuck', 'Something is still blocked or wrong 20 minutes after all faults have ended.'],
   ['latent', 'Latent', 'A follower or an image has wrong metadata, but no query of the kit showed that.'],
   ['healed', 'The cluster recovers', 'Queries, loads and snapshots work again once the faults have ended.'],
@@ -24,7 +31,7 @@ const replaying = `## Replay one
 npx tabletproof replay examples/found/SC-15-last-copy-dropped.json --target frontend:output/fe --no-harm   # exit code 1
 \`\`\`
 
-A fixture runs on a virtual clock, so it fails every time on the build where it was found. \`replay\` also lists other bugs that it meets on the way.
+A frontend's fixture runs on a virtual clock, so it fails every time on the build where it was found. \`replay\` also lists other bugs that it meets on the way.
 The [recordings](../../fixtures/frontends/README.md) show many of these bugs without a build.`;
 
 const onCluster = `## On a real cluster
@@ -38,66 +45,54 @@ A backend answers for a dropped tablet until its next sweep, which comes every 3
 const limits = `## Limits
 
 - The [harm](failures.md#harm) is that of the fixtures. One more fault can make it worse.
+- The harm of a backend's bug is model-labelled, without the wait of 20 minutes, and for a replica that no frontend repairs. Its report says what was tried.
 - Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](failures.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
-- [The backend's own bugs](../realBackends.md#known-bugs) have fixtures of another kind.
-- Three further bugs have no fixture: a real backend [can crash when a clone is dropped](../../examples/reproduced/backend-crashes-when-a-clone-is-dropped.bug-report.md), a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
+- Two further bugs have no fixture: a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
 
-/** `docs/reference/bugs.md`: the bugs of `examples/found`, by harm. */
+/** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
 export function renderBugs(): string {
-  const bugs = knownBugs();
+  const bugs = [...knownBugs().map(frontendRow), ...backendBugs().map(backendRow)];
   const tables = sections.flatMap(([harm, heading, meaning]) => [
     `## ${heading}`,
     meaning,
-    tableOf(bugs.filter((bug) => worstOf(bug, 'harm') === harm)),
+    tableOf(bugs.filter((bug) => bug.harm === harm)),
   ]);
   return page('Bugs found in StarRocks', summaryOf(bugs), legend, ...tables, replaying, onCluster, limits);
 }
 
-function summaryOf(bugs: readonly KnownBug[]): string {
+function summaryOf(bugs: readonly BugRow[]): string {
   const severe = bugs.filter(isSevere);
-  const confirmed = severe.filter((bug) => worstOf(bug, 'onCluster'));
+  const confirmed = severe.filter(({ isConfirmed }) => isConfirmed);
   const open = severe.filter(({ fixedIn }) => fixedIn === undefined);
   return `${severe.length} of these ${bugs.length} findings lose rows or leave something stuck. Of those, a real cluster has confirmed ${confirmed.length}, and ${open.length} have no known fix.`;
 }
 
-function tableOf(bugs: readonly KnownBug[]): string {
+function tableOf(bugs: readonly BugRow[]): string {
   if (bugs.some(isSevere))
     return markdownTable(
       ['bug', 'needs', 'seen on', 'real cluster', 'evidence'],
-      bugs.map((bug) => [titleCell(bug), bug.needs ?? '', buildsCell(bug), clusterCell(bug), evidenceCell(bug)]),
+      bugs.map((bug) => [titleCell(bug), bug.needs ?? '', buildsCell(bug), bug.cluster, evidenceCell(bug)]),
     );
   return markdownTable(
     ['bug', 'seen on', 'evidence'],
     bugs.map((bug) => [
       titleCell(bug),
-      buildsCell(bug) + (worstOf(bug, 'onCluster') ? `. Real cluster: ${clusterCell(bug)}` : ''),
+      buildsCell(bug) + (bug.isConfirmed ? `. Real cluster: ${bug.cluster}` : ''),
       evidenceCell(bug),
     ]),
   );
 }
 
-function titleCell({ title, upstream }: KnownBug): string {
-  return upstream === undefined ? title : `${title}. ${upstream}`;
+function titleCell({ part, title }: BugRow): string {
+  return part === 'BE' ? `**Backend:** ${title}` : title;
 }
 
-function buildsCell(bug: KnownBug): string {
-  return buildsOf(bug).join(', ') + (bug.fixedIn === undefined ? '' : `. Fixed in ${bug.fixedIn}`);
+function buildsCell({ seenOn, fixedIn }: BugRow): string {
+  return fixedIn === undefined ? seenOn : `${seenOn}. Fixed in ${fixedIn}`;
 }
 
-function clusterCell(bug: KnownBug): string {
-  const harm = worstOf(bug, 'onCluster');
-  if (harm === undefined) return bug.unconfirmed === undefined ? 'not tried' : `unconfirmed: ${bug.unconfirmed}`;
-  const script = reportOf(bug)?.startsWith('examples/reproduced/') ? ', with script' : '';
-  return `**yes**${script}${harm === worstOf(bug, 'harm') ? '' : `; measured as ${harm}`}`;
-}
-
-function evidenceCell(bug: KnownBug): string {
-  const report = reportOf(bug);
-  return [
-    ...(report === undefined ? [] : [`[report](../../${report})`]),
-    `[cause](starrocks/${bug.cause})`,
-    ...bug.fixtures.map(({ name }) => `[${name.split('-', 2).join('-')}](../../examples/found/${name}.json)`),
-  ].join(', ');
+function evidenceCell({ report, links }: BugRow): string {
+  return [...(report === undefined ? [] : [`[report](../../${report})`]), ...links].join(', ');
 }

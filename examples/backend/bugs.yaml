@@ -1,0 +1,48 @@
+# The bugs of the backend, the worst first. `npm run docs` adds them to docs/reference/bugs.md.
+# tools/bugs/backend.ts describes the fields. A bug's title is that of its report.
+
+- report: backend/deleted-row-stays-after-a-migration
+  harm: lost for good
+  needs: a compaction that races with a disk migration, then a restart before the next trash sweep
+  seenOn: 3.4.3. Later source was not checked
+  fixtures: [deleted-row-stays-after-a-migration]
+
+- report: backend/killed-migration-loses-the-replica
+  harm: lost for good
+  needs: a crash at the end of a disk migration. Rows can be lost with `replication_num` 1
+  seenOn: 3.4.3
+  fixtures: [killed-migration-loses-the-replica]
+
+- report: backend/compaction-after-migration-breaks-a-replica
+  harm: stuck
+  needs: no load or trash sweep between the two. No fault
+  seenOn: 3.4.3
+  fixedIn: 2026-04, by its source
+  fixtures: [compaction-after-migration-breaks-a-replica]
+
+- report: backend/tablet-dropped-during-a-repair-stays
+  harm: stuck
+  needs: a drop without `force` during the download
+  seenOn: 3.4.3
+  fixedIn: 3.5 and 4.1 of spring 2026, by their source
+  fixtures: [tablet-dropped-during-a-repair-stays, tablet-dropped-during-a-repair-blocks-clones]
+
+- report: backend/old-clone-fills-the-trash
+  harm: stuck
+  needs: a source that lacks the version which the frontend has recorded
+  seenOn: 3.4.3
+  onCluster: true
+  fixtures: [old-clone-fills-the-trash]
+
+- report: backend/migrated-and-dropped-copy-stays
+  harm: stuck
+  needs: no trash sweep between the two. No fault
+  seenOn: 3.4.3
+  fixtures: [migrated-and-dropped-copy-stays]
+
+- report: reproduced/backend-crashes-when-a-clone-is-dropped
+  needs: a race of a few milliseconds
+  seenOn: 3.4.3, once
+  fixedIn: 2026-04, by its source
+  onCluster: true
+  fixtures: []

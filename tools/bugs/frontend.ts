@@ -1,0 +1,58 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { harmLevels } from '../../engine/index.ts';
+import { type BugFixture, type KnownBug, searchedBuilds } from '../../fixtures/bugs.ts';
+import { readFixture } from '../../fixtures/read.ts';
+import type { BugRow } from './row.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+/** How the story of a fixture names each build. */
+const versions = { '3.4.3': '3.4.3', '3.5.2': '3.5.2', '2025-12': 'main-de0fe4a', '2026-04': 'main-782d218' };
+
+/** The row of a frontend's bug. */
+export function frontendRow(bug: KnownBug): BugRow {
+  return {
+    part: 'FE',
+    title: bug.upstream === undefined ? bug.title : `${bug.title}. ${bug.upstream}`,
+    harm: worstOf(bug, 'harm'),
+    needs: bug.needs,
+    seenOn: buildsOf(bug).join(', '),
+    fixedIn: bug.fixedIn,
+    isConfirmed: worstOf(bug, 'onCluster') !== undefined,
+    cluster: clusterCell(bug),
+    report: reportOf(bug),
+    links: [
+      `[cause](starrocks/${bug.cause})`,
+      ...bug.fixtures.map(({ name }) => `[${name.split('-', 2).join('-')}](../../examples/found/${name}.json)`),
+    ],
+  };
+}
+
+/** The worst harm of a bug's fixtures, in the simulation or on a real cluster. */
+function worstOf({ fixtures }: KnownBug, where: 'harm' | 'onCluster'): BugFixture['harm'] {
+  return harmLevels.find((level) => fixtures.some((fixture) => fixture[where] === level));
+}
+
+/** The builds on which a run has shown a bug. */
+function buildsOf(bug: KnownBug): readonly string[] {
+  const stories = bug.fixtures.map(({ name }) => readFixture(join(root, `examples/found/${name}.json`)).story);
+  const others = [...(bug.alsoSeenOn ?? []), ...(worstOf(bug, 'onCluster') ? ['3.4.3'] : [])];
+  return searchedBuilds.filter(
+    (build) => others.includes(build) || stories.some((story) => story?.includes(`frontend of ${versions[build]}`)),
+  );
+}
+
+/** The path of a bug's report from the repository's root. One from a real cluster is preferred. */
+function reportOf({ fixtures: [first] }: KnownBug): string | undefined {
+  return ['reproduced', 'found']
+    .map((folder) => `examples/${folder}/${first?.name}.bug-report.md`)
+    .find((path) => existsSync(join(root, path)));
+}
+
+function clusterCell(bug: KnownBug): string {
+  const harm = worstOf(bug, 'onCluster');
+  if (harm === undefined) return bug.unconfirmed === undefined ? 'not tried' : `unconfirmed: ${bug.unconfirmed}`;
+  const script = reportOf(bug)?.startsWith('examples/reproduced/') ? ', with script' : '';
+  return `**yes**${script}${harm === worstOf(bug, 'harm') ? '' : `; measured as ${harm}`}`;
+}
