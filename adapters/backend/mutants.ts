@@ -13,6 +13,8 @@ export interface BackendEdit {
   /** Comes before a request, and may answer in its place. */
   readonly before?: (backends: SimulatedSession, request: Request) => Answer | undefined;
   readonly after?: (backends: SimulatedSession, request: Request, answer: Answer) => void;
+  /** Changes an answer. */
+  readonly answered?: (backends: SimulatedSession, request: Request, answer: Answer) => Answer;
   readonly afterKill?: (backends: SimulatedSession, kill: Kill) => void;
   readonly reported?: (replica: Reported) => Reported;
   readonly skipsSweeps?: true;
@@ -44,6 +46,44 @@ export const backendEdits: readonly BackendEdit[] = [
     story: 'a replica with a gap reports the version that it lacks',
     expected: ['BE-1', 'reported version unreadable'],
     reported: (replica) => (replica.hasGap ? { ...replica, version: replica.version + 1 } : replica),
+  },
+  {
+    name: 'report-counts-ahead',
+    story: 'a replica reports the version that it expects next',
+    expected: ['BE-1', 'version invented'],
+    reported: (replica) => ({ ...replica, version: replica.version + 1 }),
+  },
+  {
+    name: 'ssd-breaks-replicas',
+    story: 'a replica on an SSD is reported as unusable',
+    expected: ['BE-1', 'replica broken'],
+    reported: (replica) => ({ ...replica, isBroken: replica.disk === 'SSD' }),
+  },
+  {
+    name: 'old-versions-are-empty',
+    story: 'the query of an older version gets no rows',
+    expected: ['BE-1', 'wrong rows'],
+    before: (backends, request) =>
+      request.do === 'read' && (request.version ?? 1) < (backends.tablet(request)?.copy.version ?? 0)
+        ? { status: 'ok', rows: [] }
+        : undefined,
+  },
+  {
+    name: 'dropped-replica-is-empty',
+    story: 'the query of a dropped replica gets no rows and no error',
+    expected: ['BE-1', 'dropped replica gives wrong rows'],
+    before: (backends, request) =>
+      request.do === 'read' && !backends.tablet(request) ? { status: 'ok', rows: [] } : undefined,
+  },
+  {
+    name: 'restart-forgets-versions',
+    story: 'publications are not saved',
+    expected: ['BE-2', 'version lost'],
+    afterKill: (backends, kill) => {
+      const tablet = backends.tablet(kill);
+      if (tablet) tablet.copy = { ...tablet.copy, version: 1, rowsets: [{ first: 1, last: 1, loads: [] }] };
+      tablet?.reload();
+    },
   },
   {
     name: 'migration-deletes-first',
@@ -86,6 +126,13 @@ export const backendEdits: readonly BackendEdit[] = [
     reported: (replica) => ({ ...replica, reportVersion: 0 }),
   },
   {
+    name: 'answer-ignores-a-gap',
+    story: 'the answer to a publication gives its version to a replica with a gap',
+    expected: ['BE-3', 'answer claims too much'],
+    answered: (_, { do: kind, version = 1 }, answer) =>
+      kind === 'publish' ? { ...answer, claims: answer.claims?.map((each) => ({ ...each, version })) } : answer,
+  },
+  {
     name: 'every-clone-is-full',
     story: 'a source never gives single versions',
     expected: ['BE-4', 'more than the missing versions copied'],
@@ -101,6 +148,12 @@ export const backendEdits: readonly BackendEdit[] = [
       const missing = backends.tablet(request)?.missing(request.version ?? 1, source);
       return missing && source?.snapshot(missing)?.isFull ? failure('version has been merged') : undefined;
     },
+  },
+  {
+    name: 'repair-does-nothing',
+    story: 'a clone succeeds at once if the replica is there',
+    expected: ['BE-5', 'clone succeeds below its version'],
+    before: (backends, request) => (request.do === 'clone' && backends.tablet(request) ? { status: 'ok' } : undefined),
   },
   {
     name: 'failed-download-stays',
@@ -124,6 +177,12 @@ export const backendEdits: readonly BackendEdit[] = [
     expected: ['BE-7', 'compact hangs'],
     before: (backends, request) =>
       request.do === 'compact' && backends.tablet(request)?.info().hasGap ? { status: 'silent' } : undefined,
+  },
+  {
+    name: 'migration-stays-in-place',
+    story: 'a migration succeeds without moving the replica',
+    expected: ['BE-7', 'migrate has no effect'],
+    before: (_, request) => (request.do === 'migrate' ? { status: 'ok' } : undefined),
   },
   {
     name: 'drop-of-nothing-crashes',
@@ -179,6 +238,6 @@ export class EditedSession extends SimulatedSession {
   protected override async answer(request: Request): Promise<Answer> {
     const answer = this.#edit.before?.(this, request) ?? (await super.answer(request));
     this.#edit.after?.(this, request, answer);
-    return answer;
+    return this.#edit.answered?.(this, request, answer) ?? answer;
   }
 }
