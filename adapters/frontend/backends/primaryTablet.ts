@@ -10,7 +10,6 @@ export class PrimaryTablet extends Tablet {
   /** The versions after this one can be cloned singly. */
   #wholeUpTo = this.copy.version;
   #compactedAt = 0;
-  #isErased = false;
   override oldest = this.copy.version;
 
   override copiedTo(disk: Disk, copy: Copy): Tablet {
@@ -57,13 +56,9 @@ export class PrimaryTablet extends Tablet {
     this.#wholeUpTo = Math.max(this.#wholeUpTo, this.#compactedAt, this.oldest - 1);
   }
 
-  override erase(): void {
-    this.#isErased = true;
-  }
-
   override reload(): void {}
 
   protected override isReadable(version: number): boolean {
-    return !this.#isErased && version >= this.oldest;
+    return this.hasMetadata && version >= this.oldest;
   }
 }

@@ -80,7 +80,7 @@ export class Storage {
   /** Drops a tablet, whose files stay for now. */
   drop(tablet: Tablet, isForced: boolean): void {
     const { tabletId } = tablet.identity;
-    if (isForced) tablet.erase();
+    if (isForced) tablet.hasMetadata = false;
     this.purge(tabletId);
     this.tablets.delete(tabletId);
     this.dropped.set(tabletId, { tablet, isForced });
@@ -109,9 +109,10 @@ export class Storage {
       tablet.writers.clear();
       tablet.reload();
     }
-    for (const [tabletId, { tablet, isForced }] of this.dropped) {
-      if (isForced) this.dropped.delete(tabletId);
-      else tablet.reload();
+    for (const [tabletId, { tablet }] of this.dropped) {
+      tablet.reload();
+      if (tablet.hasMetadata) this.dropped.set(tabletId, { tablet, isForced: false });
+      else this.dropped.delete(tabletId);
     }
   }
 

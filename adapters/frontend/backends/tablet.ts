@@ -43,6 +43,8 @@ export class Tablet {
   rowBytes = ROW_BYTES;
   /** False from its creation for a schema change or rollup until its rows are converted (`TABLET_NOTREADY`). */
   isReady = true;
+  /** A forced drop deletes it. With duplicate keys, a repair that was under way saves it again (revise_tablet_meta). */
+  hasMetadata = true;
   /** The clones and schema changes that hold its `_migration_lock`, and the migration that runs. Each ends with its process. */
   readonly users = new Set<{ readonly moves: boolean; readonly signal: AbortSignal }>();
   /** The transactions whose rows are still being written. A crash ends them. */
@@ -127,6 +129,7 @@ export class Tablet {
     if (!isFull && this.missing(version, undefined).some(isLacking)) throw new Refusal('version not found');
     if (isFull) this.fill(copy);
     else this.add(copy);
+    this.hasMetadata = true;
     this.#save();
     this.reload();
   }
@@ -159,9 +162,6 @@ export class Tablet {
     this.#stale = [];
     this.#save([]);
   }
-
-  /** A forced drop deletes its metadata, which queries of this kind of tablet do not need. */
-  erase(): void {}
 
   /** It is read from its saved metadata, as after a restart. */
   reload(): void {
