@@ -98,3 +98,17 @@ test('acknowledged rows that no query returns are lost, without any property', a
     run: { harm: { level: 'lost for good' } },
   });
 });
+
+test('a replica that lacks rows fails, also where queries read another one', async () => {
+  const commands = [createTable(), createTable({ table: 't2' }), load('l1')];
+  const hollow = mishearing(sound, (command) =>
+    command.do === 'readReplica' && command.backend === 'b3' ? { ...command, table: 't2' } : command,
+  );
+  const { reason } = await stageUnrehearsed(
+    hollow,
+    { ...scenarioDropping('b1'), commands },
+    { profile, properties: [] },
+  );
+
+  expect(reason).toMatch(/on b3 is shown as OK, but has other rows of l1 than a query/);
+});

@@ -47,7 +47,7 @@ export async function ofReads(
   const replicas: ClientSymptom[] = [];
   let isUnreadable = false;
   for (const tablet of tablets) {
-    const { sound, symptoms } = await readReplicas(client, tablet);
+    const { sound, symptoms } = await readReplicas(client, tablet, loadsOf(tablet, outcome));
     replicas.push(...symptoms);
     isUnreadable ||= sound === 0;
   }
@@ -61,7 +61,8 @@ export async function ofReads(
   return [{ kind: 'rows', subject, owed, text: `a query of ${subject} lacks the rows of ${owed.load}` }, ...replicas];
 }
 
-async function readReplicas(client: Client, tablet: TabletView) {
+/** @param queried the loads of the tablet's rows in the query before. Since then, further loads may have become visible */
+async function readReplicas(client: Client, tablet: TabletView, queried: readonly string[]) {
   const { table, partition, bucket } = tablet;
   const trusted = tablet.replicas.filter((row) => row.Status === 'OK' && row.State === 'NORMAL' && !Tablets.isBad(row));
   const symptoms: ClientSymptom[] = [];
@@ -69,11 +70,26 @@ async function readReplicas(client: Client, tablet: TabletView) {
     const backend = Cluster.backendName(client.seen, BackendId);
     const outcome = await client.play({ do: 'readReplica', table, partition, bucket, backend });
     const isStill = Tablets.rowWithId(Cluster.tabletWithId(client.seen, tablet.tabletId), ReplicaId)?.Status === 'OK';
-    if (outcome.kind !== 'refused' || !isStill || outcome.message.includes('one by one')) continue;
-    const text = `the replica of ${tabletText(tablet)} on ${backend} is shown as OK, but cannot be read: ${outcome.message}`;
+    const flaw = flawIn(outcome, queried);
+    if (flaw === undefined || !isStill) continue;
+    const text = `the replica of ${tabletText(tablet)} on ${backend} is shown as OK, but ${flaw}`;
     symptoms.push({ kind: 'replica', subject: table, text });
   }
   return { sound: trusted.length - symptoms.length, symptoms };
+}
+
+function flawIn(outcome: Outcome, queried: readonly string[]): string | undefined {
+  if (outcome.kind === 'refused' && !outcome.message.includes('one by one'))
+    return `cannot be read: ${outcome.message}`;
+  if (outcome.kind !== 'answered') return undefined;
+  const rowsOf = (load: string, among: readonly string[]): number => countOf(among, (each) => each === load);
+  const odd = queried.find((load) => rowsOf(load, loadsIn(outcome)) !== rowsOf(load, queried));
+  return odd && `has other rows of ${odd} than a query of the table`;
+}
+
+function loadsOf({ partition, bucket }: TabletView, outcome: Outcome): readonly string[] {
+  const contents = outcome.kind === 'answered' ? outcome.contents : [];
+  return contents.find((each) => each.partition === partition && each.bucket === bucket)?.loads ?? [];
 }
 
 /** What is wrong with a new load into a table. */
