@@ -32,6 +32,23 @@ export interface Aim {
   readonly step: number;
 }
 
+/** One arrival of a thread at a point. */
+export interface Passage extends Aim {
+  /** How many arrivals there have come before it in its step. */
+  readonly skip: number;
+  /** The number of its line; 0 at a lock. */
+  readonly line: number;
+  /** The thread has the lock of a database or a table. */
+  readonly isGuarded: boolean;
+}
+
+/** The way of one statement, call, task or round through its locks, and through the lines of some methods. */
+export interface Trail {
+  /** It serves a call of a backend. */
+  readonly isCall: boolean;
+  readonly passages: readonly Passage[];
+}
+
 /** Something that a check has found. Its texts are untrusted. */
 export interface Incident {
   readonly check: Check;

@@ -18,7 +18,7 @@ import type { CampaignOptions, Job } from './options.ts';
 import { shrunk } from './shrinkFindings.ts';
 import { naming } from './steering/circumstances.ts';
 import { coverageFirst } from './steering/coverageFirst.ts';
-import { type Ended, pausing } from './steering/pauses.ts';
+import { type Ended, Pausing } from './steering/pauses.ts';
 import { sampleFor } from './steering/sample.ts';
 import { judgeScenario, type Played, play, scenariosEnd, type Underway, walkOptionsOf } from './underway.ts';
 
@@ -88,14 +88,14 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     options.runs,
     sample && ((draw) => sample.choose(draw)),
   );
-  const pauseAfter = pausing(options.adapter, options.seed);
+  const pausing = new Pausing(options.adapter, options.seed);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
     const drawn = chooser.scenarioOf(run);
     // By the name of its subject a replay knows what to ask of the target.
     const scenario = options.suites.every(isBaseSuite) ? drawn : { ...drawn, suite: options.suites.join() };
     let reached: Ended['reached'];
-    const adapter = probed(options.adapter, (hits, code) => {
+    const adapter = probed(pausing.adapter, (hits, code) => {
       reached = { hits, code };
       addCoverage(
         gathered,
@@ -107,7 +107,7 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     const judge = await judgeScenario(underway, played, sample && following(met), adapter);
     chooser.note(judge);
     addReach(gathered, sample?.reachOf(met));
-    await pauseAfter({ ...played, incidents: judge.incidents, reached }, (paused, source) =>
+    await pausing.after({ ...played, incidents: judge.incidents, reached }, (paused, source) =>
       incidentsOf(underway, { scenario: paused, run, source }),
     );
     await yieldNowAndThen();

@@ -1,4 +1,4 @@
-import { type Adapter, carriesOut, type Hits, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
 import { profileNamed, profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { propertiesWithSafety } from '../../properties/catalog.ts';
@@ -16,6 +16,7 @@ import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
 import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
 import { type BrokenLaw, brokenLaws } from './scenarios/laws.ts';
 import { Pauses } from './scenarios/pauses.ts';
+import { RACE_SOURCE, RaceSearch } from './scenarios/raceSearch.ts';
 import { Build } from './traces/build.ts';
 import { OtherKit } from './traces/otherKit.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
@@ -67,7 +68,8 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
   const first = replayedFirst(base, options);
   const remarks: string[] = [];
-  const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed));
+  const races = new RaceSearch(pair, seed, endMs, options.onExtra);
+  const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed), races);
   return {
     ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
     outcomes: new Outcomes(pair),
@@ -78,7 +80,9 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
       const fixed = first[number - 1];
       if (fixed === undefined) return search(number, coverage);
       options.onExtra?.(`replaying fixed bug ${number} of ${first.length}`);
-      const traces = await pair.both((build) => build.measure(expectAble(target, fixed.scenario)));
+      const traces = await races.measure(expectAble(target, fixed.scenario), coverage, (side, hits) =>
+        coverage?.note(side, hits),
+      );
       remarks.push(...untriedIn(fixed.source ?? `run ${number}`, traces.target));
       return { ...fixed, number, ...traces };
     },
@@ -92,19 +96,19 @@ function untriedIn(name: string, { looks }: Trace): readonly string[] {
   );
 }
 
-function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pauses: Pauses): Sides['run'] {
+function runsOn(
+  pair: Pair,
+  nextScenario: ReturnType<typeof scenariosFor>,
+  pauses: Pauses,
+  races: RaceSearch,
+): Sides['run'] {
   let paused: Drawn | undefined;
   return async (number, coverage) => {
-    const drawn = paused ?? nextScenario(coverage);
+    const drawn = paused ?? (await races.next()) ?? nextScenario(coverage);
     const scenario = expectAble(pair.target, drawn.scenario);
-    let hits: Hits = new Map();
-    const traces = await pair.both((build) =>
-      build.measure(scenario, (own) => {
-        if (build === pair.target) hits = own;
-        coverage?.add(build === pair.base ? 'base' : 'target', drawn, own);
-      }),
-    );
-    paused = pauses.after({ scenario, ...traces, changed: coverage?.ofTarget ?? [], hits });
+    const traces = await races.measure(scenario, coverage, (side, hits) => coverage?.add(side, drawn, hits));
+    races.earn(scenario);
+    if (drawn.source !== RACE_SOURCE) paused = pauses.after({ scenario, ...traces });
     return { ...drawn, number, scenario, ...traces };
   };
 }

@@ -56,6 +56,7 @@ function breakpointLines(pause: Pause): string[] {
     `set a breakpoint ${pointWords(pause)}`,
     `let it suspend only its thread${skip === 0 ? '' : `, and ignore the first ${counted(skip, 'hit')}`}`,
     ...(wait === 0 ? [] : [`wait until it is hit, ${wait} s at most`]),
+    ...(pause.meanwhile === 'repeat' ? ['after the hit, let the backend make the same call again'] : []),
     `go on with the next steps, and resume the thread ${seconds} s after the hit${times === 1 ? '' : `; do so for up to ${times} hits`}`,
   ].map((line) => `--    ${plain(line)}`);
 }

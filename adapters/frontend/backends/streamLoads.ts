@@ -88,22 +88,24 @@ export class StreamLoads {
     const key = `${database}.${label}`;
     const transaction = this.#open.get(key);
     if (transaction === undefined) return notBegun(label);
-    this.#open.delete(key);
     const { status } = await this.#noting(
       transaction,
       this.#call(loadTxnPrepare, { ...transaction, waits: true, timeoutMs: COMMIT_MS }),
-    );
+    ).finally(() => this.#open.delete(key));
     if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
     this.#open.set(key, { ...transaction, stored: [], failed: [] });
     return { kind: 'done' };
   }
 
-  /** Commits or aborts a load that was begun. */
+  /** Commits or aborts a load that was begun. Until the answer, a second client can do so too. */
   async end(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome> {
     const transaction = this.#open.get(`${database}.${label}`);
     if (transaction === undefined) return notBegun(label);
-    this.#open.delete(`${database}.${label}`);
-    if (how === 'commitLoad') return this.#commit(transaction);
+    const ending = how === 'commitLoad' ? this.#commit(transaction) : this.#abort(transaction);
+    return ending.finally(() => this.#open.delete(`${database}.${label}`));
+  }
+
+  async #abort(transaction: Transaction): Promise<Outcome> {
     const { status } = await this.#noting(
       transaction,
       this.#call(loadTxnRollback, { ...transaction, reason: 'the client aborts it' }),

@@ -42,6 +42,7 @@ import type { Views } from '../stepping/views.ts';
 import { audited } from './audited.ts';
 import { detailedViews } from './details.ts';
 import { inject, refusedBy, schemaChangesOf } from './disturbances.ts';
+import { Overlapping } from './overlapping.ts';
 import { withSentFields } from './sentFields.ts';
 import { type Setting, type Setup, setUp, started } from './setup.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
@@ -71,6 +72,7 @@ export class SteppedSession {
   readonly #names: Names;
   readonly #owned: OwnedCommands;
   readonly #schemaChanges: SchemaChanges;
+  readonly #overlapping: Overlapping;
   readonly #orders: Order[];
   /** What was seen within waits since the last observation. */
   readonly #interim: Observation[] = [];
@@ -97,6 +99,7 @@ export class SteppedSession {
   private constructor(setting: Setting, { backends, views, reader, look, orders, audits }: Setup, topology: Topology) {
     const { jvm, notOffered } = setting;
     this.#jvm = jvm;
+    this.#overlapping = new Overlapping(jvm);
     this.#backends = backends;
     this.#views = views;
     this.#look = look;
@@ -144,12 +147,13 @@ export class SteppedSession {
     const { turns } = simulation;
     this.#mayDie ||= command.do === 'unmodelled' && command.action === 'killLeader';
     this.#isPaused ||= command.do === 'pause';
-    const outcome = await this.#outliving(command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
+    const act = () => (command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
+    const outcome = await this.#outliving(this.#overlapping.act(command, act));
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
     // No two changes happen in the same millisecond.
     await simulation.advanceTo(simulation.clock.nowMs + Number(isChange));
     this.#catchUp();
-    if (simulation.turns > turns) await this.#read(command);
+    if (simulation.turns > turns) await this.#overlapping.read(() => this.#read(command));
     if (command.do === 'createTable' && outcome.kind !== 'refused') this.#scene.layouts.noteCreation(command);
     if (command.do === 'createTable' && outcome.kind === 'done') this.#weigh(command);
     return outcome;

@@ -17,15 +17,17 @@ export class Clients {
   readonly #first: Wire;
   /** The end of the statement that was left. */
   #left: Promise<void> | undefined;
+  /** Takes the suspended command to its end. */
+  #resume: (() => Promise<unknown>) | undefined;
 
   constructor(simulation: Simulation, first: Wire) {
     this.#simulation = simulation;
     this.#first = first;
   }
 
-  /** A statement that was left has not ended yet. */
+  /** A statement that was left, or a suspended command, has not ended yet. */
   get isBusy(): boolean {
-    return this.#left !== undefined;
+    return this.#left !== undefined || this.#resume !== undefined;
   }
 
   /**
@@ -41,14 +43,39 @@ export class Clients {
     return { ...this.#first, ask };
   }
 
-  /** Lets time pass until the statement that was left has ended. After a reset it would never be answered. */
+  /** Does the work of a command. If any thread is held while it waits, it is suspended until `settle`, and this gives nothing. */
+  async suspendable<T>(work: () => Promise<T>): Promise<T | undefined> {
+    const simulation = this.#simulation;
+    if (this.spare === undefined || this.isBusy || simulation.notices.isHolding) return work();
+    const suspended = new Promise<{ resume(): void }>((tell) => {
+      simulation.suspend = () => new Promise((resume) => tell({ resume }));
+    });
+    const ended = work().then((result) => ({ result }));
+    const first = await Promise.race([ended, suspended]).finally(() => {
+      simulation.suspend = undefined;
+    });
+    if ('result' in first) return first.result;
+    simulation.notices.hasSuspendedCommand = true;
+    this.#resume = () => {
+      [this.#resume, simulation.notices.hasSuspendedCommand] = [undefined, false];
+      first.resume();
+      return ended;
+    };
+    return undefined;
+  }
+
+  /** Lets time pass until what was left or suspended has ended. After a reset it would never be answered. */
   async settle(): Promise<void> {
+    await this.#resume?.();
     if (this.#left !== undefined) await this.#simulation.until(this.#left);
   }
 
   async #await(ended: Promise<unknown>, needsDaemons: boolean): Promise<void> {
-    const { notices } = this.#simulation;
-    const held = this.spare === undefined || this.isBusy ? [] : [notices.statementHeld().then(() => true)];
+    const { notices, suspend } = this.#simulation;
+    const held =
+      this.spare === undefined || this.isBusy || suspend !== undefined
+        ? []
+        : [notices.statementHeld().then(() => true)];
     if (!(await this.#simulation.until(Promise.race([ended.then(() => false), ...held]), needsDaemons))) return;
     notices.hasLeftStatement = true;
     this.#left = ended.then(() => {

@@ -17,6 +17,8 @@ export class Notices {
   hasHung = false;
   /** A command was broken off at a statement that was held, so nobody knows what the views should have. */
   hasLeftStatement = false;
+  /** A command waits to go on after a pause. */
+  hasSuspendedCommand = false;
   #onStatementHeld = (): void => {};
   /** How many locks the thread has that a pause holds; undefined while it holds none. */
   #heldLocks: number | undefined;
@@ -33,7 +35,7 @@ export class Notices {
 
   /** The views must not be read. One that waited for the lock of a held thread would sit out the pause. */
   get blocksViews(): boolean {
-    return this.hasHung || this.hasLeftStatement || (this.#heldLocks ?? 0) > 0;
+    return this.hasHung || this.hasLeftStatement || this.hasSuspendedCommand || (this.#heldLocks ?? 0) > 0;
   }
 
   /** Resolves when a pause next holds the thread of a statement, unless this is called again before. */

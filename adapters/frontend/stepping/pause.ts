@@ -6,11 +6,14 @@ import type { Simulation } from './simulation.ts';
 export async function carryOutPause(pause: Pause, simulation: Simulation): Promise<Outcome> {
   const { method, before = '', lock = '', holding = '', seconds, skip = 0, times = 1, wait = 0 } = pause;
   const { clock, notices } = simulation;
-  if ((before === '') === (lock === '') || (lock === '' && holding !== ''))
-    return { kind: 'refused', message: 'a pause needs either "before", or "lock" with or without "holding"' };
+  if ((before === '') === (lock === '') || (lock === '' && (holding !== '' || pause.edge !== undefined)))
+    return {
+      kind: 'refused',
+      message: 'a pause needs either "before", or "lock" with or without "holding" and "edge"',
+    };
   const lacking = await simulation.order(
     'pause',
-    [method, before, lock, holding, 1000 * seconds, skip, times].join('\n'),
+    [method, before, lock, holding, 1000 * seconds, skip, times, pause.edge, pause.meanwhile].join('\n'),
   );
   // As any wait, it ends at a whole second.
   const endMs = 1000 * (Math.floor(clock.nowMs / 1000) + wait);

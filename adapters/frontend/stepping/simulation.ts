@@ -17,6 +17,8 @@ export class Simulation {
   readonly notices = new Notices();
   /** How many turns the frontend has had. */
   turns = 0;
+  /** Called once a thread is held while a client waits. That client steps nothing until this resolves, so others can. */
+  suspend: (() => Promise<void>) | undefined;
   readonly #line: Line;
   readonly #outbox: Frame[] = [];
   /** What takes the answer to each request, by its id. */
@@ -95,6 +97,10 @@ export class Simulation {
       // Backends wait for nothing but promises, timers and replies, so after this they are all quiet.
       await new Promise((resolve) => setImmediate(resolve));
       if (this.#outbox.length === 0 && clock.nowMs >= endMs()) return;
+      if (isClientWaiting && this.suspend !== undefined && this.notices.isHolding) {
+        await this.suspend();
+        continue;
+      }
       const turn = await this.#line.turn(this.#outbox.splice(0), Math.min(endMs(), clock.nextMs), isClientWaiting);
       // No backend may work while an answer is on its way, or real time would decide whether a call or a timer is first.
       await Promise.all(turn.frames.map(({ kind, id }) => kind === 'reply' && this.#arrivals.get(id)));

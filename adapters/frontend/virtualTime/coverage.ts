@@ -1,5 +1,6 @@
 import type { AsyncSession, Code } from '../../adapter.ts';
 import { Listing } from '../stepping/listing.ts';
+import { recordTrails } from '../stepping/trails.ts';
 import type { Instance } from './instance.ts';
 import type { Pool } from './pool.ts';
 
@@ -43,6 +44,7 @@ export class Coverage {
     return {
       ...session,
       apply: (command, choices) => session.apply(command, choices).finally(() => ends.push(simulation.turns)),
+      recordTrails: (methods) => recordTrails(simulation, methods, ends),
       hits: async () => (await this.#listedBy(instance)).hitsIn(simulation, ends, await instance.otherHits()),
     };
   }

@@ -6,7 +6,7 @@ import { brokenBy, harmIn, hasNewSwitch } from '../recovery/harm.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import type { Build } from '../traces/build.ts';
 import { type Divergence, differsOnlyInWords, divergenceOf, isPaused } from '../traces/divergence.ts';
-import { holdingEach } from '../traces/otherPauses.ts';
+import { otherHolds } from '../traces/otherPauses.ts';
 import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, lastWait } from '../traces/waits.ts';
@@ -187,8 +187,9 @@ export class LiveExaminer implements Examiner {
     const [pair, scenario] = [this.#pair, this.#pair.settled(given)];
     if (!pair.isStepped) return true;
     if (!pair.base.hasSchedulesFor(scenario)) return false;
-    if (isPaused(scenario) && isAmong((await pair[opposite[side]].judge(holdingEach(scenario))).broken, promise))
-      return false;
+    const other = pair[opposite[side]];
+    for (const held of await otherHolds(scenario, [], {}, pair[side], other))
+      if (isAmong((await other.judge(held)).broken, promise)) return false;
     const suspected = { side, scenario, promises: [promise] };
     return (await recurring(pair, suspected, schedulesFor(0, schedules.last), schedules.last / 2 + 1)).length > 0;
   }

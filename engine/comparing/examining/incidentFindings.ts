@@ -1,5 +1,6 @@
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { failureOf, type StepIncident } from '../../running/checker/incidents.ts';
+import { isPaused } from '../traces/divergence.ts';
 import { type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import { covers, incidentKey, shownOnlyBy } from './counterparts.ts';
 import type { Examiner, Run } from './examiner.ts';
@@ -55,6 +56,8 @@ export class IncidentFindings {
       for (const each of run[side].incidents)
         if (!this.#shown[side].has(incidentKey(each))) this.#shown[side].set(incidentKey(each), each);
     await this.#follow(run, 'target');
+    // A race that the target has lost has fixed nothing.
+    if (isPaused(run.scenario) && shownOnlyBy('target', run.scenario, run).some((each) => this.#isTold(each))) return;
     await this.#follow(run, 'base');
   }
 

@@ -18,6 +18,9 @@ import { type Budget, shrunk } from './shrink.ts';
 /** How many other schedules are tried before shrinking, after it, and after it under a pause. */
 const schedules = { first: 2, last: 20, paused: 7 };
 
+/** So many other pauses are tried before shrinking. */
+const EARLY_HOLDS = 5;
+
 /** If both builds have a bug, less than one in a hundred examinations sees it so often on one of them and never on the other. */
 export const RECURRENCES = 7;
 
@@ -44,7 +47,7 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   if (best === undefined) return undefined;
   const { scenario, incident, traces } = best;
   const chances = await otherChances(pair, best);
-  if (chances.some((trace) => isSharedBy(trace, best))) return undefined;
+  if (chances === undefined) return undefined;
   const times = await recurrences(pair, best, isPaused(scenario) ? schedules.paused : schedules.last);
   if (times === undefined) return undefined;
   // A race needs its schedule. Anything else that seldom recurs may follow from a free choice at which the builds have parted.
@@ -70,6 +73,7 @@ async function shortest(pair: Pair, budget: Budget, given: Suspicion): Promise<S
   const met = await show(cutAfter(given.scenario, given.incident.index));
   if (met === undefined || budget.executions === 0) return met;
   if ((await recurrences(pair, met, schedules.first)) === undefined) return undefined;
+  if (isPaused(met.scenario) && (await otherChances(pair, met, EARLY_HOLDS)) === undefined) return undefined;
   return show((await shrunk(met, show, budget)).scenario);
 }
 
@@ -103,15 +107,40 @@ async function recurrences(pair: Pair, suspicion: Suspicion, most: number): Prom
   return times;
 }
 
-/** What the other build does with a little more time, and with pauses that may suit it better. */
-async function otherChances(pair: Pair, { side, incident, scenario, traces }: Suspicion): Promise<readonly Trace[]> {
-  const other = pair[opposite[side]];
-  const patient = pair.settled(scenario);
-  const refused = refusedPauses(traces[opposite[side]]);
+/**
+ * What the other build does with a little more time, and with so many pauses that may suit it better. Undefined if it shows the same.
+ * Another pause can lead both builds into another race, so the suspected build runs each in which the other fails similarly.
+ */
+async function otherChances(pair: Pair, suspicion: Suspicion, most?: number): Promise<readonly Trace[] | undefined> {
+  const { side, incident, scenario, traces } = suspicion;
+  const [other, patient] = [pair[opposite[side]], pair.settled(scenario)];
+  const holds = await otherHolds(patient, refusedPauses(traces[opposite[side]]), incident, pair[side], other);
   const chances: Trace[] = [];
-  for (const each of [patient, ...(await otherHolds(patient, refused, incident, pair[side], other))])
-    chances.push(await other.inspect(each));
-  return chances;
+  const [own, others] = [[...traces[side].incidents], new Array<StepIncident>()];
+  const elsewhere = new Set<string>();
+  for (const each of [patient, ...holds.slice(0, most)]) {
+    const trace = await other.inspect(each);
+    chances.push(trace);
+    if (!hasCounterpart(incident, own, trace.incidents)) continue;
+    const beside = each === patient ? [] : (await pair[side].inspect(each)).incidents;
+    const [alike = [], ownAlike = []] = [trace.incidents, beside].map((all) => all.filter((one) => covers(one, incident)));
+    if (ownAlike.some((one) => siteOf(one) === siteOf(incident))) return undefined;
+    if (ownAlike.length > 0 && !isNumbered(each)) for (const one of alike) elsewhere.add(siteOf(one));
+    own.push(...beside);
+    others.push(...trace.incidents);
+  }
+  const left = others.filter((each) => !elsewhere.has(siteOf(each)));
+  return hasCounterpart(incident, own, left) && most === undefined ? undefined : chances;
+}
+
+/** Within one build, the line of an exception tells two bugs of a method apart. */
+function siteOf({ check, kind, stacks }: StepIncident): string {
+  return (check === 'exception' && stacks?.[0]?.frames.find((frame) => frame.startsWith('com.star'))) || kind;
+}
+
+/** A line that is known by its number may be another one in the other build. */
+function isNumbered({ commands }: Scenario): boolean {
+  return commands.some((each) => each.do === 'pause' && each.before?.includes('#') === true);
 }
 
 /** @param beside what the suspected build has done under the same schedule. */

@@ -1,5 +1,6 @@
 import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
+import { withUsersOfFields } from '../../scenarios/pauses/windows.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
@@ -11,11 +12,14 @@ const MOST_FILES = 200;
 export class ChangeCoverage implements Guide {
   readonly changed: readonly ChangedMethod[];
   readonly otherFiles: readonly string[];
+  /** The methods of the target in which a race may be new. */
+  readonly racing: readonly ChangedMethod[];
   readonly #edits: Both<Edits>;
 
   constructor(base: Code, target: Code) {
     this.#edits = { base: new Edits(base, target), target: new Edits(target, base) };
     this.changed = [...this.#edits.target.changed, ...this.#edits.base.changed];
+    this.racing = withUsersOfFields(this.ofTarget, target);
     this.otherFiles = otherChangedFiles(target, base);
   }
 

@@ -3,6 +3,7 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
+import type { Survey } from '../../running/coverage.ts';
 import { type ExecutionOrder, execute, type Schedule } from './execute.ts';
 import { type Trace, traceOf } from './trace.ts';
 
@@ -49,8 +50,13 @@ export class Build {
   }
 
   /** The same as `judge`, and tells what has run of its code if it has probes. */
-  measure(scenario: Scenario, onHits = this.onHits): Promise<Trace> {
-    return this.#trace({ scenario, checked: this.#checked, isMeasured: true }, onHits);
+  measure(scenario: Scenario, onHits = this.onHits, survey?: Survey): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, isMeasured: true, survey }, onHits);
+  }
+
+  /** The same as `judge`, but cheaper: its states cannot be compared. */
+  screen(scenario: Scenario): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, isAlone: true });
   }
 
   /** The same as `judge`, on a fresh process if it is stepped. */
@@ -64,12 +70,12 @@ export class Build {
   }
 
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
-    const { looks, broken, incidents, hits, logged, handover } = await execute(this.adapter, {
+    const { looks, broken, incidents, hits, trails, logged, handover } = await execute(this.adapter, {
       ...order,
       profile: this.profile,
     });
     if (hits !== undefined) onHits?.(hits);
-    return { ...traceOf(looks, broken, incidents), logged, handover, reached: hits && this.#reached(hits) };
+    return { ...traceOf(looks, broken, incidents), trails, logged, handover, reached: hits && this.#reached(hits) };
   }
 
   #reached(hits: Hits): Trace['reached'] {

@@ -6,6 +6,7 @@ import {
   type HandoverOrder,
   type Hits,
   TargetError,
+  type Trail,
 } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
@@ -15,7 +16,7 @@ import { type Property, suites } from '../../../properties/questions/index.ts';
 import { judgedOf } from '../../campaign/jobs.ts';
 import type { StepIncident } from '../../running/checker/incidents.ts';
 import { newJudge } from '../../running/checker/judge.ts';
-import { probed } from '../../running/coverage.ts';
+import { probed, type Survey, surveyed } from '../../running/coverage.ts';
 import { type OnStep, runAsync, runSync } from '../../running/execute.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { isUnfollowedSetting } from '../../scenarios/swarm/settled.ts';
@@ -42,6 +43,9 @@ export interface ExecutionOrder {
   readonly checked: readonly string[];
   readonly schedule?: Schedule | undefined;
   readonly isMeasured?: boolean;
+  /** Its states are compared with no others, so their details are not read. */
+  readonly isAlone?: boolean;
+  readonly survey?: Survey | undefined;
   /** A stepped build runs it on a process that has run nothing before. */
   readonly isFresh?: boolean;
   /** Carried out before the first change of the leader. */
@@ -56,6 +60,7 @@ export interface Execution {
   readonly incidents: readonly StepIncident[];
   /** What has run of the code, if that was asked for and the build has probes. */
   readonly hits?: Hits | undefined;
+  readonly trails?: readonly Trail[];
   /** The exceptions that a fresh process has logged. */
   readonly logged?: readonly string[];
   readonly handover?: Handover | undefined;
@@ -85,11 +90,13 @@ async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execu
     looks.push(...(looks.length === 0 ? [{ seen: before }] : []), { seen, after: { command, outcome } });
     return undefined;
   };
-  const compared = stepsBeforePause(order.scenario);
+  const compared = order.isAlone === true ? -1 : stepsBeforePause(order.scenario);
   const measured: Hits[] = [];
   const handovers: (Handover | undefined)[] = [];
   const details: Details[] = [];
-  const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
+  const trails: Trail[] = [];
+  const recording = surveyed(adapter, order.survey, (all) => trails.push(...all));
+  const used = order.isMeasured === true ? probed(recording, (hits) => measured.push(hits)) : recording;
   const marked = adapter.stepping === undefined ? order.scenario : withMarkedSettings(order.scenario);
   const scenario = schedule === undefined ? marked : withOtherChoices(marked, schedule);
   if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
@@ -105,6 +112,7 @@ async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execu
     broken,
     incidents: judge.incidents,
     hits: measured[0],
+    trails,
     handover: handovers[0],
   };
 }

@@ -3,6 +3,7 @@ import type { Pause } from '../../../model/commands/pause.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Build } from './build.ts';
 import { isPaused } from './divergence.ts';
+import { otherWindows } from './otherWindows.ts';
 import type { Trace } from './trace.ts';
 
 /** So many changed methods, and so many callers in each stack, are tried in the place of one that a build lacks. */
@@ -31,6 +32,9 @@ export async function otherHolds(
   own: Build,
   other: Build,
 ): Promise<readonly Scenario[]> {
+  const onTheWay = (shown.stacks ?? []).flatMap(({ frames }) => frames.flatMap(methodIn));
+  const windows = await otherWindows(scenario, onTheWay, own, other);
+  if (windows.length > 0) return windows;
   if (refused.length === 0) return isPaused(scenario) ? [holdingEach(scenario)] : [];
   return [
     holdingEach(scenario),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Details, Handover, Observation } from '../../../adapters/adapter.ts';
+import type { Details, Handover, Observation, Trail } from '../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { StepIncident } from '../../running/checker/incidents.ts';
 import { Aliases } from '../../running/timeline/aliases.ts';
@@ -24,6 +24,8 @@ export interface Trace {
   readonly incidents: readonly StepIncident[];
   /** As the build gave them; a recording has none. */
   readonly looks: readonly Look[];
+  /** Where its work could be held, if that was asked for. */
+  readonly trails?: readonly Trail[] | undefined;
   /** For each changed line and branch that a measured run has reached, the step that first did. */
   readonly reached?: readonly { readonly method: string; readonly step: number }[] | undefined;
   /** The exceptions that a fresh process has logged. */

@@ -84,7 +84,7 @@ final class Driver {
                 runUntil(ByteBuffer.wrap(payload).getLong(), id == 1);
                 break;
             case CALL:
-                answer("thrift", id, () -> Network.serve(payload));
+                answer("thrift", id, () -> Network.serveBackend(payload));
                 break;
             case ORDER:
                 answer("order", id, () -> bytes(Orders.obey(new String(payload, StandardCharsets.UTF_8))));

@@ -16,6 +16,8 @@ final class Orders {
                 return String.join(", ", Member.missing(Member.Use.VIEWS));
             case "pause":
                 return Pauses.arm(parts[1]);
+            case "recordTrails":
+                return Trails.record(parts[1]);
             case "show":
                 Scheduler.me().isObserver = true;
                 return Views.show(parts[1].split("\n"));
@@ -43,6 +45,8 @@ final class Orders {
                 return ThriftNames.text(argument);
             case "hits":
                 return Coverage.hits();
+            case "trails":
+                return Trails.text(argument);
             case "catalog":
                 return Catalog.text();
             case "blocked":
@@ -149,6 +153,7 @@ final class Orders {
         Baseline.restore(nowMs);
         beginJournal();
         Pauses.forget();
+        Trails.forget();
         LockOrder.forget();
         Notices.forget();
         Coverage.forget();

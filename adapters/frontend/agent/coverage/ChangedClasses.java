@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Gives probes to classes outside the {@link Subjects}, once a comparison knows that they have changed. */
+/** Gives probes to classes outside the {@link Subjects}, once a comparison knows that they have changed, or a pause names them. */
 final class ChangedClasses {
     /** With probes, a longer method could exceed the JVM's limit of 64 KiB. */
     private static final int MOST_INSTRUCTIONS = 6_000;
@@ -41,6 +41,14 @@ final class ChangedClasses {
             }
         }
         return Listing.rowsOf(added);
+    }
+
+    /** Adds the source file of a class that has no probes. Gives whether it has them now. */
+    static boolean giveProbes(String type) throws Exception {
+        if (!Subjects.include(type) && !include(type)) {
+            add(new String[] {type.split("\\$")[0]});
+        }
+        return Subjects.include(type) || include(type);
     }
 
     /** A class and those within it; none unless all can have probes. */

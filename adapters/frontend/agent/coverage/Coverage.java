@@ -71,7 +71,7 @@ public final class Coverage {
     /** Only the living leader counts. A static initialiser runs in whichever scenario comes first. */
     private static void note(int id) {
         if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut() && !Isolation.isEntered()) {
-            IS_HIT[id] = id != watched;
+            IS_HIT[id] = !Trails.atProbe(id) && id != watched;
             FIRST_TURN[id] = FIRST_TURN[id] > 0 ? FIRST_TURN[id] : turn;
             if (id == watched) {
                 Pauses.arrive(Scheduler.running());
@@ -83,8 +83,13 @@ public final class Coverage {
     static void watch(int id) {
         watched = id;
         if (id >= 0) {
-            IS_HIT[id] = false;
+            rearm(id);
         }
+    }
+
+    /** The next hit of this probe takes the slow path again. */
+    static void rearm(int id) {
+        IS_HIT[id] = false;
     }
 
     /** The first probe of a class that is loaded. */

@@ -49,7 +49,7 @@ final class Listing {
         return text.toString();
     }
 
-    /** The rows of classes that get probes later. Their lines name no points, since a replay could not pause there. */
+    /** The rows of classes that get probes later. */
     static String rowsOf(Iterable<String> types) throws IOException {
         StringBuilder text = new StringBuilder();
         Stamp stamp = new Stamp();
@@ -110,7 +110,7 @@ final class Listing {
             appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
             for (SourceLine line : digests.lines) {
                 appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line),
-                        ChangedClasses.include(type) ? "" : points.nameOf(Frames.nameOf(type, method.name), line));
+                        points.nameOf(Frames.nameOf(type, method.name), line));
             }
         }
     }

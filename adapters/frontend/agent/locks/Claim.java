@@ -21,8 +21,8 @@ final class Claim {
     /** Shared by all locks of its sort, such as those of all tablets. */
     final String name;
     final Mode mode;
-    /** The method that it was taken for. It means nothing for a monitor. */
-    final String taker = Scheduler.running().taker;
+    /** The method that it was taken for. */
+    String taker = Scheduler.running().taker;
     /** Gives it back. A monitor has none, since it cannot be leaked. */
     AutoCloseable release;
     /** Its actor has just created the lock and is the first to take it, so it waits for nobody. */

@@ -141,7 +141,7 @@ public final class JdkLocks {
             ArrayList<Claim> held = Scheduler.running().held;
             for (int i = held.size() - 1; i >= 0; i--) {
                 if (held.get(i).release instanceof Unlocking && ((Unlocking) held.get(i).release).lock == lock) {
-                    held.remove(i);
+                    Locks.left(held.remove(i));
                     return;
                 }
             }

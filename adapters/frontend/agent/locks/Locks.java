@@ -30,7 +30,7 @@ final class Locks {
             checkUpgrade(me, claim);
         } else if (!me.isOrder() && !me.isUnwatched) {
             claim.chain = LockOrder.extend(me, claim);
-            Pauses.beforeLock(me, claim);
+            Pauses.atLock(me, claim, Pauses.TAKES);
         }
         claim.outer = me.wanted;
         me.wanted = claim;
@@ -53,14 +53,22 @@ final class Locks {
         Deadlocks.throwIfVictim();
     }
 
-    /** It gives a lock back. It may have taken that before it took turns. */
-    static void release(Object lock, Claim.Mode mode) {
+    /** It gives a lock back. It may have taken that before it took turns, and then there is no claim. */
+    static Claim release(Object lock, Claim.Mode mode) {
         ArrayList<Claim> held = Scheduler.running().held;
         for (int i = held.size() - 1; i >= 0; i--) {
             if (held.get(i).lock == lock && held.get(i).mode == mode) {
-                held.remove(i);
-                return;
+                return held.remove(i);
             }
+        }
+        return null;
+    }
+
+    /** Others can have the lock of this claim now, unless the running actor has taken it twice. */
+    static void left(Claim claim) {
+        Actor me = Scheduler.running();
+        if (claim != null && me.wanted == null && !holds(me, claim.lock)) {
+            Pauses.atLock(me, claim, Pauses.LEAVES);
         }
     }
 

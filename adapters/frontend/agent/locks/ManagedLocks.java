@@ -55,8 +55,21 @@ public final class ManagedLocks {
     public static void releasing(Object manager, long id, Object locker, Object type) {
         Claim first = isWatched() ? FIRST.get(id) : null;
         if (first != null) {
-            Locks.release(first.lock, Claim.Mode.valueOf(type.toString()));
+            Scheduler.running().leaving = Locks.release(first.lock, Claim.Mode.valueOf(type.toString()));
         }
+    }
+
+    /** It ends in any way. */
+    public static void released() {
+        if (isWatched()) {
+            Claim claim = Scheduler.running().leaving;
+            Scheduler.running().leaving = null;
+            Locks.left(claim);
+        }
+    }
+
+    static boolean isManaged(Claim claim) {
+        return claim.name.equals(DATABASE) || claim.name.equals(TABLE);
     }
 
     /** A copy of the catalog has a manager of its own, and the same ids. */

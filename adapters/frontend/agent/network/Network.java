@@ -84,6 +84,16 @@ final class Network {
         return reply;
     }
 
+    static byte[] serveBackend(byte[] request) throws Exception {
+        Scheduler.me().request = request;
+        return serve(request);
+    }
+
+    /** A call comes a second time, as when its connection has broken. The backend takes the answer to the first. */
+    static void repeat(byte[] request) {
+        Scheduler.spawn("thrift", () -> ownReply(request));
+    }
+
     /** The frontend calls itself where a follower would call the leader. */
     private static byte[] ownReply(byte[] request) {
         try {

@@ -70,7 +70,8 @@ final class Hooks {
                 handler(Statements.class, "leave");
         on(ManagedLocks.MANAGER, "lock(J", ManagedLocks.class, "requesting").atExit =
                 handler(ManagedLocks.class, "requested");
-        on(ManagedLocks.MANAGER, "release(J", ManagedLocks.class, "releasing");
+        on(ManagedLocks.MANAGER, "release(J", ManagedLocks.class, "releasing").atExit =
+                handler(ManagedLocks.class, "released");
         hookTwins();
         if (Frontend.HAS_SHARED_DATA) {
             hookSharedData();

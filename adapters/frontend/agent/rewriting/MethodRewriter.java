@@ -151,6 +151,7 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
     /** The monitors inside the lock manager are a part of the locks that it grants. */
     private void enterMonitor() {
         mv.visitLdcInsn(type.startsWith(ManagedLocks.PACKAGE) ? "" : Frames.simpleName(type));
+        mv.visitLdcInsn(Frames.nameOf(type, name));
         call(ENTER);
     }
 

@@ -52,6 +52,10 @@ final class Actor extends Timer {
     String taker = "unknown";
     /** The lock that it is about to get, or waits for. */
     Claim wanted;
+    /** The lock of the lock manager that it is giving back. */
+    Claim leaving;
+    /** The call of a backend that it serves; null if it does anything else. */
+    byte[] request;
 
     Actor(String name, Thread thread) {
         super(name);

@@ -35,13 +35,14 @@ public final class Monitors {
     private Monitors() {}
 
     /** Begins a synchronized block or method of the class with this name. Without one it is not watched. */
-    public static void enter(Object monitor, String site) {
+    public static void enter(Object monitor, String site, String method) {
         if (site.isEmpty() || !Scheduler.isMyTurn()) {
             take(monitor);
             return;
         }
         String name = NAMES.get(monitor instanceof Class ? (Class<?>) monitor : monitor.getClass());
         Claim claim = new Claim(monitor, name.isEmpty() ? site : name, Claim.Mode.WRITE);
+        claim.taker = method;
         Locks.request(claim);
         try {
             take(monitor);
@@ -73,7 +74,7 @@ public final class Monitors {
     public static void exit() {
         Object monitor = leave();
         if (Scheduler.isMyTurn()) {
-            Locks.release(monitor, Claim.Mode.WRITE);
+            Locks.left(Locks.release(monitor, Claim.Mode.WRITE));
         }
     }
 

@@ -1,10 +1,12 @@
 package tabletproof;
 
-import java.io.IOException;
 import java.util.stream.Stream;
 
 /** Holds one actor at a time at a point, as the scheduler of an operating system may. See model/commands/pause.ts. */
 final class Pauses {
+    static final String TAKES = "takes";
+    static final String LEAVES = "leaves";
+
     /** Library code that calls back without holding a monitor. Whoever met a held one of those would stop the JVM. */
     private static final String HARMLESS_CALLERS = "tabletproof\\..*|java\\.lang\\..*|jdk\\..*|org\\.apache\\.thrift\\..*"
             + "|java\\.util\\.(?!concurrent\\.(ConcurrentHash|CopyOnWrite)|Collections\\$Sync|Hashtable|Vector).*";
@@ -18,6 +20,8 @@ final class Pauses {
     private final String call;
     private final String lock;
     private final String holding;
+    private final String edge;
+    private final boolean repeats;
     private final long ms;
     private int skip;
     private int times;
@@ -31,18 +35,20 @@ final class Pauses {
         ms = Long.parseLong(members[4]);
         skip = Integer.parseInt(members[5]);
         times = Integer.parseInt(members[6]);
+        edge = members[7];
+        repeats = members[8].equals("repeat");
     }
 
     /** Takes a pause with one member in each line. Gives what the build lacks of its point, or an empty text. */
-    static String arm(String text) throws IOException, ClassNotFoundException {
-        Pauses pause = new Pauses(text.split("\n"));
+    static String arm(String text) throws Exception {
+        Pauses pause = new Pauses(text.split("\n", -1));
         String lacking = pause.resolve();
         armed = lacking.isEmpty() ? pause : null;
         Coverage.watch(pause.probe);
         return lacking;
     }
 
-    private String resolve() throws IOException, ClassNotFoundException {
+    private String resolve() throws Exception {
         if (!Points.hasMethod(method)) {
             return "the method " + method;
         }
@@ -60,16 +66,26 @@ final class Pauses {
         return held != null;
     }
 
-    static void beforeLock(Actor me, Claim claim) {
-        if (armed != null && armed.lock.equals(claim.name)
+    static void atLock(Actor me, Claim claim, String edge) {
+        Trails.atLock(claim, edge);
+        if (armed != null && armed.lock.equals(claim.name) && armed.isAt(claim, edge)
                 && (armed.holding.isEmpty() || me.held.stream().anyMatch(each -> each.name.equals(armed.holding)))) {
             arrive(me);
         }
     }
 
-    /** The running actor may be at the point. Observers pass, since they differ between the ways to read views. */
+    private boolean isAt(Claim claim, String passed) {
+        return edge.isEmpty() ? passed.equals(TAKES) : passed.equals(edge) && claim.taker.equals(method);
+    }
+
+    /** Observers pass, since they differ between the ways to read views. */
+    static boolean mayHold(Actor actor) {
+        return !actor.isObserver && !actor.isOrder() && Notices.concern(actor);
+    }
+
+    /** The running actor may be at the point. */
     static void arrive(Actor me) {
-        if (armed == null || held != null || me.isObserver || me.isOrder() || !Notices.concern(me)) {
+        if (armed == null || held != null || !mayHold(me)) {
             return;
         }
         StackTraceElement[] stack = Frames.here();
@@ -95,13 +111,19 @@ final class Pauses {
         if (me.isStatement()) {
             Notices.row("statementHeld");
         }
+        if (pause.repeats && me.request != null) {
+            Network.repeat(me.request);
+        }
         me.whenHeld.run();
         // A wait for this moment must end now.
         Notices.flush();
         Scheduler.block(me, pause.ms, Pauses.class.getName());
         held = null;
         Notices.row("released");
-        Unwinding.check();
+        // No code expects an unlock to throw, or the line before one, so a reset ends such an actor at its next wait.
+        if (!pause.lock.isEmpty() && !pause.edge.equals(LEAVES)) {
+            Unwinding.check();
+        }
     }
 
     /** Adds to the latest incident what a pause may have to do with it. */

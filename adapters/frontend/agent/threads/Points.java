@@ -18,11 +18,27 @@ final class Points {
     /** By their simple names. */
     private static final Map<String, List<String>> TYPES = new HashMap<>();
     private static final Map<String, List<ClassNode>> PARSED = new HashMap<>();
+    private static final Map<String, List<Line>> LINES = new HashMap<>();
 
     /** How many lines of each method have made each call so far. */
     private final Map<String, Integer> counts = new HashMap<>();
 
-    /** The name of the next line of a class; empty if it calls nothing but what boxes, logs or joins texts. */
+    /** A line at whose start an actor can be held. */
+    static final class Line {
+        final String method;
+        final String name;
+        final int number;
+        final int probe;
+
+        Line(String method, String name, int number, int probe) {
+            this.method = method;
+            this.name = name;
+            this.number = number;
+            this.probe = probe;
+        }
+    }
+
+    /** The name of the next line of a class; only a number if it calls nothing but what boxes, logs or joins texts. */
     String nameOf(String method, SourceLine line) {
         String call = "";
         for (AbstractInsnNode node : line.instructions) {
@@ -31,7 +47,7 @@ final class Points {
             }
         }
         int nth = counts.merge(method + " " + call, 1, Integer::sum);
-        return nth == 1 || call.isEmpty() ? call : call + "#" + nth;
+        return nth == 1 && !call.isEmpty() ? call : call + "#" + nth;
     }
 
     private static boolean isTelling(String owner) {
@@ -39,22 +55,37 @@ final class Points {
     }
 
     /** The probe at the start of a line; -1 if there is none. */
-    static int probeOf(String method, String call) throws IOException, ClassNotFoundException {
-        for (ClassNode type : classesOf(method)) {
-            Points points = new Points();
-            int nth = 0;
-            for (MethodNode each : Subjects.include(type.name) ? type.methods : List.<MethodNode>of()) {
-                boolean isMeant = Frames.nameOf(type.name, each.name).equals(method);
-                for (SourceLine line : SourceLine.allOf(each)) {
-                    if (isMeant && points.nameOf(method, line).equals(call)) {
-                        Frontend.type(type.name.replace('/', '.'));
-                        return Coverage.firstOf(type.name) + nth;
-                    }
-                    nth += line.probes();
+    static int probeOf(String method, String call) throws Exception {
+        return linesOf(method).stream().filter(line -> line.name.equals(call)).findFirst().map(line -> line.probe).orElse(-1);
+    }
+
+    /** The lines of a method. Its class gets probes if it has none yet. */
+    static List<Line> linesOf(String method) throws Exception {
+        if (!LINES.containsKey(method)) {
+            List<Line> lines = new ArrayList<>();
+            for (ClassNode type : classesOf(method)) {
+                if (ChangedClasses.giveProbes(type.name)) {
+                    addLines(lines, type, method);
                 }
             }
+            LINES.put(method, lines);
         }
-        return -1;
+        return LINES.get(method);
+    }
+
+    private static void addLines(List<Line> lines, ClassNode type, String method) throws ClassNotFoundException {
+        Frontend.type(type.name.replace('/', '.'));
+        Points points = new Points();
+        int probe = Coverage.firstOf(type.name);
+        for (MethodNode each : type.methods) {
+            boolean isMeant = Frames.nameOf(type.name, each.name).equals(method);
+            for (SourceLine line : SourceLine.allOf(each)) {
+                if (isMeant) {
+                    lines.add(new Line(method, points.nameOf(method, line), line.number, probe));
+                }
+                probe += line.probes();
+            }
+        }
     }
 
     static boolean hasMethod(String method) throws IOException {

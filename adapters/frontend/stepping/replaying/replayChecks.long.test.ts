@@ -113,7 +113,7 @@ test('a replay that waits neither passes nor fails, and leaves the leader alone'
 test('a leader that is held between a change and its entry is not compared until it goes on', async () => {
   const toy = await bench.start('Catalog');
   const { say } = await scenarioOn(toy);
-  expect(await toy.order('pause', ['Catalog.execute', '', 'BDBJEJournal', '', 500, 0, 1].join('\n'))).toBe('');
+  expect(await toy.order('pause', ['Catalog.execute', '', 'BDBJEJournal', '', 500, 0, 1, '', ''].join('\n'))).toBe('');
   expect(await say('set t1 1')).toEqual({ checked: [], incidents: [] });
   expect(await say('show')).toEqual({ checked: ['follower'], incidents: [] });
 });

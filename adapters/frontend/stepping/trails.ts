@@ -1,0 +1,34 @@
+import type { Passage, Trail } from '../../adapter.ts';
+import type { Simulation } from './simulation.ts';
+
+/**
+ * Has `Trails.java` record the work that passes these methods.
+ * @param ends the last turn of the setup, and then of each step, by the time that the trails are read
+ * @returns what reads them
+ */
+export async function recordTrails(
+  simulation: Simulation,
+  methods: readonly string[],
+  ends: readonly number[],
+): Promise<() => Promise<readonly Trail[]>> {
+  await simulation.order('recordTrails', methods.join('\n'));
+  return async () => {
+    const trails: { isCall: boolean; passages: Passage[] }[] = [];
+    for (const row of (await simulation.order('trails', ends.join(' '))).match(/.+/g) ?? []) {
+      const cells = row.split('\t');
+      if (cells[0] === 'trail') trails.push({ isCall: cells[1] === 'true', passages: [] });
+      else trails.at(-1)?.passages.push(passageIn(cells));
+    }
+    return trails;
+  };
+}
+
+function passageIn([method = '', edge, name = '', line, step, skip, isGuarded]: readonly string[]): Passage {
+  return {
+    point: edge === 'takes' || edge === 'leaves' ? { method, lock: name, edge } : { method, before: name },
+    line: Number(line),
+    step: Number(step),
+    skip: Number(skip),
+    isGuarded: isGuarded === 'true',
+  };
+}

@@ -1,0 +1,104 @@
+import type { Hits } from '../../../adapters/adapter.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { failureOf } from '../../running/checker/incidents.ts';
+import { findingKey } from '../../running/findings.ts';
+import { isOver } from '../../running/pacing/timeLimit.ts';
+import { effortOf, Races } from '../../scenarios/pauses/races.ts';
+import { focusOn } from '../../scenarios/pauses/windows.ts';
+import { type Random, shuffled } from '../../scenarios/random.ts';
+import { seededFor } from '../../scenarios/seeded.ts';
+import { isPaused, stepsBeforePause } from '../traces/divergence.ts';
+import type { Pair } from '../traces/pair.ts';
+import type { Trace } from '../traces/trace.ts';
+import type { Both, Side } from '../types.ts';
+import type { ChangeCoverage } from './changeCoverage.ts';
+import type { Drawn } from './draw.ts';
+
+/** What a finding calls the source of a race. */
+export const RACE_SOURCE = 'edit-pause';
+
+/** Races get so many times the effort of the other scenarios. Those run on two builds, and read more. */
+const SHARE = 2;
+/** The effort that is saved up while no run reaches the change. */
+const MOST_SAVED = 2_000;
+/** The work of so many changed methods is recorded in one run. */
+const MOST_METHODS = 60;
+/** One in so many races runs on both builds whatever the target shows, since only the base can show what was fixed. */
+const ON_BOTH = 8;
+/** No failure is examined more often. */
+const MOST_SUSPICIONS = 6;
+
+/** Sets a second actor against the changed code. Most races end well, so the base runs those in which the target fails. */
+export class RaceSearch {
+  /** How many were tried. */
+  count = 0;
+  readonly #pair: Pair;
+  readonly #random: Random;
+  readonly #endMs: number;
+  readonly #onRace: ((words: string) => void) | undefined;
+  readonly #races: Races;
+  /** How often each failure has been handed on. */
+  readonly #suspected = new Map<string, number>();
+  #effort = 0;
+
+  constructor(pair: Pair, seed: number, endMs: number, onRace?: (words: string) => void) {
+    this.#pair = pair;
+    this.#random = seededFor(seed, RACE_SOURCE, 0);
+    this.#endMs = endMs;
+    this.#onRace = onRace;
+    this.#races = new Races(pair.target.adapter);
+  }
+
+  /** Runs a scenario on both builds, and notes where the target could be held near its changed code. */
+  async measure(
+    scenario: Scenario,
+    coverage: Pick<ChangeCoverage, 'racing'> | undefined,
+    onHits: (side: Side, hits: Hits) => void,
+  ): Promise<Both<Trace>> {
+    const { target } = this.#pair;
+    const changed = target.adapter.capabilities.has('pause') && !isPaused(scenario) ? (coverage?.racing ?? []) : [];
+    const focus = focusOn(shuffled(this.#random, changed).slice(0, MOST_METHODS));
+    const traces = await this.#pair.both((build) =>
+      build === target
+        ? build.measure(scenario, (hits) => onHits('target', hits), { methods: [...focus.keys()] })
+        : build.measure(scenario, (hits) => onHits('base', hits)),
+    );
+    this.#races.add(scenario, traces.target.trails ?? [], focus, this.#random);
+    return traces;
+  }
+
+  /** Counts a scenario of the search that both builds have run. */
+  earn(scenario: Scenario): void {
+    this.#effort = Math.min(MOST_SAVED, this.#effort + (isPaused(scenario) ? -1 : SHARE) * effortOf(scenario));
+  }
+
+  /** Tries the races that are due, up to one that both builds must run. */
+  async next(): Promise<Drawn | undefined> {
+    while (this.#effort > 0 && !isOver(this.#endMs)) {
+      const scenario = this.#races.next(this.#random);
+      if (scenario === undefined) return undefined;
+      this.count += 1;
+      this.#effort -= effortOf(scenario);
+      this.#onRace?.(`trying race ${this.count}`);
+      if (this.count % ON_BOTH === 0 || (await this.#isSuspect(scenario)))
+        return { scenario, source: RACE_SOURCE };
+    }
+    return undefined;
+  }
+
+  /** Whether the target fails in a new way, or in one in which the base does not. */
+  async #isSuspect(scenario: Scenario): Promise<boolean> {
+    const own = failuresIn(scenario, await this.#pair.target.screen(scenario));
+    const open = own.filter((key) => (this.#suspected.get(key) ?? 0) < MOST_SUSPICIONS);
+    const isKnown = open.length > 0 && open.every((key) => this.#suspected.has(key));
+    const shared = isKnown ? failuresIn(scenario, await this.#pair.base.screen(scenario)) : [];
+    const left = open.filter((key) => !shared.includes(key));
+    for (const key of left) this.#suspected.set(key, (this.#suspected.get(key) ?? 0) + 1);
+    return left.length > 0;
+  }
+}
+
+function failuresIn(scenario: Scenario, { incidents, broken }: Trace): readonly string[] {
+  const harmful = incidents.filter(({ check, isHarmless }) => check !== 'cycle' && isHarmless !== true).map(failureOf);
+  return [...new Set([...harmful, ...broken].filter(({ index }) => index >= stepsBeforePause(scenario)).map(findingKey))];
+}
