@@ -4,7 +4,7 @@ import type { Capability } from './contract/capabilities.ts';
 import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
 import type { Details } from './contract/details.ts';
 import type { Handover, HandoverOrder } from './contract/handover.ts';
-import type { Inspection, Trail } from './contract/inspection.ts';
+import type { Inspection, TrailReader } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 import type { Transcript } from './contract/transcript.ts';
@@ -64,7 +64,7 @@ export interface AsyncSession {
   /** What has run of the target's code, where `Stepping.code` lists that. Asked after the last command. */
   hits?(): Promise<Hits | undefined>;
   /** Records from now on where the work that passes these methods could be held. Gives what reads that after the last command. */
-  recordTrails?(methods: readonly string[]): Promise<() => Promise<readonly Trail[]>>;
+  recordTrails?(methods: readonly string[]): Promise<TrailReader>;
   close(): Promise<void>;
 }
 

@@ -49,6 +49,9 @@ export interface Trail {
   readonly passages: readonly Passage[];
 }
 
+/** Gives the trails of a run. Of those with the same points it gives only the first, unless it is to keep repeats. */
+export type TrailReader = (keepsRepeats?: boolean) => Promise<readonly Trail[]>;
+
 /** Something that a check has found. Its texts are untrusted. */
 export interface Incident {
   readonly check: Check;

@@ -88,7 +88,7 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     options.runs,
     sample && ((draw) => sample.choose(draw)),
   );
-  const pausing = new Pausing(options.adapter, options.seed);
+  const pausing = new Pausing(options);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
     const drawn = chooser.scenarioOf(run);

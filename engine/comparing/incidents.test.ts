@@ -86,6 +86,43 @@ describe('under a pause', () => {
   });
 });
 
+describe('against a second actor', () => {
+  const pointAt = (lock: string) => ({ method: 'Store.add', lock, edge: 'takes' }) as const;
+  const inLine = (line: number): Incident => ({
+    ...nullPointer,
+    stacks: [{ title: '', frames: [`com.starrocks.Store.add(Store.java:${line})`] }],
+  });
+  type ByLock = Readonly<Record<string, readonly Incident[]>>;
+
+  /** A build whose second step takes these locks, and shows these incidents when it is held before one. */
+  function taking(locks: ByLock): Adapter {
+    const adapter = inspectedAdapter(
+      ({ earlier }) => earlier.flatMap((each) => (each.do === 'pause' && locks[each.lock ?? '']) || []),
+      ({ command }) => (command.do === 'pause' ? { kind: 'done' } : undefined),
+    );
+    const passages = Object.keys(locks).map((lock) => ({
+      point: pointAt(lock),
+      step: 2,
+      skip: 0,
+      line: 0,
+      isGuarded: false,
+    }));
+    const recordTrails = async () => async () => [{ isCall: false, passages }];
+    return { ...adapter, open: async (topology) => ({ ...(await adapter.open(topology)), recordTrails }) };
+  }
+
+  test.each<[string, ByLock, ByLock, string[]]>([
+    ['an old race at a new lock is not new', { table: [inLine(5)] }, { table: [inLine(7)] }, []],
+    ['nor is one at a lock that has replaced another', { table: [inLine(5)] }, {}, []],
+    ['one that the base shows at no lock is', { table: [] }, { table: [] }, ['violation']],
+    ['an old race in another line hides none', { table: [inLine(2)] }, { table: [inLine(3)] }, ['violation']],
+    ['nor does one in another method', { table: [renamed] }, { table: [renamed] }, ['violation']],
+  ])('%s', async (_, base, target, expected) => {
+    const race: Command[] = [{ do: 'pause', ...pointAt('database'), seconds: 1, meanwhile: 'proceed' }, heal];
+    expect(await severities(taking(base), taking({ ...target, database: [inLine(7)] }), race)).toEqual(expected);
+  });
+});
+
 describe.each(['running', 'recorded'])('against a %s base', (how) => {
   async function compare(ofBase: Reporting, ofTarget: Reporting) {
     const [options, adapter] = [{ suites: ['replication'], runs: 2, length: 12 } as const, inspectedAdapter(ofBase)];

@@ -1,4 +1,4 @@
-import type { Adapter, AsyncSession, Code, Hits, Trail } from '../../adapters/adapter.ts';
+import type { Adapter, AsyncSession, Code, Hits, Trail, TrailReader } from '../../adapters/adapter.ts';
 
 /** The same target, which tells what each scenario has hit if it has probes. */
 export function probed(adapter: Adapter, onHits: (hits: Hits, code: Code) => void): Adapter {
@@ -24,6 +24,7 @@ export interface Survey {
   readonly methods: readonly string[];
   /** The index of the first command that counts; 0 when absent. */
   readonly from?: number;
+  readonly keepsRepeats?: boolean;
 }
 
 /** The same target, which tells where that work could be held if it can be. */
@@ -34,7 +35,7 @@ export function surveyed(
 ): Adapter {
   if (adapter.mode === 'sync' || survey === undefined || survey.methods.length === 0) return adapter;
   const telling = (session: AsyncSession): AsyncSession => {
-    let read: (() => Promise<readonly Trail[]>) | undefined;
+    let read: TrailReader | undefined;
     let applied = 0;
     return {
       ...session,
@@ -46,7 +47,7 @@ export function surveyed(
       observe: () => session.observe(),
       close: () => session.close(),
       confirm: async (findings) => {
-        onTrails((await read?.()) ?? []);
+        onTrails((await read?.(survey.keepsRepeats)) ?? []);
         await session.confirm?.(findings);
       },
     };

@@ -1,4 +1,4 @@
-import type { Passage, Trail } from '../../adapter.ts';
+import type { Passage, TrailReader } from '../../adapter.ts';
 import type { Simulation } from './simulation.ts';
 
 /**
@@ -10,11 +10,11 @@ export async function recordTrails(
   simulation: Simulation,
   methods: readonly string[],
   ends: readonly number[],
-): Promise<() => Promise<readonly Trail[]>> {
+): Promise<TrailReader> {
   await simulation.order('recordTrails', methods.join('\n'));
-  return async () => {
+  return async (keepsRepeats = false) => {
     const trails: { isCall: boolean; passages: Passage[] }[] = [];
-    for (const row of (await simulation.order('trails', ends.join(' '))).match(/.+/g) ?? []) {
+    for (const row of (await simulation.order('trails', `${keepsRepeats}\n${ends.join(' ')}`)).match(/.+/g) ?? []) {
       const cells = row.split('\t');
       if (cells[0] === 'trail') trails.push({ isCall: cells[1] === 'true', passages: [] });
       else trails.at(-1)?.passages.push(passageIn(cells));

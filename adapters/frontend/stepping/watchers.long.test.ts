@@ -5,6 +5,7 @@ import { blockedThreads } from '../virtualTime/blockage.ts';
 import { Listing } from './listing.ts';
 import { carryOutPause } from './pause.ts';
 import type { Simulation } from './simulation.ts';
+import { recordTrails } from './trails.ts';
 
 const { start } = toyBench(['Tangle', 'Daemon', 'LockManager', 'Mover']);
 
@@ -148,6 +149,25 @@ test('a pause waits only until its thread is held, and a reset lets that go', as
   expect([toy.clock.nowMs - START_MS, toy.notices.blocksViews]).toEqual([2_000, true]);
   expect(await watch(toy, ['gate bin'])).toMatchObject({ kinds: [], done: 1 });
   expect(toy.notices.isHolding).toBe(false);
+});
+
+test('a trail has each kind of lock as it is taken and left, and a pause holds a thread there', async () => {
+  const [toy, wish] = [await start('Tangle'), 'bin gate WRITE'];
+  await play(toy, [wish], 0);
+  const read = await recordTrails(toy, ['Tangle.carryOut'], [0, Number.MAX_SAFE_INTEGER]);
+  await toy.advanceTo(START_MS + 5_000);
+  const points = (await read()).flatMap(({ passages }) => passages.flatMap(({ point }) => (point.edge ? point : [])));
+  expect(points.map(({ edge, lock }) => `${edge} ${lock}`)).toEqual([
+    ...['takes Tangle$Bin', 'takes Tangle.GATE', 'takes database'],
+    ...['leaves database', 'leaves Tangle.GATE', 'leaves Tangle$Bin'],
+  ]);
+  const hasLocks: unknown[] = [];
+  for (const point of points) {
+    await play(toy, [wish], 0);
+    await carryOutPause({ do: 'pause', ...point, seconds: 5, wait: 4 }, toy);
+    hasLocks.push(toy.notices.isHolding ? toy.notices.blocksViews : 'not held');
+  }
+  expect(hasLocks).toEqual([false, true, true, true, true, false]);
 });
 
 test('a point that the build lacks is refused by name', async () => {

@@ -7,6 +7,7 @@ import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import { aspectOf } from '../traces/differences.ts';
 import { isPaused } from '../traces/divergence.ts';
 import { otherHolds, refusedPauses } from '../traces/otherPauses.ts';
+import { raceIn, withoutRace } from '../traces/otherWindows.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
@@ -48,10 +49,11 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   const { scenario, incident, traces } = best;
   const chances = await otherChances(pair, best);
   if (chances === undefined) return undefined;
-  const times = await recurrences(pair, best, isPaused(scenario) ? schedules.paused : schedules.last);
+  const isRace = isPaused(scenario) && (raceIn(scenario) < 0 || !(await pair.diverge(withoutRace(scenario), [])));
+  const times = await recurrences(pair, best, isRace ? schedules.paused : schedules.last);
   if (times === undefined) return undefined;
   // A race needs its schedule. Anything else that seldom recurs may follow from a free choice at which the builds have parted.
-  const isFair = isPaused(scenario) || stepsAlike(scenario, traces) >= incident.index;
+  const isFair = isRace || stepsAlike(scenario, traces) >= incident.index;
   if (times < RECURRENCES && (incident.isHarmless === true || !isFair)) return undefined;
   const isUnmatched = chances.every((trace) => refusedPauses(trace).length > 0);
   if (isUnmatched && best.side === 'base') return undefined;
@@ -116,14 +118,16 @@ async function otherChances(pair: Pair, suspicion: Suspicion, most?: number): Pr
   const [other, patient] = [pair[opposite[side]], pair.settled(scenario)];
   const holds = await otherHolds(patient, refusedPauses(traces[opposite[side]]), incident, pair[side], other);
   const chances: Trace[] = [];
-  const [own, others] = [[...traces[side].incidents], new Array<StepIncident>()];
+  const [own, others] = [[...traces[side].incidents], [] as StepIncident[]];
   const elsewhere = new Set<string>();
   for (const each of [patient, ...holds.slice(0, most)]) {
     const trace = await other.inspect(each);
     chances.push(trace);
     if (!hasCounterpart(incident, own, trace.incidents)) continue;
     const beside = each === patient ? [] : (await pair[side].inspect(each)).incidents;
-    const [alike = [], ownAlike = []] = [trace.incidents, beside].map((all) => all.filter((one) => covers(one, incident)));
+    const [alike = [], ownAlike = []] = [trace.incidents, beside].map((all) =>
+      all.filter((one) => covers(one, incident)),
+    );
     if (ownAlike.some((one) => siteOf(one) === siteOf(incident))) return undefined;
     if (ownAlike.length > 0 && !isNumbered(each)) for (const one of alike) elsewhere.add(siteOf(one));
     own.push(...beside);

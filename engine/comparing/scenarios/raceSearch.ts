@@ -1,12 +1,14 @@
-import type { Hits } from '../../../adapters/adapter.ts';
+import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { failureOf } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
+import { requestScenarios } from '../../scenarios/pauses/firstActor.ts';
 import { effortOf, Races } from '../../scenarios/pauses/races.ts';
-import { focusOn } from '../../scenarios/pauses/windows.ts';
+import { type Focus, focusOn } from '../../scenarios/pauses/windows.ts';
 import { type Random, shuffled } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
+import { stepsAlike } from '../examining/counterparts.ts';
 import { isPaused, stepsBeforePause } from '../traces/divergence.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
@@ -18,20 +20,20 @@ import type { Drawn } from './draw.ts';
 export const RACE_SOURCE = 'edit-pause';
 
 /** Races get so many times the effort of the other scenarios. Those run on two builds, and read more. */
-const SHARE = 2;
+const shares = { first: 3.5, later: 1 };
+const LIKELY_RACES = 200;
 /** The effort that is saved up while no run reaches the change. */
 const MOST_SAVED = 2_000;
 /** The work of so many changed methods is recorded in one run. */
 const MOST_METHODS = 60;
 /** One in so many races runs on both builds whatever the target shows, since only the base can show what was fixed. */
 const ON_BOTH = 8;
+const REQUESTS_AT_ONCE = 4;
 /** No failure is examined more often. */
 const MOST_SUSPICIONS = 6;
 
 /** Sets a second actor against the changed code. Most races end well, so the base runs those in which the target fails. */
 export class RaceSearch {
-  /** How many were tried. */
-  count = 0;
   readonly #pair: Pair;
   readonly #random: Random;
   readonly #endMs: number;
@@ -39,7 +41,12 @@ export class RaceSearch {
   readonly #races: Races;
   /** How often each failure has been handed on. */
   readonly #suspected = new Map<string, number>();
+  #changed: readonly ChangedMethod[] = [];
+  /** The scenarios of single requests that are still to be recorded. */
+  #requests: Scenario[] | undefined;
+  #haveParted = false;
   #effort = 0;
+  #count = 0;
 
   constructor(pair: Pair, seed: number, endMs: number, onRace?: (words: string) => void) {
     this.#pair = pair;
@@ -56,34 +63,61 @@ export class RaceSearch {
     onHits: (side: Side, hits: Hits) => void,
   ): Promise<Both<Trace>> {
     const { target } = this.#pair;
-    const changed = target.adapter.capabilities.has('pause') && !isPaused(scenario) ? (coverage?.racing ?? []) : [];
-    const focus = focusOn(shuffled(this.#random, changed).slice(0, MOST_METHODS));
+    this.#changed = target.adapter.capabilities.has('pause') ? (coverage?.racing ?? []) : [];
+    const focus = isPaused(scenario) ? focusOn([]) : this.#drawnFocus();
+    this.#requests ??= this.#requestsLike(scenario);
     const traces = await this.#pair.both((build) =>
       build === target
         ? build.measure(scenario, (hits) => onHits('target', hits), { methods: [...focus.keys()] })
         : build.measure(scenario, (hits) => onHits('base', hits)),
     );
-    this.#races.add(scenario, traces.target.trails ?? [], focus, this.#random);
+    // Builds that have parted would meet different races.
+    const alike = focus.size === 0 ? 0 : stepsAlike(scenario, traces);
+    this.#haveParted = alike < scenario.commands.length;
+    this.#races.add(
+      { ...scenario, commands: scenario.commands.slice(0, alike) },
+      traces.target.trails ?? [],
+      focus,
+      this.#random,
+    );
     return traces;
   }
 
-  /** Counts a scenario of the search that both builds have run. */
+  /** Counts the scenario of the search that was measured last. While the builds differ without a race, the time is for that. */
   earn(scenario: Scenario): void {
-    this.#effort = Math.min(MOST_SAVED, this.#effort + (isPaused(scenario) ? -1 : SHARE) * effortOf(scenario));
+    const share = this.#haveParted ? 0 : shares[this.#count < LIKELY_RACES ? 'first' : 'later'];
+    this.#effort = Math.min(MOST_SAVED, this.#effort + (isPaused(scenario) ? -1 : share) * effortOf(scenario));
   }
 
   /** Tries the races that are due, up to one that both builds must run. */
   async next(): Promise<Drawn | undefined> {
     while (this.#effort > 0 && !isOver(this.#endMs)) {
+      await this.#recordRequests();
       const scenario = this.#races.next(this.#random);
       if (scenario === undefined) return undefined;
-      this.count += 1;
+      this.#count += 1;
       this.#effort -= effortOf(scenario);
-      this.#onRace?.(`trying race ${this.count}`);
-      if (this.count % ON_BOTH === 0 || (await this.#isSuspect(scenario)))
-        return { scenario, source: RACE_SOURCE };
+      this.#onRace?.(`trying race ${this.#count}`);
+      if (this.#count % ON_BOTH === 0 || (await this.#isSuspect(scenario))) return { scenario, source: RACE_SOURCE };
     }
     return undefined;
+  }
+
+  #drawnFocus(): Focus {
+    return focusOn(shuffled(this.#random, this.#changed).slice(0, MOST_METHODS));
+  }
+
+  #requestsLike(scenario: Scenario): Scenario[] {
+    const all = scenario.topology.sharedData === undefined ? requestScenarios(scenario, this.#random) : [];
+    return all.filter(({ commands }) => commands.every((each) => carriesOut(this.#pair.target.adapter, each)));
+  }
+
+  async #recordRequests(): Promise<void> {
+    for (const scenario of this.#requests?.splice(0, REQUESTS_AT_ONCE) ?? []) {
+      const focus = this.#drawnFocus();
+      const { trails = [] } = await this.#pair.target.screen(scenario, { methods: [...focus.keys()] });
+      this.#races.add(scenario, trails, focus, this.#random);
+    }
   }
 
   /** Whether the target fails in a new way, or in one in which the base does not. */
@@ -100,5 +134,7 @@ export class RaceSearch {
 
 function failuresIn(scenario: Scenario, { incidents, broken }: Trace): readonly string[] {
   const harmful = incidents.filter(({ check, isHarmless }) => check !== 'cycle' && isHarmless !== true).map(failureOf);
-  return [...new Set([...harmful, ...broken].filter(({ index }) => index >= stepsBeforePause(scenario)).map(findingKey))];
+  return [
+    ...new Set([...harmful, ...broken].filter(({ index }) => index >= stepsBeforePause(scenario)).map(findingKey)),
+  ];
 }

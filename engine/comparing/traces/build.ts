@@ -55,8 +55,8 @@ export class Build {
   }
 
   /** The same as `judge`, but cheaper: its states cannot be compared. */
-  screen(scenario: Scenario): Promise<Trace> {
-    return this.#trace({ scenario, checked: this.#checked, isAlone: true });
+  screen(scenario: Scenario, survey?: Survey): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, isAlone: true, survey });
   }
 
   /** The same as `judge`, on a fresh process if it is stepped. */

@@ -28,6 +28,8 @@ const MOST_KEPT = 8_000;
 interface Race {
   readonly window: Window;
   readonly move: Move;
+  /** The same for this window and move on any path. */
+  readonly pair: string;
   /** Its last command leads to the window. */
   readonly start: Scenario;
   /** Of two ways to a race the one is kept that is shorter, and in which the held work does more. */
@@ -66,26 +68,27 @@ export class Races {
     if (key === undefined || race === undefined) return undefined;
     this.#open.delete(key);
     for (const [counter] of race.likes) this.#tried.set(counter, (this.#tried.get(counter) ?? 0) + 1);
-    const isLong = isSlow(race) !== (this.#tried.get(key) !== 1 && oneIn(random, 2));
+    const isLong = isSlow(race) !== (this.#tried.get(race.pair) !== 1 && oneIn(random, 3));
     return this.#scenarioOf(race, isLong ? heldSeconds.long : heldSeconds.short);
   }
 
   #offer(window: Window, moves: readonly Move[], start: Scenario): void {
     const merit = (window.weight * window.breadth) / effortOf(start);
-    const event = eventOf(start.commands.at(-1) ?? heal);
+    const path = `${eventOf(start.commands.at(-1) ?? heal)} ${window.breadth}`;
     for (const move of moves) {
       const name = move === byItself ? 'itself' : `${move.verb} ${move.object} ${move.way}`;
       const pair = `${window.key}: ${name}`;
-      const key = `${pair} in ${event}`;
+      const key = `${pair} in ${path}`;
       if (merit <= (this.#open.get(key)?.merit ?? 0)) continue;
       const likes = Object.entries({
         [key]: 1,
-        [pair]: 1.5,
+        [pair]: 0.8,
+        [path]: 0.04,
         [window.key]: 0.05,
-        [name]: 0.1,
+        [name]: 0.06,
         [sortOf(window.point)]: 0.02,
       });
-      this.#open.set(key, { window, move, start, merit, likes });
+      this.#open.set(key, { window, move, pair, start, merit, likes });
     }
   }
 

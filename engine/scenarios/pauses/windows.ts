@@ -14,7 +14,7 @@ export interface Window extends Passage {
   /** Up to 1. */
   readonly weight: number;
   readonly isCall: boolean;
-  /** How many different points its work has passed. A daemon's round with nothing to do passes few. */
+  /** How many different points its work has passed within the focus. That tells its paths apart, and idle work from busy. */
   readonly breadth: number;
 }
 
@@ -27,7 +27,7 @@ const sorts = {
   line: { nearest: 0.7, fade: 0.85 },
 };
 /** Code mostly goes wrong by what has happened before it. And most statements wait for a thread that has a lock of the catalog. */
-const shares = { afterEdit: 0.7, guarded: 0.3 };
+const shares = { afterEdit: 0.7, guarded: 0.3, duplicate: 0.4, foreign: 0.6 };
 const LEAST_WEIGHT = 0.04;
 
 /** The focus on these methods. */
@@ -79,7 +79,26 @@ export function windowsIn({ passages, isCall }: Trail, isEdit: (passage: Passage
     ...fading(keyed.slice(at + 1), share * shares.afterEdit),
   ]);
   const best = new Map(all.sort((one, other) => one.weight - other.weight).map((each) => [each.key, each]));
-  return [...best.values()].map((each) => ({ ...each, isCall, breadth: firsts.size }));
+  const methods = new Set(passages.flatMap(({ line, point }) => (line > 0 ? point.method : [])));
+  const breadth = breadthOf(passages);
+  return [...best.values()].map((each) => ({
+    ...each,
+    weight: each.weight * relevanceOf(each, methods),
+    isCall,
+    breadth,
+  }));
+}
+
+function breadthOf(passages: readonly Passage[]): number {
+  const isLine = ({ line }: Passage): boolean => line > 0;
+  const within = passages.slice(passages.findIndex(isLine), passages.findLastIndex(isLine) + 1);
+  return Math.max(1, new Set(within.map(({ point }) => pointKey(point))).size);
+}
+
+/** A line that locks is the same window as its lock. The small locks of other methods are many, and guard little of this one. */
+function relevanceOf({ point }: Passage, methods: ReadonlySet<string>): number {
+  if (/^Locker\.|[lL]ock(#\d+)?$/.test(point.before ?? '')) return shares.duplicate;
+  return methods.has(point.method) || sortOf(point).endsWith('catalog') ? 1 : shares.foreign;
 }
 
 /** Weighs passages that lead away from an edit. */

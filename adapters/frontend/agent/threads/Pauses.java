@@ -1,5 +1,6 @@
 package tabletproof;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Holds one actor at a time at a point, as the scheduler of an operating system may. See model/commands/pause.ts. */
@@ -89,7 +90,10 @@ final class Pauses {
             return;
         }
         StackTraceElement[] stack = Frames.here();
-        if (Frames.methods(stack).contains(armed.method) && mayWait(stack) && armed.skip-- <= 0) {
+        List<String> methods = Frames.methods(stack);
+        // A lock may be given back after the method that took it has returned.
+        boolean isWithin = armed.edge.isEmpty() ? methods.contains(armed.method) : !methods.isEmpty();
+        if (isWithin && mayWait(stack) && armed.skip-- <= 0) {
             place = stack;
             hold(me, armed);
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 final class Trails {
     private static final int MOST_RECORDED = 300_000;
     private static final int MOST_IN_TRAIL = 3_000;
-    private static final int MOST_TRAILS = 60;
+    private static final int LONGEST_TEXT = 1 << 20;
     private static final ArrayList<Passage> PASSAGES = new ArrayList<>();
     /** By their probes. */
     private static final Map<Integer, Points.Line> LINES = new HashMap<>();
@@ -71,15 +71,20 @@ final class Trails {
         return isRecording && PASSAGES.size() < MOST_RECORDED && Pauses.mayHold(Scheduler.running());
     }
 
-    /** The trails that pass one of the lines, each set of points once. Takes the last turn of the setup and of each step. */
-    static String text(String ends) {
+    /**
+     * The trails that pass one of the lines. The first line of the argument says whether a set of points may come more than
+     * once. The second has the last turn of the setup and of each step.
+     */
+    static String text(String argument) {
+        String ends = argument.split("\n")[1];
+        boolean keepsRepeats = argument.startsWith("true");
         StringBuilder text = new StringBuilder();
         Set<Set<List<String>>> told = new HashSet<>();
         for (List<Passage> trail : byWork(ends.split(" "))) {
-            if (told.size() < MOST_TRAILS && trail.stream().anyMatch(each -> each.line > 0)) {
+            if (text.length() < LONGEST_TEXT * (keepsRepeats ? 4 : 1) && trail.stream().anyMatch(each -> each.line > 0)) {
                 Set<List<String>> points = new HashSet<>();
                 trail.forEach(each -> points.add(each.point));
-                if (told.add(points)) {
+                if (keepsRepeats || told.add(points)) {
                     append(text, trail);
                 }
             }
