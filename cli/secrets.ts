@@ -73,8 +73,9 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
   };
 }
 
-function baselineWithout({ target, oldBugs }: NonNullable<CampaignResult['baseline']>, redact: Redact) {
+function baselineWithout({ verdict, target, oldBugs }: NonNullable<CampaignResult['baseline']>, redact: Redact) {
   return {
+    ...(verdict && { verdict }),
     target: redact(target),
     ...(oldBugs && { oldBugs: oldBugs.map((bug) => ({ ...bug, ...harmWithout(bug, redact) })) }),
   };

@@ -140,4 +140,4 @@ export type {
   Tally,
 } from './verdict/types.ts';
 export { oldBugStatuses } from './verdict/types.ts';
-export { isUnfinished, overallVerdict, situationsLacking } from './verdict/verdict.ts';
+export { gateVerdict, isUnfinished, overallVerdict, situationsLacking, verdictsOf } from './verdict/verdict.ts';

@@ -1,5 +1,5 @@
 import type { CampaignOptions, CampaignResult, Counterexample, PropertyResult } from '../engine/index.ts';
-import { listedOf } from '../engine/index.ts';
+import { listedOf, verdictsOf } from '../engine/index.ts';
 import type { Property } from '../properties/questions/index.ts';
 
 /** How far a campaign has come. */
@@ -18,7 +18,10 @@ export interface Standing {
 export function interimResult(options: CampaignOptions, standing: Standing): CampaignResult {
   const { runs, commands, counterexamples } = standing;
   return {
-    verdict: counterexamples.length > 0 ? 'violates' : 'unknown',
+    ...verdictsOf(
+      counterexamples.length > 0 ? 'violates' : 'unknown',
+      options.baseline && { target: options.baseline.target },
+    ),
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
@@ -26,7 +29,6 @@ export function interimResult(options: CampaignOptions, standing: Standing): Cam
     commands,
     properties: listedOf(options, counterexamples).map((property) => interimProperty(property, counterexamples)),
     counterexamples,
-    ...(options.baseline && { baseline: { target: options.baseline.target } }),
   };
 }
 

@@ -1,8 +1,7 @@
 import { type Capability, commandKinds } from '../adapters/adapter.ts';
 import { commandsOf } from '../adapters/starrocks/live/hooks/fault.ts';
 import { hookedFaults } from '../adapters/starrocks/live/hooks/faultHooks.ts';
-import type { CampaignResult } from '../engine/index.ts';
-import { type PropertyResult, subjectResults } from '../engine/index.ts';
+import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../engine/index.ts';
 import type { Lack } from '../properties/prerequisites.ts';
 import { type RowKind, rowDefinitions, rowKinds } from '../properties/rowKinds.ts';
 import { subjectDefinitions } from '../properties/subjects.ts';
@@ -26,7 +25,8 @@ export function lackOf(properties: readonly PropertyResult[]): Lack {
 
 /** What to change when the certificate is withheld although nothing has failed, and what more of a subject could be checked. */
 export function remediesOf(result: CampaignResult): readonly string[] {
-  const { verdict, properties, target } = result;
+  const { properties, target } = result;
+  const verdict = gateVerdict(result);
   if (verdict === 'conforms' && properties.some(({ isMain }) => isMain)) return additionsFor(properties);
   if (verdict !== 'unknown') return [];
   const open = properties.filter(({ level, tolerated }) => level === 'must' && tolerated !== true);

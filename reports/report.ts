@@ -15,11 +15,6 @@ import { type ReportedSubject, reportedSubject, type ToleratedFailure, tolerated
 /** Longest message of a target that is kept, in UTF-16 units. */
 const MESSAGE_LENGTH = 20_000;
 
-const baselineVerdicts = { conforms: 'no worse', violates: 'worse', unknown: 'unknown' } as const;
-
-/** How a target compares with its baseline. */
-type BaselineVerdict = (typeof baselineVerdicts)[CampaignResult['verdict']];
-
 /** One counterexample as the report lists it. */
 export interface ReportedCounterexample extends Pick<Counterexample, 'stacks' | 'facts'> {
   readonly property: string;
@@ -60,13 +55,11 @@ export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'mes
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes.
  */
-export interface Report extends Pick<CampaignResult, 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
+export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see its own verdict. */
   readonly verdict: CampaignResult['verdict'];
-  /** Its verdict is absent in older files. */
-  readonly baseline?: NonNullable<CampaignResult['baseline']> & { readonly verdict?: BaselineVerdict };
   /** False while the run goes on, and for ever when it was killed. */
   readonly complete: boolean;
   readonly target: string;
@@ -108,7 +101,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
   return {
     kind: 'tabletproof-report',
     version: 1,
-    verdict: baseline !== undefined && verdict === 'conforms' ? 'unknown' : verdict,
+    verdict,
     complete,
     target,
     profile,
@@ -131,7 +124,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(result.reach === undefined ? {} : { reach: result.reach }),
     ...(result.overlaps && { overlaps: result.overlaps }),
     ...(result.branches === undefined ? {} : { branches: result.branches }),
-    ...(baseline && { baseline: { verdict: baselineVerdicts[verdict], ...baseline } }),
+    ...(baseline && { baseline }),
     ...(result.list && { list: result.list }),
     ...(bailed === undefined ? {} : { bailed }),
     ...(leftOut === undefined ? {} : { leftOut }),

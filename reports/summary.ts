@@ -1,4 +1,10 @@
-import { type CampaignResult, type PropertyResult, situationsLacking, unconfirmedIn } from '../engine/index.ts';
+import {
+  type CampaignResult,
+  gateVerdict,
+  type PropertyResult,
+  situationsLacking,
+  unconfirmedIn,
+} from '../engine/index.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
 import type { Findings } from './findings.ts';
@@ -13,8 +19,8 @@ const besideBaseline = {
 };
 
 /** The verdict in words. A target that shares its bugs with a baseline is never said to conform. */
-export function verdictText({ verdict, baseline }: Pick<CampaignResult, 'verdict' | 'baseline'>): string {
-  return baseline === undefined ? verdict : besideBaseline[verdict];
+export function verdictText(result: Pick<CampaignResult, 'verdict' | 'baseline'>): string {
+  return result.baseline === undefined ? result.verdict : besideBaseline[gateVerdict(result)];
 }
 
 /**

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
+import { type CampaignResult, gateVerdict, type PropertyResult } from '../../engine/index.ts';
 import { lackText } from '../../properties/prerequisites.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { cyclesIn } from '../../reports/cycles.ts';
@@ -50,7 +50,7 @@ export interface Printing extends Verbosity {
 export function certificateText(findings: Findings, printing: Printing): string {
   const { result } = findings;
   const { colors, verbose, quiet } = printing;
-  const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[result.verdict];
+  const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[gateVerdict(result)];
   if (quiet && !verbose)
     return inert(paint(colors.bold(plain(`${verdictLine(result)} on ${targetText(result.target)}`))));
   const notes = [
@@ -100,8 +100,8 @@ function detailsOf({ result, out }: Findings, { earlier }: Printing): readonly (
 
 /** Why a run without a finding has no certificate: the MUSTs that are open, or else that nothing was judged. */
 function obstacleLines(result: CampaignResult): readonly string[] {
-  const { verdict, properties, bailed } = result;
-  if (verdict !== 'unknown') return [];
+  const { properties, bailed } = result;
+  if (gateVerdict(result) !== 'unknown') return [];
   const musts = properties.filter(({ level }) => level === 'must');
   // After a finding that was withdrawn, the property that says so matters, and not all that had no chance.
   if (bailed)

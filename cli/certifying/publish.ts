@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { CampaignResult } from '../../engine/index.ts';
+import { type CampaignResult, gateVerdict } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import type { FolderContent } from '../../fixtures/files.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
@@ -79,7 +79,7 @@ export async function publish(run: Finished, options: ReportingOptions, context:
   print(context, format, { ...report, counterexamples }, () =>
     certificateText(findings, { ...options, page, earlier: countEarlier(out), colors: colorsOf(context) }),
   );
-  return exitOf(findings.result.verdict);
+  return exitOf(gateVerdict(findings.result));
 }
 
 /** A disk that is full must not cost the findings: they are printed all the same. */

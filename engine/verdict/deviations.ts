@@ -14,7 +14,7 @@ import { holding, isExpired, isShownBy, nameOf } from '../tolerating/deviation.t
 import { unconfirmedIn } from '../tolerating/doubts.ts';
 import { byList } from '../tolerating/tolerate.ts';
 import type { CampaignResult, PropertyResult } from './types.ts';
-import { overallVerdict } from './verdict.ts';
+import { overallVerdict, verdictsOf } from './verdict.ts';
 
 /** On what day, and whether the campaign has ended. */
 export interface Circumstances {
@@ -50,7 +50,7 @@ export function judgedWithList(
   const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
   return {
     ...result,
-    verdict: overallVerdict({ ...result, properties, deviations: judged }),
+    ...verdictsOf(overallVerdict({ ...result, properties, deviations: judged }), result.baseline),
     properties,
     counterexamples,
     deviations: judged,
@@ -76,7 +76,12 @@ export function judgedWithBaseline(result: CampaignResult, old: readonly Finding
       keys.has(findingKey(each)) ? { ...each, tolerated: true, toleratedBy: { rule: 'baseline' } } : each,
   );
   const properties = result.properties.map((each) => tolerated(each, counterexamples, []));
-  return { ...result, verdict: overallVerdict({ ...result, properties }), properties, counterexamples };
+  return {
+    ...result,
+    ...verdictsOf(overallVerdict({ ...result, properties }), result.baseline),
+    properties,
+    counterexamples,
+  };
 }
 
 function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {

@@ -8,7 +8,7 @@ import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
 export interface CampaignResult {
-  /** With a `baseline`, `conforms` only means that the target is no worse than that. */
+  /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see `baseline.verdict`. */
   readonly verdict: 'conforms' | 'violates' | 'unknown';
   readonly target: string;
   readonly profile: string;
@@ -36,7 +36,12 @@ export interface CampaignResult {
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
   /** The build on which failures were replayed, and what became of the stored old bugs, if any were kept. */
-  readonly baseline?: { readonly target: string; readonly oldBugs?: readonly OldBugResult[] };
+  readonly baseline?: {
+    /** How the target compares with it. Absent in older files. */
+    readonly verdict?: 'no worse' | 'worse' | 'unknown';
+    readonly target: string;
+    readonly oldBugs?: readonly OldBugResult[];
+  };
   /** How much of a recorded session was read and judged; absent for other targets. */
   readonly session?: SessionAccount;
   /** A finding has ended the search, as `bail` asks. Such a run never conforms. */

@@ -1,6 +1,8 @@
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import type { CampaignResult, SituationResult } from './types.ts';
 
+type Verdicts = Pick<CampaignResult, 'verdict' | 'baseline'>;
+
 type Grounds = Pick<
   CampaignResult,
   'properties' | 'bailed' | 'setAside' | 'situations' | 'deviations' | 'baseline' | 'interrupted'
@@ -22,6 +24,22 @@ export function overallVerdict(result: Grounds): CampaignResult['verdict'] {
   );
   const isOutdated = deviations !== undefined && deviations.outdated.length > 0;
   return isOpen || !hasPassed || isOutdated || isUnfinished(result) ? 'unknown' : 'conforms';
+}
+
+const baselineVerdicts = { conforms: 'no worse', violates: 'worse', unknown: 'unknown' } as const;
+
+/** The verdicts of a result with this overall verdict. A target that shares its bugs with a baseline is never said to conform. */
+export function verdictsOf(verdict: CampaignResult['verdict'], baseline: CampaignResult['baseline']): Verdicts {
+  if (baseline === undefined) return { verdict };
+  return {
+    verdict: verdict === 'conforms' ? 'unknown' : verdict,
+    baseline: { ...baseline, verdict: baselineVerdicts[verdict] },
+  };
+}
+
+/** The verdict that decides exit codes, colours and advice. For those, being no worse than a baseline is as good as conforming. */
+export function gateVerdict({ verdict, baseline }: Verdicts): CampaignResult['verdict'] {
+  return baseline?.verdict === 'no worse' ? 'conforms' : verdict;
 }
 
 /** Whether a campaign has left work undone that a certificate needs, whatever its properties say. */

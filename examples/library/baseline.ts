@@ -30,7 +30,7 @@ const result = await runCampaign({
   timeLimitMs: undefined,
   shrinkExecutions: 20,
 });
-console.log(result.verdict === 'conforms' ? 'no worse' : result.verdict); // prints no worse
+console.log(result.baseline?.verdict); // prints no worse
 console.log(result.baseline?.oldBugs?.[0]?.status); // prints first seen
 
 writeOldBugs(folder, result);

@@ -1,5 +1,5 @@
 import { makeBadge } from 'badge-maker';
-import { type CampaignResult, subjectResults } from '../../engine/index.ts';
+import { type CampaignResult, gateVerdict, subjectResults } from '../../engine/index.ts';
 import { verdictLine } from '../summary.ts';
 
 const colors = { conforms: 'brightgreen', violates: 'red', unknown: 'yellow' } as const;
@@ -15,6 +15,6 @@ export function badgeSvg(result: CampaignResult): string {
   return makeBadge({
     label: [`tabletproof ${result.profile}`, ...scope].join(', '),
     message: verdictLine(result).replace(/:.*/, ''),
-    color: colors[result.verdict],
+    color: colors[gateVerdict(result)],
   });
 }

@@ -1,3 +1,4 @@
+import { gateVerdict } from '../../engine/index.ts';
 import { extentLines } from '../extent.ts';
 import { type Findings, newCauses } from '../findings.ts';
 import { HOW_TO_REPLAY } from '../namedTarget.ts';
@@ -24,7 +25,7 @@ export interface JobReport {
 export function annotations(findings: Findings, root: string): readonly string[] {
   const { result } = findings;
   const causes = newCauses(findings).slice(0, MOST_CAUSES);
-  if (causes.length === 0 && result.verdict !== 'conforms') {
+  if (causes.length === 0 && gateVerdict(result) !== 'conforms') {
     return [
       annotation(
         'error',

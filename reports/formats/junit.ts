@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Builder, TestCase } from 'junit-report-builder';
-import type { PropertyResult } from '../../engine/index.ts';
-import { subjectResults } from '../../engine/index.ts';
+import { gateVerdict, type PropertyResult, subjectResults } from '../../engine/index.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { stackLines } from '../stacks.ts';
@@ -38,7 +37,7 @@ export function junitXml(findings: Findings): string {
     }
   }
   const warnings = warningsOf(findings.result).map((warning) => plain(warning));
-  if (warnings.length > 0 && findings.result.verdict !== 'conforms') {
+  if (warnings.length > 0 && gateVerdict(findings.result) !== 'conforms') {
     builder
       .testSuite()
       .name('run')

@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } from 'node-sarif-builder';
-import { subjectResults } from '../../engine/index.ts';
+import { gateVerdict, subjectResults } from '../../engine/index.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { checkOf } from '../../properties/incidents.ts';
 import type { FiledStory, Findings } from '../findings.ts';
@@ -20,13 +20,13 @@ import { fromRoot, locationOf } from './location.ts';
  * @param version of the kit.
  */
 export function sarifJson(findings: Findings, root: string, version: string): string {
-  const { properties, verdict, interrupted } = findings.result;
+  const { properties, interrupted } = findings.result;
   const run = new SarifRunBuilder().initSimple({ toolDriverName: 'tabletproof', toolDriverVersion: version });
   const stories = findings.causes.flat();
   const known = stories.filter(({ counterexample }) => counterexample.tolerated);
   run.run.invocations = [
     {
-      executionSuccessful: verdict !== 'unknown' && interrupted === undefined,
+      executionSuccessful: gateVerdict(findings.result) !== 'unknown' && interrupted === undefined,
       ...(known.length === 0 ? {} : { toolExecutionNotifications: known.map(notificationOf) }),
     },
   ];

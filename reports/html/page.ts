@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { gateVerdict } from '../../engine/index.ts';
 import { newNoteLines, noteLines } from '../basis.ts';
 import { cycleMarkup, cyclesIn } from '../cycles.ts';
 import { extentLines, remarkLines } from '../extent.ts';
@@ -49,7 +50,7 @@ export function reportPage(findings: Findings): string {
   const oldBugs = oldBugSections(result).map(({ title, lines }) => listOverview(title, lines));
   return pageOf(
     `${verdictText(result)}: ${plain(result.target)}`,
-    html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
+    html`<header class="claim ${verdictTones[gateVerdict(result)]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${subjectOverview(result)}${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}

@@ -191,4 +191,5 @@ test('a search that has had no time still plays the script of a vacuous MUST', a
     ...{ runs: 100, length: 150, timeLimitMs, reportMs: () => timeLimitMs },
   });
   expect(result).toMatchObject({ runs: 1, properties: [{ id: 'SL-6', verdict: 'pass' }] });
+  expect(result).toMatchObject({ verdict: 'unknown', baseline: { verdict: 'no worse' } });
 });
