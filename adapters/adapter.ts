@@ -146,6 +146,8 @@ interface Described {
   readonly isSteered?: boolean;
   /** It gets the scenarios of a stepped system, although it is none. */
   readonly isDense?: boolean;
+  /** It runs in real time, and a campaign begins with a few scenarios that check the core promises as a client sees them. */
+  readonly isAuditedFromOutside?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;
 }

@@ -12,7 +12,7 @@ import { confirmAfresh, withSteppedJobs } from './campaign/stepped.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './campaign/underway.ts';
 import { work } from './campaign/work.ts';
 import { Baseline } from './comparing/index.ts';
-import { AuditedSearch } from './realTime/auditedSearch.ts';
+import { AuditedSearch, openWithAudits } from './realTime/auditedSearch.ts';
 import { LiveSearch } from './realTime/liveScenarios.ts';
 import { interruption } from './running/execute.ts';
 import { isInDoubt } from './running/findings.ts';
@@ -42,6 +42,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
   const live = { ...underway, options: { ...options, suites: baseSuitesOf(options.suites) } };
   const search = reference !== undefined && jobs.count > jobs.laws ? searchInRealTime(live, reference) : undefined;
+  if (search !== undefined) gathered.interrupted ??= await interruption(() => openWithAudits(live));
   // Without `bail` a finding does not end the search: what shrinking leaves of the time goes to more scenarios.
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
@@ -55,7 +56,9 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
 }
 
 function searchInRealTime(underway: Underway, reference: SyncAdapter): LiveSearch | AuditedSearch {
-  const isAudited = underway.judged.some(({ check }) => isCorePromise(check));
+  const isAudited =
+    underway.options.adapter.capabilities.has('inspection') &&
+    underway.judged.some(({ check }) => isCorePromise(check));
   return isAudited ? new AuditedSearch(underway) : new LiveSearch(underway, reference);
 }
 

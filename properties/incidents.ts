@@ -11,8 +11,11 @@ const common = {
   needs: ['inspection'],
 } as const;
 
+/** What a client must be able to do to check the core promises. */
+export const needsFromOutside = ['createTable', 'load', 'query', 'readReplica', 'heal', 'advance'] as const;
+
 /** The core promises take over where the model ends. `core/` has their checks. */
-const core = { ...common, suite: 'replication', needs: ['inspection', 'unmodelled'] } as const;
+const core = { ...common, suite: 'replication', needs: ['inspection', 'unmodelled'], needsFromOutside } as const;
 
 /** The property that each check inside a target speaks for. */
 export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {

@@ -76,7 +76,7 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   const { version, logs, close } = adapter;
   const release = profileOfRelease(version, named.release).name;
   return {
-    adapter,
+    adapter: { ...adapter, isAuditedFromOutside: true },
     redact: (text) => text,
     ...(release.startsWith('starrocks-') && { release }),
     replayName: nameWithRelease(name, version, named.release),

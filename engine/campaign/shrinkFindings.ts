@@ -1,9 +1,10 @@
 import type { Scenario } from '../../model/scenario.ts';
-import { checkOf } from '../../properties/incidents.ts';
+import { checkOf, isCorePromise } from '../../properties/incidents.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { interruption } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { findingKey, isInDoubt, unshrunk } from '../running/findings.ts';
+import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { inLanes } from '../running/pacing/lanes.ts';
 import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
@@ -176,6 +177,16 @@ export async function shrunk(
 ): Promise<Counterexample> {
   // A queue makes a job of every failure.
   if (!isWorthShrinking(options, found)) return asMet(options, judged, found);
+  // On a running cluster only an audit shows a broken core promise again.
+  const adapter = auditedFromOutside(options.adapter, options.profile, [found.failure.property]);
+  if (adapter !== options.adapter)
+    return upheld(
+      { ...options, adapter },
+      judged.filter(({ check }) => isCorePromise(check)),
+      gathered,
+      found,
+      endMs,
+    );
   if (options.adapter.stepping !== undefined) return upheld(options, judged, gathered, found, endMs);
   const counterexample = await upheld(options, judged, gathered, found, fairEnd(endMs, 1 / SHRINKING_SHARE));
   return gathered.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;

@@ -6,6 +6,7 @@ import { drifting } from '../../adapters/testing/drifting.ts';
 import { withoutWaiting } from '../../adapters/testing/skippingClock.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
+import { allProperties } from '../../properties/catalog.ts';
 import { propertyOfCheck } from '../../properties/incidents.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
@@ -39,4 +40,21 @@ test.each([
     runCampaign({ adapter, profile, suites: ['replication'], properties, ...drawing }),
   );
   expect(result.verdict).toBe(verdict);
+});
+
+test.each([
+  ['the reference', undefined, 'pass'],
+  ['a mutant that loses rows', mutantNamed('query-leaves-out-a-tablet'), 'fail'],
+])('beside other properties they judge %s, if it is audited from outside', async (_, mutant, verdict) => {
+  const adapter = { ...running(mutant), isAuditedFromOutside: true };
+  const chosen = allProperties.filter(({ id }) => ['WQ-7', 'EX-1', 'CP-1'].includes(id));
+  const drawing = { seed: 1, runs: 11, length: 20, timeLimitMs: undefined, shrinkExecutions: 5 };
+  const result = await withoutWaiting(() =>
+    runCampaign({ adapter, profile, suites: ['replication'], properties: chosen, ...drawing }),
+  );
+  expect(result.properties).toMatchObject([
+    { id: 'WQ-7', verdict: 'pass' },
+    { id: 'CP-1', verdict },
+  ]);
+  expect(result.counterexamples.filter(({ repetition }) => repetition?.failures === 0)).toEqual([]);
 });

@@ -22,9 +22,8 @@ import {
   type Played,
   survivableKinds,
 } from '../../properties/core/index.ts';
-import { checkOf, isCorePromise } from '../../properties/incidents.ts';
+import { checkOf, isCorePromise, needsFromOutside } from '../../properties/incidents.ts';
 
-const needed: readonly Capability[] = ['createTable', 'load', 'query', 'readReplica', 'heal', 'advance'];
 const kept: readonly Capability[] = [...survivableKinds, 'choices', 'virtualTime', 'exclusive'];
 
 const kinds: Record<ClientSymptom['kind'], string> = {
@@ -46,7 +45,7 @@ const kinds: Record<ClientSymptom['kind'], string> = {
 export function auditedFromOutside(adapter: Adapter, profile: Profile, asked: readonly string[] = []): Adapter {
   const has = (each: Capability): boolean => adapter.capabilities.has(each);
   const isAsked = asked.length > 0 && asked.every((property) => isCorePromise(checkOf({ property })));
-  if (!isAsked || has('inspection') || !needed.every(has)) return adapter;
+  if (!isAsked || has('inspection') || !needsFromOutside.every(has)) return adapter;
   return {
     ...adapter,
     mode: 'async',

@@ -9,6 +9,10 @@ function needsOf(property: Property): readonly Capability[] {
 }
 
 /** What of it the target cannot do. */
-export function missingFor(property: Property, { capabilities }: Pick<Adapter, 'capabilities'>): readonly Capability[] {
-  return needsOf(property).filter((need) => !capabilities.has(need));
+export function missingFor(
+  property: Property,
+  { capabilities, isAuditedFromOutside }: Pick<Adapter, 'capabilities' | 'isAuditedFromOutside'>,
+): readonly Capability[] {
+  const needs = (isAuditedFromOutside === true ? property.needsFromOutside : undefined) ?? needsOf(property);
+  return needs.filter((need) => !capabilities.has(need));
 }

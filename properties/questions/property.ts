@@ -93,6 +93,8 @@ interface Described extends Based {
   readonly appliesTo?: (profile: Profile) => boolean;
   /** What a target must be able to do for this property to say anything. */
   readonly needs: readonly Capability[];
+  /** For a core promise: what takes the place of `needs` on a target that is audited from outside. */
+  readonly needsFromOutside?: readonly Capability[];
   /** Without any of these there is hardly ever anything to judge: where a target can do none of them, that is why it stays vacuous. */
   readonly occasions?: readonly Capability[];
   /** It judges what one statement has shown by that alone: neither the state of the system nor other answers matter. */
