@@ -5,6 +5,7 @@ import { Auditor } from './inside/auditor.ts';
 export { type Aftermath, aftermathOn } from './outside/aftermath.ts';
 export type { Client, Played } from './outside/client.ts';
 export type { ClientSymptom } from './outside/symptoms.ts';
+export { leakedSlots, unrepairedTablets } from './outside/unrecovered.ts';
 export { checkBrokenBy, isLoss, survivableKinds } from './outside/verdict.ts';
 
 /** Begins to check the core promises on a system that can be read from inside. */

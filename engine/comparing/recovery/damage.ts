@@ -1,9 +1,9 @@
+import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { CommandKind, TabletContent } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import { Cluster, Folders, Tablets, Tasks } from '../../../properties/questions/index.ts';
-import { isMoving } from '../../shrinking/recovery/tablets.ts';
 import type { Look } from '../traces/trace.ts';
 import type { Consequence } from '../types.ts';
 
@@ -93,8 +93,7 @@ function ofBackends(seen: Observation): Consequence[] {
 }
 
 function ofTablets(seen: Observation): Consequence[] {
-  return Cluster.allTablets(seen)
-    .filter((tablet) => !Tablets.isHealthy(tablet, seen) && !isMoving(tablet, seen))
+  return unrepairedTablets(seen)
     .map(({ table, partition, bucket, replicas, replicationNum }) => {
       const flaws = [
         ...replicas.flatMap((row) => flawOf(row, seen)),
@@ -118,9 +117,7 @@ function flawOf({ BackendId, State, Status, IsBad }: ReplicaStatusRow, seen: Obs
 }
 
 function ofSlots(seen: Observation): Consequence[] {
-  return (Tasks.allIn(seen).length > 0 ? [] : seen.slots)
-    .filter(({ AvailSlots, TotalSlots }) => AvailSlots < TotalSlots)
-    .map(({ BeId }) => ({ harm: 'slots', text: `a clone slot of ${Cluster.backendName(seen, BeId)} stays taken` }));
+  return (Tasks.allIn(seen).length > 0 ? [] : leakedSlots(seen)).map((backend) => ({ harm: 'slots', text: `a clone slot of ${backend} stays taken` }));
 }
 
 function ofSharedData({ isUp, bucket }: NonNullable<Observation['sharedData']>): Consequence[] {

@@ -1,8 +1,9 @@
+import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import type { Observation, TabletView } from '../../../adapters/adapter.ts';
 import { definitionOf } from '../../../model/commands/definitions.ts';
 import { heal, load } from '../../../model/commands/script.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
-import { Cluster, type Step, settleMs, Tablets, Tasks, type Watcher } from '../../../properties/questions/index.ts';
+import { Cluster, type Step, settleMs, type Watcher } from '../../../properties/questions/index.ts';
 import { Copies } from './copies.ts';
 import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
 
@@ -51,8 +52,7 @@ function examine(waited: number, last: number, tell: Tell): Watcher {
 }
 
 function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
-  return Cluster.allTablets(seen)
-    .filter((tablet) => !Tablets.isHealthy(tablet, seen) && !isMoving(tablet, seen))
+  return unrepairedTablets(seen)
     .map((tablet) => ({
       key: `${tablet.table} health`,
       text: `${placeText(tablet)} is not healthy`,
@@ -60,19 +60,8 @@ function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
     }));
 }
 
-/** A balancer may work for ever, and each of its moves gives a whole tablet one replica more for a while. */
-export function isMoving(tablet: TabletView, seen: Observation): boolean {
-  const hasMove = Tasks.allIn(seen).some(({ Type, TabletId }) => Type === 'BALANCE' && TabletId === tablet.tabletId);
-  const { replicas, replicationNum } = tablet;
-  return hasMove && replicas.length === replicationNum + 1 && Tablets.completeRows(tablet).length >= replicationNum;
-}
-
 function ofSlots(seen: Observation): readonly Symptom[] {
-  const leaking = seen.running.length > 0 ? [] : seen.slots.filter((path) => path.AvailSlots < path.TotalSlots);
-  return leaking.map(({ BeId }) => ({
-    key: 'slots',
-    text: `a clone slot of ${Cluster.backendName(seen, BeId)} is not free`,
-  }));
+  return leakedSlots(seen).map((backend) => ({ key: 'slots', text: `a clone slot of ${backend} is not free` }));
 }
 
 function ofLoad({ command, outcome, before }: Step, copies: Copies): readonly Symptom[] {

@@ -1,3 +1,4 @@
+import { unrepairedTablets } from './unrecovered.ts';
 import type { TabletView, TableView } from '../../../adapters/adapter.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import { tabletText } from '../../../model/commands/words.ts';
@@ -116,9 +117,7 @@ export async function ofLoad(
 export function ofViews({ seen }: Client): readonly ClientSymptom[] {
   const staying = countOf(seen.backends, ({ decommissioned }) => !decommissioned);
   const hasRoom = Cluster.allTablets(seen).every(({ replicationNum }) => replicationNum <= staying);
-  const ill = Cluster.allTablets(seen).filter(
-    (each) => each.replicationNum <= staying && !Tablets.isHealthy(each, seen),
-  );
+  const ill = unrepairedTablets(seen).filter(({ replicationNum }) => replicationNum <= staying);
   const symptom = (kind: ClientSymptom['kind'], subject: string, text: string): ClientSymptom => ({
     kind,
     subject,
