@@ -1,7 +1,7 @@
 import { type CampaignOptions, type CampaignResult, OPENING_RUNS, type Pool, runCampaign } from '../../engine/index.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
-import { coresForTwo, pinTo } from './affinity.ts';
+import { allowedCores, coresForTwo, pinTo } from './affinity.ts';
 import type { JobOrder } from './campaignOrders.ts';
 import { type Threads, withThreads } from './threads.ts';
 
@@ -32,6 +32,7 @@ export function runInThreads(campaign: CampaignOptions, size: number, order: Ord
   // A stepped frontend takes half an hour for the commands of a short run.
   if (campaign.adapter.stepping !== undefined || commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN)
     tuneForShortRun();
+  if (campaign.adapter.stepping !== undefined && allowedCores().length === 1) pinTo(allowedCores());
   if (size === 1) return runCampaign(campaign);
   if (campaign.adapter.stepping !== undefined) return runStepped(campaign, size, order);
   const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });

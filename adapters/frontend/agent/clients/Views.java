@@ -40,19 +40,30 @@ final class Views {
     static void forget() {
         SHOWN.clear();
         PARSED.clear();
+        ShownTimes.forget();
     }
 
     static String show(String[] statements) throws Exception {
         Member.ENTER_SESSION.of(session);
+        try {
+            ShownTimes.begin();
+            return answersTo(statements);
+        } finally {
+            ShownTimes.end();
+        }
+    }
+
+    private static String answersTo(String[] statements) throws ReflectiveOperationException {
         StringBuilder answers = new StringBuilder();
         for (String sql : statements) {
             String answer = answerTo(sql);
             String former = SHOWN.put(sql, answer);
-            if (former != null && sql.startsWith("SHOW PARTITIONS") && rowCount(former) != rowCount(answer)) {
+            boolean isSame = answer.equals(former);
+            if (former != null && !isSame && sql.startsWith("SHOW PARTITIONS") && rowCount(former) != rowCount(answer)) {
                 // A load may have added a partition, which a statement that has run in 3.5 would leave out.
                 PARSED.keySet().removeIf(each -> each.startsWith("ADMIN SHOW"));
             }
-            answers.append(answer.equals(former) ? UNCHANGED : answer).append(ANSWER_END);
+            answers.append(isSame ? UNCHANGED : answer).append(ANSWER_END);
         }
         return answers.toString();
     }

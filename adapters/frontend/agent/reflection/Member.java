@@ -4,6 +4,7 @@ import static tabletproof.Member.Use.ALWAYS;
 import static tabletproof.Member.Use.MONITORING;
 import static tabletproof.Member.Use.SHARED_DATA;
 import static tabletproof.Member.Use.SHARED_NOTHING;
+import static tabletproof.Member.Use.SHOWN_TIMES;
 import static tabletproof.Member.Use.SKIPPING;
 import static tabletproof.Member.Use.TAKE_OVERS;
 import static tabletproof.Member.Use.TWINS;
@@ -68,6 +69,7 @@ enum Member {
     READ_PACKAGE(ALWAYS, NEW_PACKAGE, "read(byte[])"),
     CALL_BACK(ALWAYS, "com.baidu.jprotobuf.pbrpc.transport.BlockingRpcCallback", "run(RpcDataPackage)"),
 
+    TIME_TEXT(SHOWN_TIMES, "~common.util.TimeUtils", "longToTimeString(long)"),
     SESSION(VIEWS, "~qe.ConnectContext", "get()"),
     ENTER_SESSION(VIEWS, SESSION, "setThreadLocalInfo()"),
     VARIABLES(VIEWS, SESSION, "getSessionVariable()"),
@@ -137,7 +139,7 @@ enum Member {
     NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
     /** What needs a member. Without those of the views, the kit reads by SQL; without TWINS it checks no replay. */
-    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, SKIPPING, TAKE_OVERS, VIEWS, MONITORING }
+    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, SKIPPING, TAKE_OVERS, VIEWS, SHOWN_TIMES, MONITORING }
 
     private final Use use;
     private final String className;

@@ -71,6 +71,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         withSite("java/lang/Thread.sleep(J)V", "Waits", "sleep");
         withSite("java/lang/Thread.sleep(JI)V", "Waits", "sleep");
         withSite("java/lang/Thread.sleep(Ljava/time/Duration;)V", "Waits", "sleep");
+        withSite(CONCURRENT + "CountDownLatch.await()V", "Waits", "awaitLatch");
         replace(CONCURRENT + "locks/Condition.awaitUninterruptibly()V", "Waits", "awaitUninterruptibly", Hooks.OWN);
         replace(CONCURRENT + "Semaphore.acquireUninterruptibly()V", "Waits", "acquireUninterruptibly", Hooks.OWN);
         replace(CONCURRENT + "Semaphore.acquireUninterruptibly(I)V", "Waits", "acquireUninterruptibly", Hooks.OWN);

@@ -34,6 +34,7 @@ final class Hooks {
         Method handler;
         /** Runs however the method ends. */
         Method atExit;
+        boolean isOptional;
         volatile boolean isInstalled;
     }
 
@@ -72,6 +73,8 @@ final class Hooks {
                 handler(ManagedLocks.class, "requested");
         on(ManagedLocks.MANAGER, "release(J", ManagedLocks.class, "releasing").atExit =
                 handler(ManagedLocks.class, "released");
+        // It only saves time, so a release need not have it.
+        on(OWN + "common/util/TimeUtils", "longToTimeString(J)", ShownTimes.class, "textOf").isOptional = true;
         hookTwins();
         if (Frontend.HAS_SHARED_DATA) {
             hookSharedData();
@@ -175,7 +178,7 @@ final class Hooks {
             String name = type.replace('/', '.');
             boolean exists = loads(name);
             for (Hook hook : hooks) {
-                if (!exists || !hook.isInstalled) {
+                if (!hook.isOptional && (!exists || !hook.isInstalled)) {
                     missing.add(name + "." + hook.signature.substring(0, hook.signature.indexOf('(')));
                 }
             }

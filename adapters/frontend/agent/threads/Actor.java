@@ -27,6 +27,8 @@ final class Actor extends Timer {
     /** What it has last parked for, and in which class. */
     Object lastBlocker;
     String siteOfBlocker;
+    /** The class in which it is about to park, if that is known without a look at its stack. */
+    String nextSite;
     boolean isParked;
     boolean hasPermit;
     boolean awaitsFirstTurn;

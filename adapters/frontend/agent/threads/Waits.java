@@ -1,6 +1,7 @@
 package tabletproof;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -99,6 +100,21 @@ public final class Waits {
         }
     }
 
+    /** For CountDownLatch.await. Each entry of the journal has a latch, and would cost a walk of the stack. */
+    public static void awaitLatch(Object latch, String site) throws InterruptedException {
+        Actor me = Scheduler.me();
+        if (me == null || latch.getClass() != CountDownLatch.class) {
+            ((CountDownLatch) latch).await();
+            return;
+        }
+        me.nextSite = site;
+        try {
+            ((CountDownLatch) latch).await();
+        } finally {
+            me.nextSite = null;
+        }
+    }
+
     /** For LockSupport, and so for all locks, queues and futures. */
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         Actor me = Scheduler.me();
@@ -128,7 +144,11 @@ public final class Waits {
     /** A walk of the stack is dear, and a daemon waits for the same queue again and again. */
     private static String siteOf(Actor me) {
         Object blocker = LockSupport.getBlocker(me.thread);
-        if (blocker != me.lastBlocker || !(blocker instanceof Condition)) {
+        if (me.nextSite != null) {
+            me.siteOfBlocker = me.nextSite;
+            me.lastBlocker = blocker;
+            me.nextSite = null;
+        } else if (blocker != me.lastBlocker || !(blocker instanceof Condition)) {
             me.isInAgent = true;
             me.siteOfBlocker = Frontend.caller();
             me.lastBlocker = blocker;
