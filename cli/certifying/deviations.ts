@@ -103,10 +103,10 @@ async function replayedOn(
   { deviations: listed }: Deviations,
   { profile }: ProfileOptions,
 ): Promise<ReplayedBugs> {
-  const { adapter, configItemsOfMain: configItems = new Set<string>() } = target;
+  const { adapter, isReconfigured, configItemsOfMain: configItems = new Set<string>() } = target;
   const release = profileNamed(target.release ?? '');
   if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return nothingReplayed;
-  return replayedBugs({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed });
+  return replayedBugs({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed, isReconfigured });
 }
 
 /** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */

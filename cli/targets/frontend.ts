@@ -191,7 +191,7 @@ async function started(
 async function opened(
   name: string,
   adapter: FrontendAdapter,
-  { store, release, hasSharedData = false }: FrontendOptions,
+  { store, release, hasSharedData = false, hasDefaultTimings = false, configuration = [] }: FrontendOptions,
 ): Promise<OpenTarget> {
   const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
   const { access, version, logs, remarks, close } = adapter;
@@ -202,6 +202,7 @@ async function opened(
       'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 5m',
     release: profileOfRelease(version, release).name,
     ...(releaseOf(version) === 'starrocks-main' && adapter.configItems && { configItemsOfMain: adapter.configItems }),
+    isReconfigured: hasDefaultTimings || configuration.length > 0,
     replayName: nameWithRelease(name, version, release),
     checks: adapter.stepping === undefined ? liveChecks(access) : [],
     log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },

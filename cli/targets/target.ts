@@ -24,6 +24,8 @@ export interface OpenTarget {
   readonly release?: string;
   /** The names in the configuration of a build of the main branch. They date it, as its version does not. */
   readonly configItemsOfMain?: ReadonlySet<string>;
+  /** A frontend that the user has given other settings or timings than the kit's. */
+  readonly isReconfigured?: boolean;
   /** Why it was not judged by the suites that it cannot have, and how it can be, where it knows that better than the kit. */
   readonly leftOut?: string;
   /** What `doctor` looks at beside what every target has in common. */

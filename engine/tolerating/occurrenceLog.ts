@@ -3,7 +3,7 @@ import { type Facts, losesRows, type Property } from '../../properties/questions
 import type { Failure, Judge } from '../running/checker/judge.ts';
 import type { Toleration } from '../running/findings.ts';
 import { type Causes, causeNames, concerns } from './causes/causes.ts';
-import { type KnownDeviation, names } from './deviation.ts';
+import { excuses, type KnownDeviation, names } from './deviation.ts';
 import { joined } from './occurrences.ts';
 import { byList } from './tolerate.ts';
 import { reasonAfter, Unjudged } from './unjudged.ts';
@@ -35,6 +35,7 @@ export class OccurrenceLog {
   readonly #habits: readonly KnownDeviation[];
   readonly #release: string | undefined;
   readonly #skip: Judge['skip'];
+  readonly #incidents: Occurrence[] = [];
   /** The habits that this run has shown. */
   readonly #shown = new Set<string | undefined>();
   /** Objections of the second judge that do not count yet: a target that keeps the promise need not have the habit. */
@@ -79,7 +80,18 @@ export class OccurrenceLog {
   endInspection({ tablesByFact }: Inspection): void {
     const incidents = this.byPromise.splice(0);
     for (const { failure, facts } of incidents) this.unjudged.noteFailure(failure, facts, tablesByFact);
-    for (const each of incidents) this.#note(this.#withUnjudged(each, this.unjudged.afterDamage(each.failure)));
+    this.#incidents.push(...incidents);
+    for (const each of incidents)
+      this.#note(this.#withUnjudged(each, this.unjudged.afterDamage(each.failure) ?? this.#bugBefore(each.failure)));
+  }
+
+  /** The known bug that this run has shown, and that is known to bring such an incident about. */
+  #bugBefore(incident: Failure): string | undefined {
+    const hasShown = (entry: KnownDeviation): boolean =>
+      this.#incidents.some(({ failure, facts }) => excuses(entry, failure, facts));
+    return this.#known
+      .filter((entry) => entry.when?.unjudgedAfter !== undefined && excuses(entry, incident, undefined))
+      .find(({ habit }) => this.#known.some((entry) => entry.habit === habit && hasShown(entry)))?.habit;
   }
 
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */

@@ -1,8 +1,8 @@
-import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { CommandKind, TabletContent } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
+import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import { Cluster, Folders, Tablets, Tasks } from '../../../properties/questions/index.ts';
 import type { Look } from '../traces/trace.ts';
 import type { Consequence } from '../types.ts';
@@ -93,16 +93,15 @@ function ofBackends(seen: Observation): Consequence[] {
 }
 
 function ofTablets(seen: Observation): Consequence[] {
-  return unrepairedTablets(seen)
-    .map(({ table, partition, bucket, replicas, replicationNum }) => {
-      const flaws = [
-        ...replicas.flatMap((row) => flawOf(row, seen)),
-        ...(replicas.length === replicationNum
-          ? []
-          : [`it has ${counted(replicas.length, 'replica')} instead of ${replicationNum}`]),
-      ];
-      return { harm: 'health', text: `${table}.${partition}[${bucket}] is not repaired (${flaws.join('; ')})` };
-    });
+  return unrepairedTablets(seen).map(({ table, partition, bucket, replicas, replicationNum }) => {
+    const flaws = [
+      ...replicas.flatMap((row) => flawOf(row, seen)),
+      ...(replicas.length === replicationNum
+        ? []
+        : [`it has ${counted(replicas.length, 'replica')} instead of ${replicationNum}`]),
+    ];
+    return { harm: 'health', text: `${table}.${partition}[${bucket}] is not repaired (${flaws.join('; ')})` };
+  });
 }
 
 function flawOf({ BackendId, State, Status, IsBad }: ReplicaStatusRow, seen: Observation): string[] {
@@ -117,7 +116,10 @@ function flawOf({ BackendId, State, Status, IsBad }: ReplicaStatusRow, seen: Obs
 }
 
 function ofSlots(seen: Observation): Consequence[] {
-  return (Tasks.allIn(seen).length > 0 ? [] : leakedSlots(seen)).map((backend) => ({ harm: 'slots', text: `a clone slot of ${backend} stays taken` }));
+  return (Tasks.allIn(seen).length > 0 ? [] : leakedSlots(seen)).map((backend) => ({
+    harm: 'slots',
+    text: `a clone slot of ${backend} stays taken`,
+  }));
 }
 
 function ofSharedData({ isUp, bucket }: NonNullable<Observation['sharedData']>): Consequence[] {

@@ -1,8 +1,8 @@
-import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import type { Observation, TabletView } from '../../../adapters/adapter.ts';
 import { definitionOf } from '../../../model/commands/definitions.ts';
 import { heal, load } from '../../../model/commands/script.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import { Cluster, type Step, settleMs, type Watcher } from '../../../properties/questions/index.ts';
 import { Copies } from './copies.ts';
 import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
@@ -52,12 +52,11 @@ function examine(waited: number, last: number, tell: Tell): Watcher {
 }
 
 function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
-  return unrepairedTablets(seen)
-    .map((tablet) => ({
-      key: `${tablet.table} health`,
-      text: `${placeText(tablet)} is not healthy`,
-      isInevitable: copies.wereAllHit(tablet),
-    }));
+  return unrepairedTablets(seen).map((tablet) => ({
+    key: `${tablet.table} health`,
+    text: `${placeText(tablet)} is not healthy`,
+    isInevitable: copies.wereAllHit(tablet),
+  }));
 }
 
 function ofSlots(seen: Observation): readonly Symptom[] {

@@ -1,4 +1,3 @@
-import { unrepairedTablets } from './unrecovered.ts';
 import type { TabletView, TableView } from '../../../adapters/adapter.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import { tabletText } from '../../../model/commands/words.ts';
@@ -6,6 +5,7 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
 import { Cluster, Tablets } from '../../questions/index.ts';
 import type { Client, Played } from './client.ts';
+import { unrepairedTablets } from './unrecovered.ts';
 
 /** Something that is wrong for a client or an operator. It needs no model, and no look inside any node. */
 export interface ClientSymptom {
