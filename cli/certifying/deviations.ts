@@ -7,12 +7,10 @@ import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.
 import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
-import { type ReplayedBugs, replayedBugs } from '../../fixtures/deviations/replayed.ts';
 import { shippedDeviations, shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
-import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
-import { profileNamed, profiles } from '../../model/profile.ts';
+import { profiles } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import { isRelease } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
@@ -56,61 +54,8 @@ export function givenDeviations({ deviations: name }: DeviationOptions): Deviati
   return name === undefined ? undefined : readDeviations(fileOf(name));
 }
 
-/** What holds for a target once it is open. */
-export interface Listing extends Pick<DeviationOptions, 'conventions'> {
-  readonly deviations: Deviations | undefined;
-  /** What the user must know of how the list was made. */
-  readonly remarks: readonly string[];
-}
-
-/**
- * The list by which a target is judged. Beside a baseline it only says what the target cannot do, and whether the conventions of StarRocks bind it.
- *
- * @param given what `--deviations` names; nothing is added to that.
- * @throws TargetError when a frontend breaks off while known bugs are replayed on it.
- */
-export async function listingFor(
-  target: OpenTarget,
-  given: Deviations | undefined,
-  options: DeviationOptions & ProfileOptions,
-): Promise<Listing> {
-  const list = given ?? pickedDeviations(target, options);
-  if (list === undefined) return { deviations: undefined, remarks: [] };
-  if (target.baseline !== undefined) {
-    const isOfRelease = list.deviations.some(({ habit }) => habit !== undefined);
-    return { deviations: { ...list, deviations: [] }, remarks: [], ...(isOfRelease && { conventions: true }) };
-  }
-  const replayed = given === undefined ? await replayedOn(target, list, options) : nothingReplayed;
-  const kept = list.deviations.filter(({ habit = '' }) => !replayed.absent.includes(habit));
-  return {
-    deviations: listFor(target.adapter.target, { ...list, deviations: [...kept, ...replayed.added] }),
-    remarks: remarksOn(replayed, target),
-  };
-}
-
-const nothingReplayed: ReplayedBugs = { added: [], absent: [] };
-
-function remarksOn({ added, absent }: ReplayedBugs, { release }: OpenTarget): readonly string[] {
-  const shown = [...new Set(added.map(({ habit }) => habit))].map(
-    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${release}`,
-  );
-  const passed = `the fixtures of these known bugs of ${release} pass, so they are not tolerated: ${absent.join(', ')}`;
-  return absent.length === 0 ? shown : [...shown, passed];
-}
-
-async function replayedOn(
-  target: OpenTarget,
-  { deviations: listed }: Deviations,
-  { profile }: ProfileOptions,
-): Promise<ReplayedBugs> {
-  const { adapter, isReconfigured, configItemsOfMain: configItems = new Set<string>() } = target;
-  const release = profileNamed(target.release ?? '');
-  if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return nothingReplayed;
-  return replayedBugs({ adapter, profile: adapter.inForce ?? profile, release, configItems, listed, isReconfigured });
-}
-
 /** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */
-function pickedDeviations(
+export function pickedDeviations(
   { release, configItemsOfMain = new Set() }: OpenTarget,
   options: DeviationOptions & ProfileOptions,
 ): Deviations | undefined {

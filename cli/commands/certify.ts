@@ -13,12 +13,12 @@ import {
   givenDeviations,
   knowledgeOf,
   leavingOut,
-  listingFor,
   promisedBy,
   withDeviations,
 } from '../certifying/deviations.ts';
 import { evidenceOf } from '../certifying/evidence.ts';
 import { type JudgeOptions, judge } from '../certifying/judge.ts';
+import { type Listing, listingFor } from '../certifying/knownBugs.ts';
 import { forecastLines, printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
@@ -28,7 +28,8 @@ import type { Context } from '../context.ts';
 import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
-import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
+import { removeCheckpoint } from '../fleet/checkpoints.ts';
+import { type Division, type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import {
@@ -127,19 +128,12 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         return exits.conforms;
       }
       if (!given.quiet) forecastLines(target, inSuites(judgedIn(suite, options), suite)).forEach(note);
-      const { deviations, remarks, ...binding } = await listingFor(target, listed, options);
-      if (!given.quiet) remarks.forEach(note);
-      const knowledge = knowledgeOf(
-        leavingOut(deviations, options),
-        target.adapter.capabilities,
-        context.now?.() ?? new Date(),
-      );
       const named = namedTarget(spec, target, options);
-      const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
-      const judged = await judge(
-        target,
-        { ...options, ...binding },
-        { division, knowledge, recorder, named, startMs, oldBugs, remarks },
+      const listing = await listingFor(target, listed, options);
+      const { judged, division } = await search(
+        { spec, target, recorder, named, startMs, oldBugs },
+        listing,
+        options,
         context,
       );
       const result = { ...judged, ...left, ...fromList };
@@ -157,6 +151,37 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   } finally {
     listener?.close();
   }
+}
+
+/** The target of a search, and what the search is told of the run so far. */
+type Searched = Omit<Parameters<typeof judge>[2], 'division' | 'knowledge' | 'remarks'> & {
+  readonly spec: TargetSpec;
+  readonly target: OpenTarget;
+};
+
+/** Judges the target by a list, and once more if that list has excused a bug which the target lacks. */
+async function search(
+  searched: Searched,
+  { deviations, remarks, correctedAfter, ...binding }: Listing,
+  options: CertifyOptions,
+  context: Context,
+): Promise<{ readonly judged: CampaignResult; readonly division: Division }> {
+  const { spec, target } = searched;
+  if (!options.quiet) for (const remark of remarks) context.stderr.write(`${remark}\n`);
+  const now = context.now?.() ?? new Date();
+  const knowledge = knowledgeOf(leavingOut(deviations, options), target.adapter.capabilities, now);
+  const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
+  const judged = await judge(
+    target,
+    { ...options, ...binding },
+    { ...searched, division, knowledge, remarks },
+    context,
+  );
+  const corrected = await correctedAfter?.(judged);
+  if (corrected === undefined) return { judged, division };
+  removeCheckpoint(options.out);
+  if (!options.quiet) context.stderr.write('searching again: a failure was taken for a bug that this build lacks\n');
+  return search({ ...searched, startMs: performance.now() }, corrected, { ...options, bail: true }, context);
 }
 
 /** What these two write is taken for the result of a whole search later. */

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import type { Incident } from '../../adapters/adapter.ts';
+import { inspectedAdapter, type Reporting, upon } from '../../adapters/testing/inspected.ts';
+import { runCampaign } from '../../engine/index.ts';
+import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
+import { heal } from '../../model/commands/script.ts';
+import { plainCluster } from '../../model/plainCluster.ts';
+import { profiles } from '../../model/profile.ts';
+import { propertyOfCheck } from '../../properties/incidents.ts';
+import { knowledgeOf } from './deviations.ts';
+import { type Listing, listingFor } from './knownBugs.ts';
+
+const BUG = 'removed-comment-returns';
+const profile = profiles['documented-3.4'];
+const [entry] = deviationsOf(profiles['starrocks-3.4'], [BUG]);
+const symptom: Incident = {
+  check: 'follower',
+  kind: entry?.kinds[0] ?? '',
+  message: 'it differs',
+  facts: entry?.when ?? {},
+};
+const scenario = {
+  profile: profile.name,
+  suite: 'replication',
+  topology: plainCluster(3),
+  commands: [heal],
+  choices: [],
+};
+
+function targetWith(report: Reporting, isReconfigured = false) {
+  const capabilities = new Set(['createTable', 'statement', 'heal', 'inspection', 'virtualTime'] as const);
+  const adapter = { ...inspectedAdapter(report), capabilities };
+  return { adapter, release: 'starrocks-3.4', isReconfigured, redact: String, close: adapter.close };
+}
+
+function hasBug({ deviations }: Listing): boolean | undefined {
+  return deviations?.deviations.some(({ habit }) => habit === BUG);
+}
+
+test.each([
+  ['its fixture passes', targetWith(upon('heal', symptom)), false],
+  ['its fixture fails too', targetWith(() => [symptom]), true],
+  ['other settings may hide it from its fixture', targetWith(upon('heal', symptom), true), true],
+])('a search meets the symptom of a listed bug, and %s', async (_, target, staysListed) => {
+  const { adapter } = target;
+  const listing = await listingFor(target, undefined, { profile });
+  const { known, judge } = knowledgeOf(listing.deviations, adapter.capabilities, new Date(0));
+  const result = await runCampaign({
+    ...{ adapter, profile, known, suites: ['replication'], properties: [propertyOfCheck.follower] },
+    ...{ seed: 1, runs: 0, length: 1, timeLimitMs: undefined, shrinkExecutions: 0 },
+    earlier: [{ property: 'JR-1', scenario }],
+  });
+  const corrected = await listing.correctedAfter?.(judge(result, true));
+  expect([hasBug(listing), hasBug(corrected ?? listing)]).toEqual([true, staysListed]);
+});
+
+test('a shard has the corrected list from its start', async () => {
+  const shard = { index: 1, count: 2 };
+  expect(
+    hasBug(
+      await listingFor(
+        targetWith(() => []),
+        undefined,
+        { profile, shard },
+      ),
+    ),
+  ).toBe(false);
+});
