@@ -160,8 +160,8 @@ function isIntolerable(sink: TableSink, broken: readonly Writer[], channels: num
 
 /** A primary replica counts the quorum among the replicas that it was told of (storage/segment_replicate_executor.cpp). */
 function failureToReplicate(sink: TableSink, writers: readonly Writer[]): Sent | undefined {
-  for (const { tabletId } of writers.filter(({ isPrimary }) => isPrimary)) {
-    const replicas = writers.filter((writer) => writer.tabletId === tabletId);
+  for (const replicas of grouped(writers, ({ tabletId }) => tabletId).values()) {
+    if (!replicas.some(({ isPrimary }) => isPrimary)) continue;
     const failed = replicas.filter(hasFailed);
     if (replicas.length - failed.length < quorumSize(replicas.length, quorumOf(sink))) return failing(failed, failed);
   }

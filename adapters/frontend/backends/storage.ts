@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { type DiskInfo, media, type TabletInfo } from '../wire/messages/agent.ts';
+import { HeldTablets } from './heldTablets.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
 
@@ -17,8 +18,7 @@ const MOST_TRASH = 1_000;
 /** The disks of a backend and the tablets on them (storage/storage_engine.cpp). They outlast a crash. */
 export class Storage {
   disks: readonly Disk[];
-  /** By their ids. */
-  readonly tablets = new Map<number, Tablet>();
+  readonly tablets = new HeldTablets();
   /** Those that cannot be used any more, but are reported until the frontend has them dropped (storage/tablet.h, is_used). */
   readonly ruins = new Map<number, { readonly tablet: Tablet; reports: number }>();
   /** A dropped tablet answers queries until the next sweep (storage/tablet_manager.cpp, `_shutdown_tablets`). */
@@ -40,7 +40,7 @@ export class Storage {
     return this.disks.map((disk) => ({
       ...disk,
       medium: media.indexOf(disk.medium),
-      dataBytes: this.#dataBytes(disk) + (disk.isData ? disk.usedBytes : 0),
+      dataBytes: this.tablets.bytesOn(disk) + (disk.isData ? disk.usedBytes : 0),
       freeBytes: this.freeBytes(disk),
     }));
   }
@@ -166,13 +166,7 @@ export class Storage {
 
   /** What is left on a disk. */
   freeBytes(disk: Disk): number {
-    return Math.max(0, disk.totalBytes - disk.usedBytes - this.#dataBytes(disk));
-  }
-
-  #dataBytes(disk: Disk): number {
-    let bytes = 0;
-    for (const tablet of this.tablets.values()) if (tablet.disk === disk) bytes += tablet.bytes;
-    return bytes;
+    return Math.max(0, disk.totalBytes - disk.usedBytes - this.tablets.bytesOn(disk));
   }
 }
 

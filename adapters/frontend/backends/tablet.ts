@@ -38,9 +38,11 @@ const EXPIRED_MS = 1_800_000;
 /** What one backend holds of a tablet (storage/tablet.cpp). The `loads` of its rowsets are the rows, each as a text. */
 export class Tablet {
   readonly identity: Identity;
-  disk: Disk;
-  copy: Copy;
-  rowBytes = ROW_BYTES;
+  readonly disk: Disk;
+  /** Told by how much its size has changed. */
+  onGrowth: ((bytes: number) => void) | undefined;
+  #copy: Copy;
+  #rowBytes = ROW_BYTES;
   /** False from its creation for a schema change or rollup until its rows are converted (`TABLET_NOTREADY`). */
   isReady = true;
   /** A forced drop deletes it. With duplicate keys, a repair that was under way saves it again (revise_tablet_meta). */
@@ -63,7 +65,26 @@ export class Tablet {
   constructor(identity: Identity, disk: Disk, copy: Copy) {
     this.identity = identity;
     this.disk = disk;
-    this.copy = copy;
+    this.#copy = copy;
+  }
+
+  get copy(): Copy {
+    return this.#copy;
+  }
+
+  set copy(copy: Copy) {
+    const { bytes } = this;
+    this.#copy = copy;
+    this.onGrowth?.(this.bytes - bytes);
+  }
+
+  get rowBytes(): number {
+    return this.#rowBytes;
+  }
+
+  set rowBytes(rowBytes: number) {
+    this.onGrowth?.((rowBytes - this.#rowBytes) * this.#rows);
+    this.#rowBytes = rowBytes;
   }
 
   /** The highest version that it holds, whatever is missing below. */

@@ -18,7 +18,8 @@ export class VirtualClock implements Clock {
     const timer = { dueMs: this.nowMs + ms - (ms < 1000 ? 0 : this.nowMs % GRID_MS), act };
     this.#timers.splice(this.#timers.findLastIndex(({ dueMs }) => dueMs <= timer.dueMs) + 1, 0, timer);
     return () => {
-      this.#timers = this.#timers.filter((each) => each !== timer);
+      const place = this.#timers.indexOf(timer);
+      if (place >= 0) this.#timers.splice(place, 1);
     };
   }
 
