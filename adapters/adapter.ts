@@ -98,7 +98,10 @@ export interface Stepping {
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile, and what it was sent. */
   afresh<T>(
     use: (open: AsyncAdapter['open']) => Promise<T>,
+    isLarge?: boolean,
   ): Promise<{ result: T; exceptions: readonly string[]; transcript?: Transcript }>;
+  /** Opens a cluster with too many tablets to observe. Its session shows none of them, and its details are a census. */
+  openLarge?: AsyncAdapter['open'];
   /** Plays a scenario without ending its deadlock or freeing a leaked lock, and says what has stopped after a wait. It uses up a process. */
   blockedAfter?(scenario: Scenario, waitMs: number): Promise<readonly string[]>;
   /** Lends a process that has the system's own intervals and timeouts, in place of the kit's shorter ones. Absent if it has those already. */

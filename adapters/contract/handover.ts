@@ -1,3 +1,5 @@
+import type { Command } from '../../model/scenario.ts';
+
 /** The two ways in which a frontend keeps its metadata. */
 export const metadataForms = ['journal', 'image'] as const;
 
@@ -36,6 +38,11 @@ export interface Handover extends Readonly<Record<MetadataForm, MetadataReading>
   readonly metadata: string;
   /** The same for two runs in which the backends hold the same, under the same ids. */
   readonly holdings: string;
-  /** Whether the new leader starts from this metadata. */
+  /** Whether the new leader starts from this metadata. With shared data, whether it has a snapshot for the next restore. */
   readonly isAdopted: boolean;
+}
+
+/** Whether metadata can be handed over before a command. With shared data a leader is not changed, but stopped. */
+export function allowsHandover({ do: kind }: Command): boolean {
+  return kind === 'changeLeader' || kind === 'crashFrontend';
 }

@@ -81,8 +81,8 @@ export function defineCompare(command: Command, context: Context): void {
     .addOption(
       new Option(
         '--upgrade',
-        'only try the upgrade from one frontend to the other, and the way back (20 scenarios by default)',
-      ).conflicts(['record', 'suite', 'length']),
+        'only try the upgrade from one frontend to the other, and the way back (by default 20 scenarios, and 3 with shared data)',
+      ).conflicts(['record', 'length']),
     )
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)

@@ -7,6 +7,7 @@ import {
   changeCoverageOf,
   clustersFor,
   compareBuilds,
+  isAboutUpgrade,
   mergedResults,
   type RecordedBase,
   verdictOf,
@@ -74,8 +75,7 @@ export class Session {
   async run(): Promise<ComparisonResult> {
     const { base, target, suites } = this.#request;
     const hasSharedData = suites?.every(isSharedDataSuite) === true;
-    const mayChoose =
-      'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData && this.#request.upgrade !== true;
+    const mayChoose = 'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData;
     const result = await (mayChoose ? this.#byCluster() : this.#with(hasSharedData, (opened) => this.#compare(opened)));
     return { ...result, remarks: [...new Set([...result.remarks, ...this.#remarks])] };
   }
@@ -106,6 +106,7 @@ export class Session {
   async #clustersOf(opened: Opened): Promise<readonly ClusterKind[]> {
     const { suites } = this.#request;
     if (suites !== undefined) return suites.some(isSharedDataSuite) ? ['replicas', 'snapshots'] : ['replicas'];
+    if (this.#request.upgrade === true) return ['replicas', 'snapshots'];
     const files = (await changeCoverageOf(opened))?.files ?? [];
     const kinds = clustersFor(files);
     const choice = `chosen from ${counted(files.length, 'changed file')}: scenarios with ${kinds.join(' and with ')}`;
@@ -162,7 +163,9 @@ export class Session {
     return compareBuilds({
       ...{ ...options, ...opened, onProgress },
       suites: suites.filter((suite) => fits(isSharedDataSuite(suite))),
-      accepted: accepted.filter(({ example }) => fits(example?.scenario.topology.sharedData !== undefined)),
+      accepted: accepted.filter(
+        (each) => isAboutUpgrade(each.kind) || fits(each.example?.scenario.topology.sharedData !== undefined),
+      ),
       timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
       onStart: (soFar) => {
         this.#soFar = soFar;

@@ -41,6 +41,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
       startMs: performance.now() - beganMs,
       repeated: () => 0,
       afresh: refuse,
+      openLarge: refuse,
       code,
       switches,
       seeds: readSeedCorpus,

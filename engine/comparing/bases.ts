@@ -45,7 +45,7 @@ export interface Sides {
   readonly examiner: Examiner;
   /** Absent if the base was recorded. */
   readonly outcomes?: Outcomes;
-  /** Only for two frontends with replicas. */
+  /** Only for two frontends. */
   readonly upgrades?: Upgrades;
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
@@ -72,9 +72,8 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed), races);
   return {
     ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
-    outcomes: new Outcomes(pair),
-    ...(pair.isStepped &&
-      adapter.topology?.sharedData === undefined && { upgrades: new Upgrades(pair, budget, options.accepted) }),
+    outcomes: new Outcomes(pair, endMs),
+    ...(pair.isStepped && { upgrades: new Upgrades(pair, budget, options.accepted) }),
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
       const fixed = first[number - 1];

@@ -10,7 +10,7 @@ import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
-import { needsWorkloads, upgradesFor } from './scenarios/extras.ts';
+import { needsWorkloads, upgradePaceFor } from './scenarios/extras.ts';
 import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 import { isAboutUpgrade } from './upgrades/upgrades.ts';
@@ -18,10 +18,12 @@ import { isAboutUpgrade } from './upgrades/upgrades.ts';
 /** The ends of the time limit that are kept for the last scenario's differences: for shrinking and checking, and for checking alone. */
 const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 0.06, mostMs: 10_000 } };
 
-/** So many scenarios of the search come before any others, since they are the likeliest to show a change. */
+/** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
+/** And so many before the large cluster, which costs about as much as they do. */
+const RUNS_BEFORE_LARGE = 20;
 /** So many scenarios try an upgrade where nothing else is compared, and no option says how many. */
-const UPGRADE_RUNS = 20;
+const UPGRADE_RUNS = { replicas: 20, sharedData: 3 };
 
 /**
  * Runs the same scenarios on two builds, and tells what the target does differently. The adapters stay open.
@@ -44,6 +46,7 @@ class Comparison {
   readonly #options: ComparisonOptions;
   readonly #endMs: number;
   readonly #sides: Sides;
+  readonly #hasSharedData: boolean;
   #findings: Findings;
   #coverage: ChangeCoverage | undefined;
   #laws: readonly Symptom[] = [];
@@ -56,6 +59,7 @@ class Comparison {
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
+    this.#hasSharedData = options.target.topology?.sharedData !== undefined;
     this.#endMs = endOf(options, reserves.search);
     this.#sides = sidesOf(options, endOf(options, reserves.shrinking));
     this.#findings = new Findings(this.#sides.examiner, []);
@@ -70,25 +74,28 @@ class Comparison {
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
+    if (this.#coverage !== undefined)
+      await this.#runUpgrades(upgradePaceFor(this.#coverage, this.#hasSharedData).first);
+    if (this.#upgrades.done > 0 && this.#hasFoundEnough()) return;
     for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs, sides.replayed)) {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       if (run === 'incomparable') continue;
       await this.#examine(run);
-      if (number === (sides.replayed ?? 0) + AIMED_RUNS) await this.#runExtras();
+      await this.#runExtras(number - (sides.replayed ?? 0), run);
       if (this.#hasFoundEnough()) return;
       await yieldNowAndThen();
     }
-    await this.#runExtras();
+    await this.#runExtras(Number.POSITIVE_INFINITY);
   }
 
   /** In place of the search. */
   async tryUpgrades(): Promise<void> {
     const { runs, timeLimitMs, accepted = [] } = this.#options;
-    if (this.#sides.upgrades === undefined)
-      throw new TargetError('unable', 'an upgrade needs two frontends with replicas');
+    if (this.#sides.upgrades === undefined) throw new TargetError('unable', 'an upgrade needs two frontends');
     this.#holding = accepted.filter(({ kind }) => isAboutUpgrade(kind));
-    await this.#runUpgrades(runs ?? (timeLimitMs === undefined ? UPGRADE_RUNS : Number.POSITIVE_INFINITY));
+    const usual = UPGRADE_RUNS[this.#hasSharedData ? 'sharedData' : 'replicas'];
+    await this.#runUpgrades(runs ?? (timeLimitMs === undefined ? usual : Number.POSITIVE_INFINITY));
     this.#announce();
   }
 
@@ -101,28 +108,38 @@ class Comparison {
     if (this.#goesOn()) await this.#sides.outcomes?.add(run);
   }
 
-  /** Runs what the changed code calls for, whether the builds have differed or not. */
-  async #runExtras(): Promise<void> {
-    if (this.#coverage === undefined) return;
+  /** Runs what the changed code calls for after so many scenarios of the search, whether the builds have differed or not. */
+  async #runExtras(runs: number, last?: Run): Promise<void> {
+    if (this.#coverage === undefined || runs < AIMED_RUNS) return;
     if (needsWorkloads(this.#coverage)) await this.#runWorkloads();
-    await this.#runUpgrades(upgradesFor(this.#coverage));
+    if (runs >= RUNS_BEFORE_LARGE && needsWorkloads(this.#coverage)) await this.#runLarge();
+    if (last !== undefined && runs % upgradePaceFor(this.#coverage, this.#hasSharedData).every === 0 && this.#goesOn())
+      await this.#runUpgrades(this.#upgrades.done + 1, last);
   }
 
-  async #runUpgrades(count: number): Promise<void> {
+  async #runLarge(): Promise<void> {
+    const { outcomes, seed } = this.#sides;
+    if (outcomes?.isLargeDue !== true || this.#hasFoundEnough()) return;
+    this.#options.onExtra?.('measuring a large cluster');
+    await outcomes.measureLarge(seed);
+  }
+
+  async #runUpgrades(count: number, run?: Run): Promise<void> {
     const [{ upgrades, seed }, tally] = [this.#sides, this.#upgrades];
     if (upgrades === undefined) return;
     tally.due = Number.isFinite(count) ? count : 0;
     for (; tally.done < count && this.#goesOn(); tally.done += 1) {
       this.#options.onExtra?.(`trying upgrade ${tally.done + 1}`);
-      await upgrades.try(upgrades.plan(seed, tally.done));
+      await upgrades.try(upgrades.plan(seed, tally.done, run));
     }
   }
 
   async #runWorkloads(): Promise<void> {
     const { outcomes, seed } = this.#sides;
+    if (this.#workloads.done > 0) return;
     const all = outcomes?.workloads(seed) ?? [];
     this.#workloads.due = all.length;
-    for (const workload of all.slice(this.#workloads.done)) {
+    for (const workload of all) {
       if (!this.#goesOn()) return;
       this.#options.onExtra?.(`measuring the workload with ${workload.name}`);
       await outcomes?.measure(workload);
@@ -180,6 +197,7 @@ class Comparison {
         ...this.#sides.remarks,
         ...this.#shortfalls(),
         ...(this.#sides.upgrades?.remarks ?? []),
+        ...(this.#sides.outcomes?.remarks ?? []),
         ...ofKit,
         ...remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),

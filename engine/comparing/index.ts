@@ -18,3 +18,4 @@ export { cellOf, comparedSubjects, differencesOf, EXISTS } from './traces/differ
 export { type Execution, type ExecutionOrder, execute, type RemoteAdapter, rescheduled } from './traces/execute.ts';
 export { statesOf } from './traces/state.ts';
 export * from './types.ts';
+export { isAboutUpgrade } from './upgrades/upgrades.ts';

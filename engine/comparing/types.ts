@@ -112,6 +112,7 @@ export const comparedPromises = {
   journal: { id: 'UG-1', title: "each build replays the other's journal" },
   image: { id: 'UG-2', title: "each build loads the other's image" },
   takeOver: { id: 'UG-3', title: "each build goes on with the other's work as a new leader" },
+  restore: { id: 'UG-4', title: "each build restores the other's snapshot" },
 } as const;
 
 /** What goes wrong when one build gets the metadata of the other. */
@@ -267,7 +268,7 @@ export interface ComparisonOptions extends SearchOptions {
   readonly accepted?: readonly Acceptance[] | undefined;
   /** How many shorter scenarios may be tried for each symptom. */
   readonly shrinkExecutions?: number | undefined;
-  /** Only upgrades and downgrades are tried, in 20 scenarios unless `runs` or the time limit say otherwise. It needs two frontends. */
+  /** Only upgrades and downgrades are tried, in 20 scenarios (3 with shared data) unless `runs` or the time limit say otherwise. It needs two frontends. */
   readonly upgrade?: boolean | undefined;
   /** The first scenario that shows a change ends the search. */
   readonly bail?: boolean | undefined;
@@ -298,8 +299,8 @@ export interface ComparisonResult extends Both<string> {
   readonly replayed?: number;
   /** How many further scenarios were run to measure repair and balancing. */
   readonly workloads?: number;
-  /** How often one build has read the other's journal and image, and how often it has then taken over as the leader. */
-  readonly upgrades?: { readonly readings: number; readonly takeOvers: number };
+  /** How often one build has read the other's journal and image, and how often it has then taken over as the leader or restored a snapshot. */
+  readonly upgrades?: { readonly readings: number; readonly takeOvers: number; readonly restores?: number };
   readonly commands: number;
   /** Commands up to the point at which the builds parted. The others are only checked for broken promises. */
   readonly compared: number;

@@ -1,3 +1,4 @@
+import { DEFAULT_ROW_BYTES } from '../../model/replication/usage.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 
 /** The scenario without the commands at these places. */
@@ -37,4 +38,14 @@ export interface Prefix {
   readonly length: number;
   /** A whole number, from 1. The rarer the code, the higher. */
   readonly weight: number;
+}
+
+/** The scenario with tablets of unequal sizes in each table that has several buckets. */
+export function withUnequalTablets(scenario: Scenario): Scenario {
+  const commands = scenario.commands.map((each) =>
+    each.do === 'createTable' && each.buckets > 1
+      ? { ...each, rowBytes: each.rowBytes ?? each.buckets * DEFAULT_ROW_BYTES, isSkewed: true }
+      : each,
+  );
+  return { ...scenario, commands };
 }

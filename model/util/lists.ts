@@ -81,3 +81,8 @@ export function surplus<T>(of: readonly T[], over: readonly T[]): T[] {
 export function sumOf(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0);
 }
+
+/** From the least value to the greatest; 0 without any. */
+export function spreadOf(values: readonly number[]): number {
+  return values.length === 0 ? 0 : Math.max(...values) - Math.min(...values);
+}

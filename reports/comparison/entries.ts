@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Stack } from '../../adapters/adapter.ts';
+import { allowsHandover, type Stack } from '../../adapters/adapter.ts';
 import {
   type Both,
   type Broken,
@@ -116,13 +116,13 @@ function upgradeWords(
   { direction, reader, scenario, failure }: Incompatibility,
   isViolation: boolean,
 ): Pick<Told, 'steps' | 'promises' | 'stacks'> {
-  const handover = scenario.commands.findIndex((command) => command.do === 'changeLeader');
+  const handover = scenario.commands.findIndex(allowsHandover);
   const claim = isViolation
     ? `The ${direction} breaks ${failure.property} ("${titleOfPromise(failure)}")`
     : 'This may be intended';
   return {
     steps: stepsOf({ scenario }).map((step, nth) =>
-      nth === handover ? `${step}, from the ${opposite[reader]} to the ${reader}` : step,
+      nth === handover ? `${step}, and the ${reader} takes the place of the ${opposite[reader]}` : step,
     ),
     promises: [`${claim}: ${failure.message}`],
     stacks: failure.stacks ?? [],

@@ -84,6 +84,7 @@ function aside(row: CanonicalRow | undefined): string {
 export function briefOf(row: CanonicalRow | undefined): string {
   if (row === undefined) return 'not there';
   const cells = Object.entries(row.cells).slice(0, 3);
+  if (cells.length === 0) return 'there';
   return cells
     .map(([column, value]) => (/^(State|Type|Status)$/.test(column) ? value : `${column} ${valueText(value)}`))
     .join(', ');

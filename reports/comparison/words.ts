@@ -31,6 +31,8 @@ export function scopeLines(result: ComparisonResult): string[] {
     result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
     upgrades !== undefined &&
       `one build read the other's journal and image ${counted(upgrades.readings, 'time')}, and took over as the leader in ${upgrades.takeOvers} of them`,
+    (upgrades?.restores ?? 0) > 0 &&
+      `one build was started from the other's snapshot ${counted(upgrades?.restores ?? 0, 'time')}`,
     cosmetic + freeChoices > 0 &&
       `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
     result.incomparable !== undefined &&

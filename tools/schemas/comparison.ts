@@ -214,7 +214,11 @@ const comparison = closed<ComparisonDocument>({
   workloads: optional('How many further scenarios were run to measure repair and balancing.', count),
   upgrades: optional(
     "How often one build has read the other's journal and image, and how often it has then taken over as the leader.",
-    closed<NonNullable<ComparisonDocument['upgrades']>>({ readings: count, takeOvers: count }),
+    closed<NonNullable<ComparisonDocument['upgrades']>>({
+      readings: count,
+      restores: optional(count),
+      takeOvers: count,
+    }),
   ),
   commands: count,
   compared: described('Commands up to the point at which the builds parted.', count),

@@ -28,7 +28,10 @@ export function schemaChangesOf({
 }
 
 /** Makes a fault of a backend, or ends it. */
-export async function inject(command: Command, { names, backends }: Scene): Promise<Outcome> {
+export async function inject(
+  command: Command,
+  { names, backends }: Pick<Scene, 'names' | 'backends'>,
+): Promise<Outcome> {
   const name = 'backend' in command ? (command.backend ?? '') : '';
   if (!names.hasBackend(name)) return { kind: 'refused', message: `there is no backend ${name}` };
   const [host = ''] = names.backendAddress(name).split(':');

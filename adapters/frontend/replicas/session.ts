@@ -37,13 +37,14 @@ import { type Jvm, protect, START_MS } from '../stepping/jvm.ts';
 import { monitor } from '../stepping/monitoring.ts';
 import { carryOutPause } from '../stepping/pause.ts';
 import { handOver } from '../stepping/replaying/handover.ts';
+import { Requests } from '../stepping/sent/requests.ts';
+import { withSentFields } from '../stepping/sent/sentFields.ts';
 import { runStatement } from '../stepping/statements.ts';
 import type { Views } from '../stepping/views.ts';
 import { audited } from './audited.ts';
 import { detailedViews } from './details.ts';
 import { inject, refusedBy, schemaChangesOf } from './disturbances.ts';
 import { Overlapping } from './overlapping.ts';
-import { withSentFields } from './sentFields.ts';
 import { type Setting, type Setup, setUp, started } from './setup.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { carryOutUnmodelled } from './unmodelled/actions.ts';
@@ -74,6 +75,7 @@ export class SteppedSession {
   readonly #schemaChanges: SchemaChanges;
   readonly #overlapping: Overlapping;
   readonly #orders: Order[];
+  readonly #requests = new Requests();
   /** What was seen within waits since the last observation. */
   readonly #interim: Observation[] = [];
   #memory = newMemory();
@@ -179,6 +181,7 @@ export class SteppedSession {
     return {
       views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables),
       orders: await withSentFields(this.#orders.splice(0), this.#jvm.simulation),
+      requests: await this.#requests.news(this.#jvm.simulation),
     };
   }
 

@@ -19,6 +19,8 @@ export class Simulation {
   turns = 0;
   /** Called once a thread is held while a client waits. That client steps nothing until this resolves, so others can. */
   suspend: (() => Promise<void>) | undefined;
+  /** Told of each call of the frontend, until the network is replaced. */
+  onCall: ((request: Buffer) => void) | undefined;
   readonly #line: Line;
   readonly #outbox: Frame[] = [];
   /** What takes the answer to each request, by its id. */
@@ -37,6 +39,7 @@ export class Simulation {
   /** Forgets all backends, and gives the network for the next ones. */
   newNetwork(): VirtualNetwork {
     this.clock.clear();
+    this.onCall = undefined;
     this.#open.clear();
     this.#arrivals.clear();
     this.#network = new VirtualNetwork((request) => this.#request('call', request));
@@ -129,6 +132,7 @@ export class Simulation {
 
   #deliver({ id, payload }: Frame): void {
     const end = payload.indexOf(LINE_FEED);
+    this.onCall?.(payload.subarray(end + 1));
     const answer = (reply?: Buffer): void =>
       void this.#outbox.push({ kind: reply === undefined ? 'refusal' : 'reply', id, payload: reply ?? empty });
     if (this.#network === undefined) answer();

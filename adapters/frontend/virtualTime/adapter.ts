@@ -98,7 +98,8 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
     switches: switchesIn(items),
     intervals: longIntervalsIn(items),
     seeds: readSeedCorpus,
-    afresh: async (use) => {
+    openLarge: (topology) => openIn(pool, coverage, topology, 'census'),
+    afresh: async (use, isLarge) => {
       let instance = await pool.takeAsItIs();
       try {
         instance = await Instance.start(instance.keeper, boot, true, startAudit);
@@ -106,7 +107,9 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
         const exceptions = instance.keeper.logs.followExceptions();
         const transcriber = new Transcriber();
         instance.keeper.onAnswer = transcriber.hear;
-        const result = await use(async (topology) => transcriber.following(await instance.open(topology, 'sql')));
+        const result = await use(async (topology) =>
+          transcriber.following(await instance.open(topology, isLarge ? 'census' : 'sql')),
+        );
         return {
           result,
           exceptions: exceptions(),

@@ -6,6 +6,7 @@ import { configOf } from '../../starrocks/live/discovery.ts';
 import { frontendsOf, versionOf } from '../../starrocks/live/frontends.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../launching/keeper.ts';
+import { LargeSession } from '../replicas/large/session.ts';
 import { SteppedSession } from '../replicas/session.ts';
 import type { Setting } from '../replicas/setup.ts';
 import { SharedDataSession } from '../sharedData/session.ts';
@@ -23,8 +24,8 @@ const NEWS_MS = 500;
 /** A frontend that is kept gets its time in such steps. */
 const TICK_MS = 50;
 
-/** How a scenario is observed: inside the JVM; so, and compared with SQL at its end; or by SQL alone. */
-export type Reading = 'inside' | 'compared' | 'sql';
+/** How a scenario is observed: inside the JVM; so, and compared with SQL at its end; by SQL alone; or only by a census. */
+export type Reading = 'inside' | 'compared' | 'sql' | 'census';
 
 /** One stepped frontend, which runs one scenario at a time. */
 export class Instance {
@@ -86,6 +87,7 @@ export class Instance {
       notOffered: keeper.notOffered,
       hasDefaultTimings: this.#boot.hasDefaultTimings === true,
     };
+    if (reading === 'census') return this.#openLarge(setting, topology);
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
     const commands = session instanceof SteppedCluster ? new SharedDataSession(session) : session;
@@ -103,7 +105,7 @@ export class Instance {
       details: () => explained(keeper, session.details()).catch(withCure),
       inspect: (isLast) =>
         explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
-      ...(session instanceof SteppedSession && { handOver: (order) => explained(keeper, session.handOver(order)) }),
+      handOver: (order) => explained(keeper, session.handOver(order)),
       reschedule: async (schedule) => void (await this.leading.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
@@ -113,6 +115,19 @@ export class Instance {
     };
     const whole = watched(opened, jvm.clients, () => this.leading.simulation);
     return session instanceof SteppedSession ? withFacts(whole, session) : whole;
+  }
+
+  async #openLarge(setting: Setting, topology: Topology): Promise<AsyncSession> {
+    const { keeper, jvm } = this;
+    const session = await explained(keeper, LargeSession.open(setting, topology)).catch(withCure);
+    const opened: AsyncSession = {
+      apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
+      observe: () => session.observe(),
+      details: () => explained(keeper, session.details()).catch(withCure),
+      reschedule: async (schedule) => void (await jvm.simulation.order('schedule', schedule)),
+      close: async () => {},
+    };
+    return watched(opened, jvm.clients, () => jvm.simulation);
   }
 
   /** What has run in the processes that the latest scenario has started. */

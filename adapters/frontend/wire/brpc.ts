@@ -13,7 +13,8 @@ export interface Payload {
 /** Carries out a method. It refuses by the status in its response: for an error of bRPC itself the frontend blocklists a backend. */
 export type BrpcHandler = (method: string, request: Required<Payload>) => Promise<Payload>;
 
-const MAGIC = 'PRPC';
+/** With this each message begins. */
+export const MAGIC = 'PRPC';
 
 const metaType = message({
   request: optional(1, message({ service: optional(1, string), method: needed(2, string) })),

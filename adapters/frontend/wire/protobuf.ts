@@ -16,7 +16,8 @@ export interface ProtoMessage<T> extends ProtoType<T> {
   encode(value: T): Buffer;
 }
 
-const wires = { varint: 0, fixed64: 1, sized: 2, fixed32: 5 } as const;
+/** The ways in which a value is written. */
+export const wires = { varint: 0, fixed64: 1, sized: 2, fixed32: 5 } as const;
 
 /** A number that needs all of its 64 bits. */
 export const int64: ProtoType<bigint> = {
@@ -114,7 +115,8 @@ function sized<T>(decode: (bytes: Buffer) => T, encode: (value: T) => Buffer): P
   };
 }
 
-function skip(cursor: Cursor, wire: number): void {
+/** Passes over a value. */
+export function skip(cursor: Cursor, wire: number): void {
   if (wire === wires.varint) int64.read(cursor);
   else if (wire === wires.sized) cursor.take(int32.read(cursor));
   else if (wire === wires.fixed64) cursor.take(8);

@@ -122,6 +122,11 @@ function readException(name: string, cursor: Cursor): Error {
   return new (type === INTERNAL_ERROR ? RemoteFailure : Error)(`${name}: ${why}`);
 }
 
+/** Whether these bytes begin as a call does. */
+export function isCall(bytes: Buffer): boolean {
+  return bytes.length >= 4 && bytes.readInt32BE() === (STRICT | kinds.call);
+}
+
 /** Reads what stands before the body of a message. */
 export function readHead(cursor: Cursor): { readonly kind: number; readonly name: string; readonly sequence: number } {
   const first = i32.read(cursor);

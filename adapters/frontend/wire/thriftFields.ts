@@ -21,14 +21,18 @@ export function remembering<T extends object>(type: ThriftType<T>): ThriftType<T
   return { ...type, read };
 }
 
-/** All fields of a value of such a type, whether the backends read them or not: the values of each, by its path of names. */
-export function fieldsOf(
-  value: object,
+/** The bytes with which a value of such a type began. */
+export function sourceOf(value: object): Buffer | undefined {
+  return sources.get(value);
+}
+
+/** All fields of a struct, whether the backends read them or not: the values of each, by its path of names. */
+export function thriftFieldsIn(
+  bytes: Buffer,
   struct: string,
   definitionOf: (struct: string) => Definition,
 ): ReadonlyMap<string, ReadonlySet<string>> {
-  const bytes = sources.get(value);
-  return bytes === undefined ? new Map() : new Walk(bytes, definitionOf).fieldsOf(struct);
+  return new Walk(bytes, definitionOf).fieldsOf(struct);
 }
 
 class Walk {

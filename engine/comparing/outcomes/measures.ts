@@ -1,7 +1,7 @@
-import type { BackendView, Observation, TabletView } from '../../../adapters/adapter.ts';
+import type { BackendView, Census, Observation, TabletView } from '../../../adapters/adapter.ts';
 import { bytesAt, rowBytesIn } from '../../../model/replication/usage.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { countOf, grouped, sumOf } from '../../../model/util/lists.ts';
+import { countOf, grouped, spreadOf, sumOf } from '../../../model/util/lists.ts';
 import type { TaskRow } from '../../../model/views/replication.ts';
 import { Cluster, Tablets } from '../../../properties/questions/index.ts';
 import type { Trace } from '../traces/trace.ts';
@@ -19,10 +19,10 @@ interface Sample {
 }
 
 /** What a build has shown over a scenario. */
-export type Course = readonly Sample[];
+export type Course = readonly (Census & Pick<Point, 'seconds'>)[];
 
 interface Measure {
-  readonly read: (sample: Sample) => number;
+  readonly read: (census: Census) => number;
   readonly total: (curve: readonly Point[]) => number;
   /** A smaller difference is of no account, even if it is certain. */
   readonly slack: (seconds: number) => number;
@@ -31,20 +31,20 @@ interface Measure {
 }
 
 const measures: Record<MeasureName, Measure> = {
-  unrepaired: { read: (sample) => lacking(sample) + leaving(sample), total: lasting, slack: () => 0 },
-  underReplication: { read: lacking, total: area, slack: (seconds) => seconds / 2 },
-  draining: { read: leaving, total: area, slack: (seconds) => seconds / 2 },
-  diskSpread: { read: diskSpread, total: lasting, slack: () => 3 },
-  replicaSpread: { read: replicaSpread, total: lasting, slack: () => 2 },
-  returns: { read: returns, total: last, slack: () => 2, isCost: true },
-  timeToBalance: { read: moves, total: timeOfLastChange, slack: (seconds) => seconds / 10, isCost: true },
-  moves: { read: moves, total: last, slack: () => 3, isCost: true },
-  bytes: {
-    read: ({ clones }) => sumOf(clones.map(({ bytes }) => bytes)),
-    total: last,
-    slack: () => 2 ** 30,
+  unrepaired: { read: ({ lacking, leaving }) => lacking + leaving, total: lasting, slack: () => 0 },
+  underReplication: { read: (census) => census.lacking, total: area, slack: (seconds) => seconds / 2 },
+  draining: { read: (census) => census.leaving, total: area, slack: (seconds) => seconds / 2 },
+  diskSpread: { read: (census) => census.diskSpread, total: lasting, slack: () => 3 },
+  replicaSpread: { read: (census) => census.replicaSpread, total: lasting, slack: () => 2 },
+  returns: { read: (census) => census.returns, total: last, slack: () => 2, isCost: true },
+  timeToBalance: {
+    read: (census) => census.moves,
+    total: timeOfLastChange,
+    slack: (seconds) => seconds / 10,
     isCost: true,
   },
+  moves: { read: (census) => census.moves, total: last, slack: () => 3, isCost: true },
+  bytes: { read: (census) => census.bytes, total: last, slack: () => 2 ** 30, isCost: true },
 };
 
 /** A build is clearly worse if it exceeds so many times the other's worst value, and the slack. */
@@ -53,18 +53,30 @@ const MARGIN = 1.25;
 /** The samples of a trace: its start, and the end of each step. */
 export function courseOf(scenario: Scenario, { looks }: Trace): Course {
   let clones: readonly Clone[] = [];
-  return looks.map(({ seen }) => {
+  return looks.map(({ seen, details }) => {
     const ended = seen.ended.filter(
       ({ State, SrcBe, DestBe }) => State === 'FINISHED' && SrcBe !== '-1' && DestBe !== '-1',
     );
     clones = [...clones, ...ended.map((task) => ({ ...task, bytes: bytesOf(task, seen, scenario) }))];
-    return { seen, clones };
+    return { ...(details?.census ?? censusOf({ seen, clones })), seconds: seen.nowMs / 1000 };
   });
+}
+
+function censusOf(sample: Sample): Census {
+  return {
+    lacking: lacking(sample),
+    leaving: leaving(sample),
+    diskSpread: diskSpread(sample),
+    replicaSpread: replicaSpread(sample),
+    moves: moves(sample),
+    returns: returns(sample),
+    bytes: sumOf(sample.clones.map(({ bytes }) => bytes)),
+  };
 }
 
 /** What a measure is taken from, over time. */
 export function curveOf(measure: MeasureName, course: Course): Point[] {
-  return course.map((sample) => ({ seconds: sample.seen.nowMs / 1000, value: measures[measure].read(sample) }));
+  return course.map((sample) => ({ seconds: sample.seconds, value: measures[measure].read(sample) }));
 }
 
 /** What a measure comes to. */
@@ -74,7 +86,7 @@ export function totalOf(measure: MeasureName, course: Course): number {
 
 /** Above this value a run is clearly worse than all of these. */
 export function limitOf(measure: MeasureName, courses: readonly Course[]): number {
-  const slackOf = (course: Course): number => measures[measure].slack((course.at(-1)?.seen.nowMs ?? 0) / 1000);
+  const slackOf = (course: Course): number => measures[measure].slack(course.at(-1)?.seconds ?? 0);
   return Math.max(...courses.map((course) => MARGIN * totalOf(measure, course) + slackOf(course)));
 }
 
@@ -124,10 +136,6 @@ function diskSpread({ seen }: Sample): number {
 
 function isInService({ alive, decommissioned }: BackendView): boolean {
   return alive && !decommissioned;
-}
-
-function spreadOf(values: readonly number[]): number {
-  return values.length === 0 ? 0 : Math.max(...values) - Math.min(...values);
 }
 
 function moves({ clones }: Sample): number {

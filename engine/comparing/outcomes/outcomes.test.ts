@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SyncAdapter } from '../../../adapters/adapter.ts';
+import type { AsyncAdapter, SyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
 import { addBackend, createTable, heal, load, replicate, wait } from '../../../model/commands/script.ts';
@@ -82,7 +82,43 @@ test('tablets have unequal sizes, and a clone counts with that of its own', asyn
   const table = createTable({ replicationNum: 1, buckets: 3, rowBytes: 600, isSkewed: true });
   const start = { ...workload('a scale-out').scenario, topology: plainCluster(1), commands: [] };
   const scenario = followedBy(start, [table, load('l1'), addBackend('b2'), replicate('t1', 2), wait(900_000)]);
-  const course = courseOf(scenario, await buildOf(reference).run(scenario));
-  expect(totalOf('bytes', course)).toBe(600 + 300 + 200);
-  expect(course.at(-1)?.seen.load.HDD.map(({ UsedCapacity }) => UsedCapacity)).toEqual([1100, 1100]);
+  const trace = await buildOf(reference).run(scenario);
+  expect(totalOf('bytes', courseOf(scenario, trace))).toBe(600 + 300 + 200);
+  expect(trace.looks.at(-1)?.seen.load.HDD.map(({ UsedCapacity }) => UsedCapacity)).toEqual([1100, 1100]);
+});
+
+/** Stands for a frontend whose large cluster keeps this spread, by the buckets of its tables. */
+function withSpread(spreadFor: (buckets: number) => number): Build {
+  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
+    const seen = reference.open(topology).observe();
+    const replicaSpread = spreadFor(commands.find((each) => each.do === 'createTable')?.buckets ?? 0);
+    const census = { lacking: 0, leaving: 0, diskSpread: 0, replicaSpread, moves: 0, returns: 0, bytes: 0 };
+    return {
+      apply: async () => ({ kind: 'done' }),
+      observe: async () => seen,
+      details: async () => ({ views: [], orders: [], census }),
+      close: async () => undefined,
+    };
+  };
+  const never = () => expect.unreachable();
+  const stepping = { jobs: 1, startMs: 0, repeated: () => 0, afresh: never, openLarge: open };
+  return new Build({ ...reference, mode: 'async', open: never, law: never, close: never, stepping }, profile, []);
+}
+
+test.each([
+  ['at no size', () => 10, []],
+  ['at any size', () => 50, [21]],
+  ['only at full size', (buckets: number) => (buckets > 100 ? 50 : 10), [201]],
+])('a large cluster that is worse %s is shown with the fewest tablets', async (_, spreadFor, sizes) => {
+  const outcomes = new Outcomes(
+    new Pair(
+      withSpread(() => 10),
+      withSpread(spreadFor),
+    ),
+  );
+  await outcomes.measureLarge(1);
+  const tables = outcomes.symptoms.map(({ example }) =>
+    example?.scenario.commands.find((each) => each.do === 'createTable'),
+  );
+  expect(tables.map((table) => table?.buckets)).toEqual(sizes);
 });

@@ -2,16 +2,18 @@ import { carriesOut } from '../../../adapters/adapter.ts';
 import { wait } from '../../../model/commands/script.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
+import { isOver, never } from '../../running/pacing/timeLimit.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
 import { recoveryMs } from '../../shrinking/recovery/measure.ts';
 import type { Run } from '../examining/examiner.ts';
 import { exampleOf } from '../examining/example.ts';
 import { hasNewSwitch } from '../recovery/harm.ts';
 import { isPaused } from '../traces/divergence.ts';
-import { withOtherChoices } from '../traces/execute.ts';
+import { isLarge, withOtherChoices } from '../traces/execute.ts';
 import type { Pair } from '../traces/pair.ts';
 import { followedBy, joined, lastWait } from '../traces/waits.ts';
 import { type Both, type Broken, comparedPromises, type MeasureName, type Regression, type Symptom } from '../types.ts';
+import { largeScenario, largeSizes } from './large.ts';
 import { type Course, courseOf, curveOf } from './measures.ts';
 import { regressionIn, worseMeasures } from './regression.ts';
 import { sampled } from './sampling.ts';
@@ -22,6 +24,9 @@ const PATIENCE = 4;
 /** So many scenarios of the search are all followed up. After that each wait for the next is twice as long. */
 const ATTEMPTS = 4;
 
+/** A run of the large cluster is begun only if so much time is left. */
+const LARGE_MS = 60_000;
+
 const ofRepair: readonly MeasureName[] = ['unrepaired', 'underReplication', 'draining'];
 
 type Origin = Pick<Symptom, 'run' | 'source'>;
@@ -29,11 +34,21 @@ type Origin = Pick<Symptom, 'run' | 'source'>;
 /** Judges repair and balancing by what they achieve, whichever choices have led there. */
 export class Outcomes {
   readonly symptoms: Symptom[] = [];
+  /** What has become of the large cluster. */
+  readonly remarks = new Set<string>();
+  /** Whether both builds can run that, and have not yet. */
+  isLargeDue: boolean;
   readonly #pair: Pair;
+  readonly #endMs: number;
   #attempts = 0;
 
-  constructor(pair: Pair) {
+  /** @param endMs when runs of the large cluster must have ended */
+  constructor(pair: Pair, endMs = never) {
     this.#pair = pair;
+    this.#endMs = endMs;
+    this.isLargeDue = [pair.base, pair.target].every(
+      ({ adapter }) => adapter.stepping?.openLarge !== undefined && adapter.topology === undefined,
+    );
   }
 
   /** The workloads that both builds can run. */
@@ -49,6 +64,29 @@ export class Outcomes {
   /** Runs a workload. */
   async measure({ name, scenario }: Workload): Promise<void> {
     await this.#examine(scenario, { run: 0, source: `the workload with ${name}` });
+  }
+
+  /** Runs the large cluster. A proof takes eight more runs at least, so it is first tried with fewer tablets. */
+  async measureLarge(seed: number): Promise<void> {
+    this.isLargeDue = false;
+    if (isOver(this.#endMs - LARGE_MS)) return void this.remarks.add('no time was left for the large cluster');
+    const sized = (tablets: number): Scenario => largeScenario(this.#pair.base.profile.name, seed, tablets);
+    const [full, origin] = [sized(largeSizes.full), { run: 0, source: 'the large cluster' }];
+    const usual = await this.#pair.both(async (build) => courseOf(full, await build.measure(sampled(full))));
+    this.remarks.add(
+      `a cluster of ${full.topology.backends.length} backends and over ${largeSizes.full} tablets was measured`,
+    );
+    if (this.#suspected(usual).length === 0) return;
+    // How long thousands of repairs may take is not promised, so none is called stuck.
+    const prove = (scenario: Scenario, courses: Both<Course>) =>
+      this.#prove(
+        scenario,
+        courses,
+        this.#suspected(courses).filter((each) => each !== 'unrepaired'),
+        origin,
+      );
+    const reduced = sized(largeSizes.reduced);
+    if (!(await prove(reduced, await this.#coursesIn(reduced)))) await prove(full, usual);
   }
 
   /** Looks at a run in which the builds have parted. That costs no further run unless the target has done clearly worse. */
@@ -101,10 +139,7 @@ export class Outcomes {
   /** Up to the last step at which the target is furthest behind. Later ones may end the fault. */
   async #cutAtWorst(scenario: Scenario): Promise<Scenario> {
     const { base, target } = await this.#pair.both(async (build) =>
-      curveOf(
-        'unrepaired',
-        (await build.run(scenario)).looks.slice(1).map(({ seen }) => ({ seen, clones: [] })),
-      ),
+      curveOf('unrepaired', courseOf(scenario, await build.run(scenario)).slice(1)),
     );
     const gaps = target.map(({ value }, nth) =>
       scenario.commands[nth]?.do === 'advance' ? value - (base[nth]?.value ?? value) : 0,
@@ -126,7 +161,14 @@ export class Outcomes {
     measures: readonly MeasureName[],
     origin: Origin,
   ): Promise<boolean> {
-    const regression = await regressionIn(this.#pair, scenario, usual, measures);
+    const goesOn = (): boolean => {
+      if (!isLarge(scenario) || !isOver(this.#endMs)) return true;
+      this.remarks.add(
+        `in the large cluster the target seemed worse (${measures.join(', ')}), but the time ran out before chance was ruled out`,
+      );
+      return false;
+    };
+    const regression = await regressionIn(this.#pair, scenario, usual, measures, goesOn);
     if (regression === undefined) return false;
     this.symptoms.push({
       ...{ ...origin, kind: `outcome ${regression.measure}: higher`, aspects: ['outcome'], regression, fixes: [] },

@@ -27,12 +27,14 @@ export function worseMeasures(base: readonly Course[], target: Course): MeasureN
 /**
  * Runs a scenario under other schedules until the target proves worse in one of these measures. Undefined if it has only had bad luck.
  * @param usual the runs that have raised the suspicion, which are therefore no evidence against the target
+ * @param goesOn asked before each schedule
  */
 export async function regressionIn(
   pair: Pair,
   scenario: Scenario,
   usual: Both<Course>,
   measures: readonly MeasureName[],
+  goesOn: () => boolean,
 ): Promise<Regression | undefined> {
   const others: Both<Course[]> = { base: [], target: [] };
   for (let count = 0; ; count += 1) {
@@ -46,7 +48,7 @@ export async function regressionIn(
     );
     const proven = open.find((each) => chanceOf(excesses(each), count) < SIGNIFICANCE);
     if (proven !== undefined) return regressionOf(proven, { base, target: [usual.target, ...others.target] });
-    if (open.length === 0 || count === MOST_SCHEDULES) return undefined;
+    if (open.length === 0 || count === MOST_SCHEDULES || !goesOn()) return undefined;
     const next = await pair.both((build) => courseUnder(scheduleOf(count, build === pair.base), build, scenario));
     others.base.push(next.base);
     others.target.push(next.target);

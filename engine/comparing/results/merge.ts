@@ -20,11 +20,19 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     cosmetic: one.cosmetic + other.cosmetic,
     freeChoices: one.freeChoices + other.freeChoices,
     changes,
-    accepted: [...one.accepted, ...other.accepted],
+    ...(other.upgrades && { upgrades: mergedUpgrades(one.upgrades, other.upgrades) }),
+    accepted: [...new Map([...one.accepted, ...other.accepted].map((each) => [JSON.stringify(each), each])).values()],
     ...(one.code && other.code && { code: mergedCode(one.code, other.code) }),
     ...(cycles.length > 0 && { cycles }),
     remarks: [...new Set([...one.remarks, ...other.remarks])],
   };
+}
+
+type UpgradeCounts = NonNullable<ComparisonResult['upgrades']>;
+
+function mergedUpgrades(one: UpgradeCounts | undefined, other: UpgradeCounts): UpgradeCounts {
+  const sum = (count: keyof UpgradeCounts): number => (one?.[count] ?? 0) + (other[count] ?? 0);
+  return { readings: sum('readings'), takeOvers: sum('takeOvers'), restores: sum('restores') };
 }
 
 /** Each has its probes in other classes. */

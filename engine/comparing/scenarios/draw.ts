@@ -12,7 +12,7 @@ import { sampleFor } from '../../campaign/steering/sample.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
-import { cutAfter } from '../../scenarios/edits.ts';
+import { cutAfter, withUnequalTablets } from '../../scenarios/edits.ts';
 import { oneIn } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
 import { type Change, type Drawing, sourcesFor, turnOf } from '../../scenarios/sources.ts';
@@ -69,12 +69,15 @@ export function scenariosFor(
   const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
   const intervals = (hasTablets && target?.stepping?.intervals) || [];
   const flipping = seededFor(seed, 'switches', 0);
+  const sizing = seededFor(seed, 'sizes', 0);
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
-    const hurried = withShortIntervals(cut, intervals, codeOf(guide), flipping);
+    // With other sizes, a seed could miss the branch for which it was chosen.
+    const isSkewed = corpus !== undefined && drawn.source !== 'aimed' && oneIn(sizing, 2);
+    const hurried = withShortIntervals(isSkewed ? withUnequalTablets(cut) : cut, intervals, codeOf(guide), flipping);
     return {
       ...drawn,
       scenario: {

@@ -19,6 +19,8 @@ export function detailRows(all: readonly Details[], names: Aliases): CanonicalRo
       const name = nameOf(view, cells, names);
       if (name !== undefined) add('detail', name, comparedOf(cells, names));
     }
+  const census = all.at(-1)?.census;
+  if (census !== undefined) add('detail', 'the census', termsOf({ terms: { ...census } }));
   for (const order of all.flatMap(({ orders }) => orders)) {
     const name = orderName(order, names, labels);
     add('order', name, {
@@ -27,6 +29,8 @@ export function detailRows(all: readonly Details[], names: Aliases): CanonicalRo
       ...order.fields,
     });
   }
+  for (const [method, fields] of all.flatMap(({ requests = {} }) => Object.entries(requests)))
+    add('order', `call of ${method}`, fields);
   return [...rows.values()];
 }
 
@@ -73,7 +77,7 @@ function orderName(order: Order, names: Aliases, labels: ReadonlyMap<string, str
   return `order for ${backendId === undefined ? 'a compute node' : known('backend', backendId)} to ${verb} ${objects.join(' to ')}`.trim();
 }
 
-function termsOf({ terms }: Order): Cells {
+function termsOf({ terms }: Pick<Order, 'terms'>): Cells {
   const given = Object.entries(terms).filter(([, value]) => value !== undefined);
   return Object.fromEntries(given.map(([name, value]) => [name, String(value)]));
 }

@@ -1,6 +1,7 @@
 import {
   type Adapter,
   type AsyncAdapter,
+  allowsHandover,
   type Details,
   type Handover,
   type HandoverOrder,
@@ -71,12 +72,24 @@ export interface RemoteAdapter extends AsyncAdapter {
   execute(order: ExecutionOrder): Promise<Execution>;
 }
 
+/** With so many backends, a frontend gives a census in place of its tablets. */
+export const LARGE_BACKENDS = 30;
+
+/** Whether a scenario has that many. */
+export function isLarge({ topology }: Scenario): boolean {
+  return topology.backends.length >= LARGE_BACKENDS;
+}
+
 /** Runs a scenario on a build. */
 export async function execute(adapter: Adapter | RemoteAdapter, order: ExecutionOrder): Promise<Execution> {
   if ('execute' in adapter) return adapter.execute(order);
-  if (order.isFresh !== true || adapter.mode === 'sync' || adapter.stepping === undefined)
-    return executeOn(adapter, order);
-  const { result, exceptions } = await adapter.stepping.afresh((open) => executeOn({ ...adapter, open }, order));
+  if (adapter.mode === 'sync' || adapter.stepping === undefined) return executeOn(adapter, order);
+  const openLarge = isLarge(order.scenario) ? adapter.stepping.openLarge : undefined;
+  // Properties need the tablets, which a census does not show.
+  const run = (open: AsyncAdapter['open']) =>
+    executeOn({ ...adapter, open }, openLarge ? { ...order, checked: [] } : order);
+  if (order.isFresh !== true) return run(openLarge ?? adapter.open);
+  const { result, exceptions } = await adapter.stepping.afresh(run, openLarge !== undefined);
   return { ...result, logged: exceptions };
 }
 
@@ -191,7 +204,7 @@ function handingOver(
   const open: AsyncAdapter['open'] = async (...given) => {
     const session = await adapter.open(...given);
     const apply: typeof session.apply = async (command, choices) => {
-      if (command.do === 'changeLeader' && results.length === 0) results.push(await session.handOver?.(order));
+      if (allowsHandover(command) && results.length === 0) results.push(await session.handOver?.(order));
       return session.apply(command, choices);
     };
     return { ...session, apply };

@@ -22,6 +22,8 @@ export class OtherKit {
   readonly #simulatesOtherwise: boolean;
   /** The fields that it has recorded, for each subject. */
   readonly #fields = new Map<string, Set<string>>();
+  /** Of the rows that it has recorded. */
+  readonly #names: ReadonlySet<string>;
   /** What differs in each scenario that cannot be compared. */
   readonly #reasons: string[] = [];
 
@@ -30,6 +32,7 @@ export class OtherKit {
     this.#lacksIncidents = isStepped && runs.every(({ incidents }) => incidents === undefined);
     this.#simulatesOtherwise = isStepped && !version.endsWith(BACKENDS_REVISION);
     const rows = runs.flatMap(({ timeline }) => timeline.flatMap(({ changed }) => changed));
+    this.#names = new Set(rows.map(({ name }) => name));
     for (const [subject, same] of grouped(rows, (row) => (collected.includes(row.subject) ? row.subject : undefined)))
       this.#fields.set(subject, new Set(same.flatMap(({ cells }) => Object.keys(cells))));
   }
@@ -75,7 +78,7 @@ export class OtherKit {
       const fields = this.#fields.get(row.subject);
       if (fields === undefined) return collected.includes(row.subject) ? [] : [[name, row]];
       const cells = Object.entries(row.cells).filter(([field]) => fields.has(field));
-      return [[name, { ...row, cells: Object.fromEntries(cells) }]];
+      return cells.length === 0 && !this.#names.has(name) ? [] : [[name, { ...row, cells: Object.fromEntries(cells) }]];
     };
     return {
       ...trace,

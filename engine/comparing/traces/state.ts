@@ -14,7 +14,7 @@ export const uncompared: ReadonlySet<string> = new Set(['Error', 'JournalIds', '
 
 /** Whether a column is a field of a message, under the name that the build has for it. */
 export function isSentField(column: string): boolean {
-  return /^(task|sink)\./.test(column);
+  return /^(task|sink|request)\./.test(column);
 }
 
 /** The rows of the last of these observations, with the tasks and sightings of them all. */

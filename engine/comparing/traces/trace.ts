@@ -96,5 +96,6 @@ function news({ looks }: Trace, step: number, look: Look | undefined): unknown {
     Object.entries(look?.seen ?? {}).filter(isNew),
     views,
     look?.details?.orders,
+    look?.details?.requests,
   ];
 }

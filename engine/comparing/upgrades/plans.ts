@@ -1,11 +1,13 @@
-import { carriesOut, metadataForms } from '../../../adapters/adapter.ts';
+import { allowsHandover, carriesOut, metadataForms } from '../../../adapters/adapter.ts';
 import {
   changeLeader,
+  crashFrontend,
   createTable,
   fault,
   heal,
   load,
   markBad,
+  restore,
   settle,
   switched,
   wait,
@@ -16,10 +18,14 @@ import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
-import { statementsWithUpgrade } from '../../scenarios/swarm/inspected/statements.ts';
+import { statementsWithSnapshot, statementsWithUpgrade } from '../../scenarios/swarm/inspected/statements.ts';
 import { overlapScenario } from '../../scenarios/swarm/overlaps/overlap.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
+import type { Run } from '../examining/examiner.ts';
+import { hasNewSwitch } from '../recovery/harm.ts';
+import { isPaused } from '../traces/divergence.ts';
 import type { Pair } from '../traces/pair.ts';
+import { followedBy } from '../traces/waits.ts';
 import type { Plan } from './trial.ts';
 
 /** The new leader must finish a clone, a publication and a prepared load. Random events often end such work first. */
@@ -33,22 +39,61 @@ const unfinishedWork: readonly Command[] = [
   settle,
 ];
 
+const filledTable: readonly Command[] = [
+  { do: 'createObject', object: { kind: 'database', name: 'd1' } },
+  { do: 'createObject', object: { kind: 'table', name: 't1', database: 'd1', volume: 'v2' } },
+  { do: 'writeTable', load: 'l1', table: 't1' },
+];
+const restoredAndUsed: readonly Command[] = [
+  restore(),
+  { do: 'writeTable', load: 'l2', table: 't1' },
+  { do: 'readTable', table: 't1' },
+];
+/** A restore boots a JVM, so only one in so many plans with shared data has one. */
+const RESTORE_EVERY = 20;
+
 /** The nth plan, from 0. */
 export function planFor({ base, target }: Pair, seed: number, nth: number): Plan {
   const { adapter, profile } = base;
   const random = seededFor(seed, 'upgrade', nth);
+  const hasSharedData = adapter.topology?.sharedData !== undefined;
   const options = walkOptionsOf({
     adapter,
     profile: adapter.behaviour ?? profile,
-    suites: ['replication'],
+    suites: [hasSharedData ? 'restore' : 'replication'],
     length: campaignDefaults.length,
   });
-  const drawn = scenarioFor(nth, options, random);
+  const drawn = (hasSharedData ? sharedScenarioFor : scenarioFor)(nth, options, random);
   const commands = drawn.commands.filter((each) => carriesOut(adapter, each) && carriesOut(target.adapter, each));
   return {
     scenario: { ...drawn, profile: profile.name, commands, choices: commands.map(() => []) },
     startsFrom: inTurn(metadataForms, nth),
   };
+}
+
+/** A scenario of the search, in which the other build takes over once changed code has run. Undefined if none has, or that cannot be tried. */
+export function planFrom(
+  pair: Pair,
+  seed: number,
+  { scenario, target: { reached = [] }, number }: Run,
+): Plan | undefined {
+  if (reached.length === 0 || isPaused(scenario) || hasNewSwitch(pair, scenario)) return undefined;
+  const random = seededFor(seed, 'aimed upgrade', number);
+  const first = Math.min(scenario.commands.length, Math.max(1, ...reached.map(({ step }) => step)));
+  const place = first + random.below(scenario.commands.length - first + 1);
+  const part = (from: number, to?: number) => scenario.commands.slice(from, to).filter((each) => !endsLeader(each));
+  const rest =
+    scenario.topology.sharedData === undefined ? [changeLeader, wait(2_000), ...part(place)] : [crashFrontend];
+  const commands = [...part(0, place), ...rest];
+  return {
+    scenario: { ...scenario, commands, choices: commands.map(() => []) },
+    startsFrom: oneOf(random, metadataForms),
+  };
+}
+
+function sharedScenarioFor(nth: number, options: WalkOptions, random: Random): Scenario {
+  const ending = nth % RESTORE_EVERY === 0 ? restoredAndUsed : [];
+  return followedBy(statementsWithSnapshot(filledTable, options, random), [crashFrontend, ...ending]);
 }
 
 /** One in three has statements about all kinds of objects. The script comes once for the journal, and once for the image. */
@@ -75,5 +120,9 @@ function interrupted(scenario: Scenario, random: Random): Scenario {
 }
 
 function endsLeader(command: Command): boolean {
-  return command.do === 'changeLeader' || (command.do === 'unmodelled' && command.action === 'killLeader');
+  return (
+    allowsHandover(command) ||
+    command.do === 'restore' ||
+    (command.do === 'unmodelled' && command.action === 'killLeader')
+  );
 }

@@ -1,11 +1,12 @@
-import { type MetadataForm, metadataForms } from '../../../adapters/adapter.ts';
+import { allowsHandover, type MetadataForm, metadataForms } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
 import type { Schedule } from '../traces/execute.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Broken, comparedPromises, opposite, type Side } from '../types.ts';
-import { type Flaw, flawsIn } from './readings.ts';
+import { type Flaw, flawsIn, type Trio } from './readings.ts';
+import { restoreFlaws } from './restore.ts';
 import { failuresAfter, haveSameBackends } from './takeOver.ts';
 
 /** A scenario in whose first change of the leader the builds exchange their metadata. */
@@ -31,12 +32,13 @@ export interface Exchange {
 
 /** The index of the command in which the metadata is exchanged; -1 if there is none. */
 export function handoverIn({ commands }: Scenario): number {
-  return commands.findIndex((command) => command.do === 'changeLeader');
+  return commands.findIndex(allowsHandover);
 }
 
-/** Runs both builds with their own metadata. */
+/** Runs both builds with their own metadata. A restore boots a JVM, so theirs is left for when it is needed. */
 export async function trialOf(pair: Pair, plan: Plan): Promise<Trial> {
-  const { scenario, startsFrom, schedule } = plan;
+  const { startsFrom, schedule } = plan;
+  const scenario = hasRestore(plan.scenario) ? cutAfter(plan.scenario, handoverIn(plan.scenario)) : plan.scenario;
   return { ...plan, own: await pair.both((build) => build.handOver({ scenario, schedule, handover: { startsFrom } })) };
 }
 
@@ -50,7 +52,8 @@ export async function exchanged(
   const [index, writer, reader] = [handoverIn(scenario), own[opposite[side]], own[side]];
   const [written, read] = [writer.handover, reader.handover];
   if (written === undefined || read === undefined) return undefined;
-  const fits = written.isAdopted && read.isAdopted && haveSameBackends(own, index);
+  const canGoOn = scenario.topology.sharedData === undefined ? haveSameBackends(own, index) : hasRestore(scenario);
+  const fits = written.isAdopted && read.isAdopted && canGoOn;
   const mixed = await pair[side].handOver({
     ...{ scenario: fits ? scenario : cutAfter(scenario, index), schedule, isFresh },
     handover: { metadata: written.metadata, startsFrom: fits ? startsFrom : undefined },
@@ -63,9 +66,40 @@ export async function exchanged(
       message: `when the ${side} reads the ${opposite[side]}'s ${form}, ${flaw.message}`,
     })),
   );
-  const ofLeading = (handover.isAdopted ? failuresAfter(index, { writer, reader, mixed }) : []).map((each) => ({
+  if (!fits || !handover.isAdopted) return { hasTakenOver: false, failures: ofReading };
+  if (hasRestore(scenario))
+    return {
+      hasTakenOver: true,
+      failures: [...ofReading, ...(await unrestored(pair, scenario, side, { writer, mixed }))],
+    };
+  const ofLeading = failuresAfter(index, { writer, reader, mixed }).map((each) => ({
     ...{ ...each, property: comparedPromises.takeOver.id },
     message: `once the ${side} leads from the ${opposite[side]}'s ${startsFrom}: ${each.message}`,
   }));
-  return { hasTakenOver: handover.isAdopted, failures: [...ofReading, ...ofLeading] };
+  return { hasTakenOver: true, failures: [...ofReading, ...ofLeading] };
+}
+
+/** Whether the other build goes on from a snapshot. */
+export function hasRestore({ commands }: Scenario): boolean {
+  return commands.some((command) => command.do === 'restore');
+}
+
+/** What fails with the other build's snapshot, and on neither build with its own. */
+async function unrestored(
+  pair: Pair,
+  scenario: Scenario,
+  side: Side,
+  { writer, mixed }: Omit<Trio<Trace>, 'reader'>,
+): Promise<Failure[]> {
+  const index = handoverIn(scenario);
+  const flaws = restoreFlaws(scenario, index, writer, mixed);
+  if (flaws.length === 0) return [];
+  const own = await pair.both((build) => build.run(scenario));
+  const known = [own.base, own.target].flatMap((trace) => restoreFlaws(scenario, index, trace, trace));
+  return flaws
+    .filter(({ kind }) => !known.some((each) => each.kind === kind))
+    .map((flaw) => ({
+      ...{ ...flaw, property: comparedPromises.restore.id },
+      message: `when the ${side} restores the ${opposite[side]}'s snapshot: ${flaw.message}`,
+    }));
 }

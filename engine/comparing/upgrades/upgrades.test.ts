@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter, MetadataReading } from '../../../adapters/adapter.ts';
+import { usualSpec } from '../../../adapters/frontend/sharedData/abilities.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import { acceptanceOf, type ComparisonOptions, compareBuilds } from '../index.ts';
@@ -7,6 +8,8 @@ import { flawsIn } from './readings.ts';
 import { routeTo } from './releases.ts';
 
 const reference = memoryAdapter(profiles['documented-3.4']);
+/** It makes snapshots as often as a frontend does. */
+const release = memoryAdapter(profiles['starrocks-3.4']);
 const reading = (fields: MetadataReading['fields']): MetadataReading => ({ fields, failures: [] });
 
 interface Quirks {
@@ -14,17 +17,22 @@ interface Quirks {
   /** The name under which its image has the version of a replica. */
   readonly key?: string;
   readonly holdings?: string;
+  /** A kind of command that it never carries out. */
+  readonly refuses?: string;
   /** It refuses everything once it leads from another's metadata, under these schedules. */
   readonly stumbles?: (schedule: number) => boolean;
 }
 
 /** The reference in the place of a frontend, whose metadata is one field. */
-function frontend({ version = '3.4.3', key = 'v', holdings = '', stumbles }: Quirks = {}): AsyncAdapter {
+function frontend({ version = '3.4.3', key = 'v', holdings = '', stumbles, refuses }: Quirks = {}): AsyncAdapter {
   const open: AsyncAdapter['open'] = async (topology) => {
-    const [session, now] = [reference.open(topology), { isForeign: false, schedule: 0 }];
+    const session = (topology.sharedData === undefined ? reference : release).open(topology);
+    const now = { isForeign: false, schedule: 0 };
     return {
       apply: async (command) =>
-        now.isForeign && stumbles?.(now.schedule) ? { kind: 'refused', message: 'no' } : session.apply(command, []),
+        command.do === refuses || (now.isForeign && stumbles?.(now.schedule))
+          ? { kind: 'refused', message: 'no' }
+          : session.apply(command, []),
       observe: async () => session.observe(),
       reschedule: async (schedule) => void Object.assign(now, { schedule }),
       handOver: async ({ metadata, startsFrom }) => {
@@ -86,6 +94,22 @@ describe('a take-over', () => {
       verdict: 'unchanged',
       upgrades: { readings: 2, takeOvers: 0 },
     });
+  });
+});
+
+describe('a snapshot of the other build', () => {
+  const topology = { backends: [], sharedData: usualSpec };
+  const restoring = (quirks: Quirks) =>
+    upgrade({}, {}, { base: { ...frontend(), topology }, target: { ...frontend(quirks), topology } });
+
+  test('that cannot be restored is a change, even between patches', async () => {
+    expect((await restoring({ stumbles: () => true })).changes).toMatchObject([
+      { severity: 'change', symptoms: [{ kind: "upgrade: restore fails with the other's snapshot" }] },
+    ]);
+  });
+
+  test('is not held against a build that cannot restore its own', async () => {
+    expect(await restoring({ refuses: 'restore' })).toMatchObject({ verdict: 'unchanged', upgrades: { restores: 2 } });
   });
 });
 

@@ -1,12 +1,22 @@
 import type { Scenario } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
+import type { Run } from '../examining/examiner.ts';
 import { type Budget, shrunk } from '../examining/shrink.ts';
 import type { Pair } from '../traces/pair.ts';
 import { type Acceptance, comparedPromises, opposite, type Side, type Symptom } from '../types.ts';
-import { planFor } from './plans.ts';
+import { planFor, planFrom } from './plans.ts';
 import { type Route, routeTo } from './releases.ts';
-import { type Exchange, exchanged, type Failure, handoverIn, type Plan, type Trial, trialOf } from './trial.ts';
+import {
+  type Exchange,
+  exchanged,
+  type Failure,
+  handoverIn,
+  hasRestore,
+  type Plan,
+  type Trial,
+  trialOf,
+} from './trial.ts';
 
 /** Each shorter scenario takes three runs. */
 const MOST_CANDIDATES = 8;
@@ -21,7 +31,7 @@ interface Shown extends Trial {
 /** Gives each of two frontends the other's journal and image, and lets it take over from there. */
 export class Upgrades {
   readonly symptoms: Symptom[] = [];
-  readonly counts = { readings: 0, takeOvers: 0 };
+  readonly counts = { readings: 0, takeOvers: 0, restores: 0 };
   readonly #pair: Pair;
   readonly #budget: Budget;
   /** By the kind of each symptom. */
@@ -42,9 +52,9 @@ export class Upgrades {
     return [...this.#excluded, ...(this.#untried > 0 ? [untried] : [])];
   }
 
-  /** The nth plan of a seed, from 0. */
-  plan(seed: number, nth: number): Plan {
-    return planFor(this.#pair, seed, nth);
+  /** The nth plan of a seed, from 0. It is made of a run of the search, if one is given and has reached changed code. */
+  plan(seed: number, nth: number, run?: Run): Plan {
+    return (run && planFrom(this.#pair, seed, run)) ?? planFor(this.#pair, seed, nth);
   }
 
   /** Tries both directions. */
@@ -82,12 +92,16 @@ export class Upgrades {
   /** Follows up the first failure of each promise. The others are mostly its effects. */
   async #follow(trial: Trial, route: Route, { failures, hasTakenOver }: Exchange): Promise<void> {
     this.counts.readings += 1;
-    this.counts.takeOvers += Number(hasTakenOver);
+    this.counts[hasRestore(trial.scenario) ? 'restores' : 'takeOvers'] += Number(hasTakenOver);
     const isAccepted = (each: Failure): boolean =>
       !isViolation(route, each) && this.#accepted.some(({ kind }) => kind === kindOf(route, each));
     const firstOf = (promise: keyof typeof comparedPromises): Failure | undefined =>
       failures.find((each) => each.property === comparedPromises[promise].id && !isAccepted(each));
-    for (const failure of [firstOf('journal'), firstOf('image'), firstOf(trial.startsFrom) ?? firstOf('takeOver')]) {
+    for (const failure of [
+      firstOf('journal'),
+      firstOf('image'),
+      firstOf(trial.startsFrom) ?? firstOf('takeOver') ?? firstOf('restore'),
+    ]) {
       if (failure === undefined || this.#shown.has(kindOf(route, failure))) continue;
       const shown = await this.#examined({ ...trial, failure }, route.reader);
       if (shown === undefined) continue;
@@ -98,6 +112,7 @@ export class Upgrades {
 
   async #examined(given: Shown, reader: Side): Promise<Shown | undefined> {
     const { failure, startsFrom } = given;
+    if (failure.property === comparedPromises.restore.id) return given;
     if (failure.property === comparedPromises.takeOver.id)
       return (await this.#isUsual(given, reader)) ? given : undefined;
     const show = async (scenario: Scenario) =>
@@ -134,8 +149,9 @@ function kindOf({ direction }: Route, { kind }: Failure): string {
   return `${direction}: ${kind}`;
 }
 
-function isViolation({ support }: Route, { isGuessed }: Failure): boolean {
-  return support === 'promised' && isGuessed !== true;
+/** Nothing promises that a snapshot can be restored by another build. */
+function isViolation({ support }: Route, { isGuessed, property }: Failure): boolean {
+  return support === 'promised' && isGuessed !== true && property !== comparedPromises.restore.id;
 }
 
 function symptomOf(route: Route, shown: Shown): Symptom {

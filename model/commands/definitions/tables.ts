@@ -132,7 +132,8 @@ function tableOrPartition({ table, partition }: { readonly table: string; readon
 
 function simplerTables(table: CreateTable): Command[] {
   const { writeQuorum, medium, rowBytes, ...plain } = table;
-  const simpler: Command[] = [];
+  const { isSkewed, ...even } = table;
+  const simpler: Command[] = isSkewed === undefined ? [] : [even];
   if (table.partitions.length > 1) simpler.push({ ...table, partitions: table.partitions.slice(0, 1) });
   for (let buckets = 1; buckets < table.buckets; buckets += 1) simpler.push({ ...table, buckets });
   for (let replicationNum = 1; replicationNum < table.replicationNum; replicationNum += 1)

@@ -43,6 +43,8 @@ final class Orders {
                 return Switches.text();
             case "thriftNames":
                 return ThriftNames.text(argument);
+            case "protobufNames":
+                return ProtobufNames.text(argument);
             case "hits":
                 return Coverage.hits();
             case "trails":

@@ -30,7 +30,7 @@ final class ThriftNames {
     }
 
     /** Of a list its items, and of a map its values. */
-    private static String innermost(Type type) {
+    static String innermost(Type type) {
         if (type instanceof ParameterizedType) {
             Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
             return innermost(arguments[arguments.length - 1]);

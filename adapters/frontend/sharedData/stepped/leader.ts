@@ -44,6 +44,8 @@ export class Leader {
   nowMs = 0;
   /** What was configured. A cluster's other frontends would have it too, so it outlasts a start. */
   readonly settings: SetConfig[] = [];
+  /** Root's, in the metadata from which the next process starts. */
+  password: string;
   readonly #processes: Processes;
   readonly #outside: Outside;
   readonly #hits: string[] = [];
@@ -57,6 +59,7 @@ export class Leader {
     this.#processes = processes;
     this.#outside = outside;
     this.jvm = processes.jvm;
+    this.password = processes.jvm.access.password;
   }
 
   /** Resets the frontend, and gives it these volumes and nodes. */
@@ -149,9 +152,7 @@ export class Leader {
     const keeper = await this.#processes.keeper();
     [this.#keeper, this.#isKilled] = [keeper, false];
     try {
-      this.jvm = await bootJvm(keeper, boot, fromMs, this.jvm.access.password, (simulation) =>
-        this.#outside.attach(simulation),
-      );
+      this.jvm = await bootJvm(keeper, boot, fromMs, this.password, (simulation) => this.#outside.attach(simulation));
       await this.#endBoot(keeper);
       return undefined;
     } catch (error) {

@@ -1,5 +1,6 @@
 import type { Command, Outcome, Topology } from '../../../../model/scenario.ts';
-import { type Details, type Observation, TargetError } from '../../../adapter.ts';
+import { type Details, type Handover, type HandoverOrder, type Observation, TargetError } from '../../../adapter.ts';
+import { frontendsOf, versionOf } from '../../../starrocks/live/frontends.ts';
 import { sharedOutcome } from '../../../starrocks/outcomes/sharedData.ts';
 import type { SharedLook } from '../../../starrocks/sharedData/look.ts';
 import { SharedNames } from '../../../starrocks/sharedData/names.ts';
@@ -8,11 +9,15 @@ import { vouchBy } from '../../launching/owner.ts';
 import type { Setting } from '../../replicas/setup.ts';
 import { monitor } from '../../stepping/monitoring.ts';
 import { carryOutPause } from '../../stepping/pause.ts';
+import { handOver } from '../../stepping/replaying/handover.ts';
+import { Requests } from '../../stepping/sent/requests.ts';
+import { withSentFields } from '../../stepping/sent/sentFields.ts';
 import { runStatement } from '../../stepping/statements.ts';
-import type { Site, Stock } from '../operator.ts';
+import { restoreFile, type Site, type Stock } from '../operator.ts';
 import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
+import { type ClusterExport, exportIn, objectsIn, replaceObjects } from './export.ts';
 import { Leader, type Processes } from './leader.ts';
 import { Observer } from './observer.ts';
 import { Outside } from './outside.ts';
@@ -40,7 +45,10 @@ export class SteppedCluster implements SharedCluster {
   readonly leader: Leader;
   readonly #parts: Parts;
   readonly #retentionMs: number;
+  readonly #requests = new Requests();
   #look: SharedLook;
+  /** Of another build. The next restore takes its snapshot. */
+  #imported: ClusterExport | undefined;
   /** The frontend may have metadata of which nothing is promised. */
   #isSpoiled = false;
 
@@ -87,9 +95,37 @@ export class SteppedCluster implements SharedCluster {
     return withoutTablets(this.#look.nowMs, { ...this.#look.sharedData, retentionMs: this.#retentionMs });
   }
 
-  /** The orders since the last call. */
+  /** What the nodes have been told since the last call. Only a frontend that runs can name the fields. */
   async details(): Promise<Details> {
-    return { views: [], orders: this.#parts.outside.orders.splice(0) };
+    const [simulation, orders] = [this.leading(), this.#parts.outside.orders.splice(0)];
+    if (simulation === undefined) return { views: [], orders };
+    return {
+      views: [],
+      orders: await withSentFields(orders, simulation),
+      requests: await this.#requests.news(simulation),
+    };
+  }
+
+  /** Writes or reads metadata. A leader starts from it only by a restore, since the star manager has metadata too. */
+  async handOver({ metadata }: HandoverOrder): Promise<Handover | undefined> {
+    const { simulation, readingWire } = this.leader.jvm;
+    this.#imported = metadata === undefined ? undefined : exportIn(metadata);
+    const version = versionOf(await frontendsOf(readingWire));
+    const read = await handOver(simulation, { metadata: this.#imported?.metadata });
+    if (read === undefined) return undefined;
+    const exported = this.#imported ?? {
+      metadata: read.metadata,
+      objects: await objectsIn(this.#parts.outside.objects),
+      restoreFile: await restoreFile({ do: 'restore', source: { from: 'snapshot' } }, this.names, this.site),
+      password: this.leader.password,
+    };
+    return {
+      ...read,
+      version,
+      metadata: JSON.stringify(exported),
+      holdings: '',
+      isAdopted: exported.restoreFile !== '',
+    };
   }
 
   /** The process that leads; undefined while none does. */
@@ -124,12 +160,16 @@ export class SteppedCluster implements SharedCluster {
     return this.leader.crash();
   }
 
-  start(restoreFile?: string): Promise<string | undefined> {
-    return this.leader.start(restoreFile);
+  async start(file?: string): Promise<string | undefined> {
+    const imported = this.#imported;
+    if (file === undefined || imported === undefined) return this.leader.start(file);
+    [this.#imported, this.#isSpoiled, this.leader.password] = [undefined, true, imported.password];
+    await replaceObjects(this.#parts.outside.objects, imported.objects);
+    return this.leader.start(imported.restoreFile);
   }
 
-  breakOff(restoreFile: string, nth: number): Promise<void> {
-    return this.leader.breakOff(restoreFile, nth);
+  breakOff(file: string, nth: number): Promise<void> {
+    return this.leader.breakOff(file, nth);
   }
 
   noteRestore(isSpoiled: boolean): void {

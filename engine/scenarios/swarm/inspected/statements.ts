@@ -79,6 +79,13 @@ export function statementsWithUpgrade(options: WalkOptions, random: Random): Sce
   return scenarioOf([...before, changeLeader, wait(4_000), ...writer.some(20), Script.query], options);
 }
 
+/** Objects of every kind with shared data, these further commands, and a snapshot of it all. */
+export function statementsWithSnapshot(further: readonly Command[], options: WalkOptions, random: Random): Scenario {
+  const writer = new Writer(withSharedData, random);
+  const objects = [...writer.opening(), ...writer.some(25), ...writer.opening(), ...further];
+  return scenarioOf([untilCounted, ...objects, snapshotsOn, longWait, longWait], options);
+}
+
 /** Statements with shared data, through a snapshot, a restart, and the erasure of what was dropped. */
 export function statementsWithRestart(nth: number, options: WalkOptions, random: Random): Scenario {
   const writer = writerFor(nth, withSharedData, random);

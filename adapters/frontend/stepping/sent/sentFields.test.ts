@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { orderOf } from '../backends/orders.ts';
-import { needed } from '../wire/fields.ts';
-import { taskType } from '../wire/messages/agent.ts';
-import { decode, encode, i32, i64, list, struct } from '../wire/thrift.ts';
-import { type Definition, remembering } from '../wire/thriftFields.ts';
+import { orderOf } from '../../backends/orders.ts';
+import { needed } from '../../wire/fields.ts';
+import { taskType } from '../../wire/messages/agent.ts';
+import { decode, encode, i32, i64, list, struct } from '../../wire/thrift.ts';
+import { type Definition, remembering } from '../../wire/thriftFields.ts';
 import { withSentFields } from './sentFields.ts';
 
 const named = (name: string, type = '') => ({ name, type });
