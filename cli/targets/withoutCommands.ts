@@ -54,6 +54,7 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
         ...(session.details && { details: session.details.bind(session) }),
         reschedule: async (schedule) => session.reschedule?.(schedule),
         hits: async () => session.hits?.(),
+        ...(session.recordTrails && { recordTrails: session.recordTrails.bind(session) }),
         confirm: async (findings) => session.confirm?.(findings),
         close: () => session.close(),
       };

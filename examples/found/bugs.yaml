@@ -344,6 +344,13 @@
   fixtures:
     - { name: JR-1-removed-comment-returns, harm: stuck }
 
+- title: The journal cannot be replayed after `TRUNCATE` has overtaken a new sub-partition
+  needs: random bucketing, and `TRUNCATE` while a load adds a sub-partition
+  unconfirmed: needs a suspended thread
+  cause: threads.md#a-sub-partition-of-a-truncated-table
+  fixtures:
+    - { name: JR-1-sub-partition-of-a-truncated-table }
+
 - title: Followers assign other backends to a new colocate group, if a replica is being removed or a partition was added
   alsoSeenOn: [3.4.3, 3.5.2, 2026-04]
   cause: tables.md#a-new-colocate-group

@@ -128,7 +128,7 @@ async function otherChances(pair: Pair, suspicion: Suspicion, most?: number): Pr
     const [alike = [], ownAlike = []] = [trace.incidents, beside].map((all) =>
       all.filter((one) => covers(one, incident)),
     );
-    if (ownAlike.some((one) => siteOf(one) === siteOf(incident))) return undefined;
+    if (alike.length > 0 && ownAlike.some((one) => siteOf(one) === siteOf(incident))) return undefined;
     if (ownAlike.length > 0 && !isNumbered(each)) for (const one of alike) elsewhere.add(siteOf(one));
     own.push(...beside);
     others.push(...trace.incidents);

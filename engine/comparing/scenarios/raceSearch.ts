@@ -44,6 +44,7 @@ export class RaceSearch {
   #changed: readonly ChangedMethod[] = [];
   /** The scenarios of single requests that are still to be recorded. */
   #requests: Scenario[] | undefined;
+  /** The builds have differed in the last scenario, or a thread was held there. */
   #haveParted = false;
   #effort = 0;
   #count = 0;
@@ -85,8 +86,8 @@ export class RaceSearch {
 
   /** Counts the scenario of the search that was measured last. While the builds differ without a race, the time is for that. */
   earn(scenario: Scenario): void {
-    const share = this.#haveParted ? 0 : shares[this.#count < LIKELY_RACES ? 'first' : 'later'];
-    this.#effort = Math.min(MOST_SAVED, this.#effort + (isPaused(scenario) ? -1 : share) * effortOf(scenario));
+    const share = this.#haveParted ? -1 : shares[this.#count < LIKELY_RACES ? 'first' : 'later'];
+    this.#effort = Math.min(MOST_SAVED, this.#effort + share * effortOf(scenario));
   }
 
   /** Tries the races that are due, up to one that both builds must run. */

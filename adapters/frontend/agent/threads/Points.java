@@ -64,7 +64,7 @@ final class Points {
         if (!LINES.containsKey(method)) {
             List<Line> lines = new ArrayList<>();
             for (ClassNode type : classesOf(method)) {
-                if (ChangedClasses.giveProbes(type.name)) {
+                if (declares(type, method) && ChangedClasses.giveProbes(type.name)) {
                     addLines(lines, type, method);
                 }
             }
@@ -89,8 +89,11 @@ final class Points {
     }
 
     static boolean hasMethod(String method) throws IOException {
-        return classesOf(method).stream().anyMatch(
-                type -> type.methods.stream().anyMatch(each -> Frames.nameOf(type.name, each.name).equals(method)));
+        return classesOf(method).stream().anyMatch(type -> declares(type, method));
+    }
+
+    private static boolean declares(ClassNode type, String method) {
+        return type.methods.stream().anyMatch(each -> Frames.nameOf(type.name, each.name).equals(method));
     }
 
     /** A lock is named after a class, or a field. */
