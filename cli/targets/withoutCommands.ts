@@ -52,6 +52,7 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
         },
         ...(session.inspect && { inspect: session.inspect.bind(session) }),
         ...(session.details && { details: session.details.bind(session) }),
+        ...(session.handOver && { handOver: session.handOver.bind(session) }),
         reschedule: async (schedule) => session.reschedule?.(schedule),
         hits: async () => session.hits?.(),
         ...(session.recordTrails && { recordTrails: session.recordTrails.bind(session) }),

@@ -52,10 +52,11 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
 }
 
 function ordering({ name, column, base, target }: Difference): [string, string] {
-  const order = name.replace('order for ', '');
-  if (column === EXISTS) return base === 'yes' ? [`tells ${order}`, 'does not'] : [`does not tell ${order}`, 'does'];
+  const [verb, order] = [name.startsWith('call of ') ? 'call' : 'tell', name.replace(/^(order for|call of) /, '')];
+  if (column === EXISTS)
+    return base === 'yes' ? [`${verb}s ${order}`, 'does not'] : [`does not ${verb} ${order}`, 'does'];
   if (column === 'Sent') return [`tells ${order} ${counted(Number(base), 'time')}`, counted(Number(target), 'time')];
-  return [`tells ${order} with ${column} ${valueText(base)}`, `with ${valueText(target)}`];
+  return [`${verb}s ${order} with ${column} ${valueText(base)}`, `with ${valueText(target)}`];
 }
 
 function reading(flaws: string): string {
