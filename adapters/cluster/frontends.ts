@@ -12,6 +12,8 @@ import type { Partitions } from './partitions.ts';
 import type { Supervisor } from './supervisor.ts';
 
 const POLL_MS = 300;
+/** A deposed leader ends, starts, rolls its journal back, ends for that, and starts again. */
+const RECOVERY_MS = 3 * BOOT_MS;
 const roles = ['leader', 'follower1', 'follower2'];
 /** A load takes a fraction of a second. One whose publication stalls is answered after `loadSeconds`. */
 const patience = { timeoutMs: 30_000, loadSeconds: 6 };
@@ -110,7 +112,7 @@ export class Frontends {
           throw new TargetError('unable', 'the frontends do not agree on a leader, or miss one of them');
         this.#leader = leader;
       },
-      BOOT_MS,
+      RECOVERY_MS,
       POLL_MS,
     );
     this.#supervisor.mayEnd.clear();
