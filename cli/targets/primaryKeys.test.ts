@@ -10,7 +10,7 @@ import { executeScenario } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
-import { at } from '../../model/util/vector.ts';
+import { at, set } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { clusterNamed } from './cluster.ts';
@@ -199,6 +199,32 @@ test.for([
   ];
   const scenario: Scenario = { profile: profile.name, suite: 'replication', topology, commands: repair, choices: [] };
   const properties = propertiesOf(['replication']).filter(({ id }) => id === 'CL-6');
+  const { failures } = await executeScenario(adapter, scenario, properties, profile);
+
+  expect(failures.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test.for([
+  [false, 1, ['readable table refused']],
+  [true, 0, ['readable table refused']],
+  [true, 1, []],
+] as const)('a refused query; primary key: %s, versions ahead: %i', async ([hasPrimaryKey, ahead, kinds]) => {
+  const [reference, topology] = [memoryAdapter(profile), plainCluster(1)];
+  const session = reference.open(topology);
+  const observe = () => {
+    const seen = session.observe();
+    const first = at(seen.tablets, 0);
+    const tablets = first
+      ? set(seen.tablets, 0, { ...first, visibleVersion: first.visibleVersion - ahead })
+      : seen.tablets;
+    return { ...seen, tablets, witnessed: [], tables: seen.tables.map((table) => ({ ...table, hasPrimaryKey })) };
+  };
+  const apply = (command: Command): Outcome =>
+    command.do === 'query' ? { kind: 'refused', message: 'no replica' } : session.apply(command, []);
+  const adapter = { ...reference, open: () => ({ apply, observe }) };
+  const queried: readonly Command[] = [...commands.slice(0, 2), { do: 'query', table: 't1' }];
+  const scenario: Scenario = { profile: profile.name, suite: 'replication', topology, commands: queried, choices: [] };
+  const properties = propertiesOf(['replication']).filter(({ id }) => id === 'DU-1');
   const { failures } = await executeScenario(adapter, scenario, properties, profile);
 
   expect(failures.map(({ kind }) => kind)).toEqual(kinds);

@@ -6,7 +6,7 @@ import type { Command, Outcome } from '../../model/scenario.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import { pairKey } from '../../model/util/pairKey.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { allTablets, backendName, placeOf, tabletWithId } from './cluster.ts';
+import { allTablets, backendName, placeOf, table, tabletWithId } from './cluster.ts';
 import type { Facts, Step } from './property.ts';
 import { has, isBad } from './tablets.ts';
 
@@ -109,11 +109,10 @@ export function mayLackMerged({ ledger, isRunning }: Step, tablet: TabletView, {
 /** Whether a replica may hold the visible version only merged with a later one, so that no query is sent to it (clones.md#incremental-and-full-clones). */
 export function mayBeMergedAhead(step: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
   const { visibleVersion } = tablet;
-  return (
-    step.isReal === true &&
-    row.Version > visibleVersion &&
-    mayLackMerged(step, tablet, { ...row, Version: visibleVersion })
-  );
+  if (step.isReal !== true || row.Version <= visibleVersion) return false;
+  // With primary keys, every full clone keeps only the newest version.
+  const isKeyed = table(step.before, tablet.table)?.hasPrimaryKey === true;
+  return isKeyed || mayLackMerged(step, tablet, { ...row, Version: visibleVersion });
 }
 
 /**
