@@ -67,10 +67,13 @@ export function fits({ commands, topology }: Scenario, adapter: Adapter): boolea
   // Waits and statements suit both kinds of cluster, so the commands of a scenario do not always tell which it needs.
   const hasSharedData = adapter.topology?.sharedData !== undefined || adapter.capabilities.has('enableSnapshots');
   if (topology.sharedData !== undefined && !hasSharedData) return false;
-  // A stepped system can have a neighbour in its bucket, or none.
-  const free = adapter.stepping && { neighbour: undefined };
+  // A stepped system makes the neighbour, further volumes and compute nodes that a scenario asks for. Shrinking leaves fewer of them.
+  const fixedIn = (spec: NonNullable<Topology['sharedData']>) =>
+    adapter.stepping === undefined
+      ? spec
+      : { ...spec, neighbour: undefined, volumes: spec.volumes[0], computeNodes: spec.computeNodes.length > 0 };
   const shape = ({ backends, sharedData }: Topology): string =>
-    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData && { ...sharedData, ...free }]);
+    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData && fixedIn(sharedData)]);
   return (
     commands.every((command) => carriesOut(adapter, command)) && shape(adapter.topology ?? topology) === shape(topology)
   );
