@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Gives probes to classes outside the {@link Subjects}, once a comparison knows that they have changed, or a pause names them. */
+/** Gives probes to classes outside the {@link Subjects}, once a comparison finds them changed, or a pause names them. */
 final class ChangedClasses {
     /** With probes, a longer method could exceed the JVM's limit of 64 KiB. */
     private static final int MOST_INSTRUCTIONS = 6_000;

@@ -56,7 +56,8 @@ final class Points {
 
     /** The probe at the start of a line; -1 if there is none. */
     static int probeOf(String method, String call) throws Exception {
-        return linesOf(method).stream().filter(line -> line.name.equals(call)).findFirst().map(line -> line.probe).orElse(-1);
+        return linesOf(method).stream().filter(line -> line.name.equals(call)).findFirst()
+                .map(line -> line.probe).orElse(-1);
     }
 
     /** The lines of a method. Its class gets probes if it has none yet. */

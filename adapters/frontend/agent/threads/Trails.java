@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Records where each piece of work could be held: at its locks, and at the lines of some methods. See stepping/trails.ts. */
+/** Records where work could be held: at its locks, and at the lines of some methods. See stepping/trails.ts. */
 final class Trails {
     private static final int MOST_RECORDED = 300_000;
     private static final int MOST_IN_TRAIL = 3_000;
