@@ -11,10 +11,11 @@ export async function recordTrails(
   methods: readonly string[],
   ends: readonly number[],
 ): Promise<TrailReader> {
-  await simulation.order('recordTrails', methods.join('\n'));
+  await simulation.order('trails', ['record', ...methods].join('\n'));
   return async (keepsRepeats = false) => {
     const trails: { isCall: boolean; passages: Passage[] }[] = [];
-    for (const row of (await simulation.order('trails', `${keepsRepeats}\n${ends.join(' ')}`)).match(/.+/g) ?? []) {
+    const wish = `${keepsRepeats ? 'all' : 'distinct'}\n${ends.join(' ')}`;
+    for (const row of (await simulation.order('trails', wish)).match(/.+/g) ?? []) {
       const cells = row.split('\t');
       if (cells[0] === 'trail') trails.push({ isCall: cells[1] === 'true', passages: [] });
       else trails.at(-1)?.passages.push(passageIn(cells));

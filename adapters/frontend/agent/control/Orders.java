@@ -16,8 +16,6 @@ final class Orders {
                 return String.join(", ", Member.missing(Member.Use.VIEWS));
             case "pause":
                 return Pauses.arm(parts[1]);
-            case "recordTrails":
-                return Trails.record(parts[1]);
             case "show":
                 Scheduler.me().isObserver = true;
                 return Views.show(parts[1].split("\n"));
@@ -34,7 +32,7 @@ final class Orders {
         }
     }
 
-    /** The orders that only read. */
+    /** The orders that only read or record. */
     private static String tell(String order, String argument) throws Exception {
         switch (order) {
             case "listing":
@@ -48,7 +46,7 @@ final class Orders {
             case "hits":
                 return Coverage.hits();
             case "trails":
-                return Trails.text(argument);
+                return Trails.obey(argument);
             case "catalog":
                 return Catalog.text();
             case "blocked":

@@ -51,7 +51,8 @@ final class ProtobufNames {
         throw new NoSuchMethodException(name);
     }
 
-    private static Object attributeOf(AnnotatedElement element, String type, String name) throws ReflectiveOperationException {
+    private static Object attributeOf(AnnotatedElement element, String type, String name)
+            throws ReflectiveOperationException {
         for (Annotation annotation : element.getAnnotations()) {
             if (annotation.annotationType().getSimpleName().equals(type)) {
                 return annotation.annotationType().getMethod(name).invoke(annotation);

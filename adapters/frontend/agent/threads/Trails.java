@@ -42,8 +42,14 @@ final class Trails {
 
     private Trails() {}
 
+    /** The first line is `record`, or says which trails to give: `all`, or `distinct` for each set of points once. */
+    static String obey(String order) throws Exception {
+        String[] parts = order.split("\n", 2);
+        return parts[0].equals("record") ? record(parts[1]) : text(parts[0].equals("all"), parts[1]);
+    }
+
     /** Records until the next reset. Takes a method in each line. */
-    static String record(String methods) throws Exception {
+    private static String record(String methods) throws Exception {
         for (String method : methods.split("\n")) {
             Points.linesOf(method).forEach(line -> LINES.put(line.probe, line));
         }
@@ -71,13 +77,8 @@ final class Trails {
         return isRecording && PASSAGES.size() < MOST_RECORDED && Pauses.mayHold(Scheduler.running());
     }
 
-    /**
-     * The trails that pass one of the lines. The first line of the argument says whether a set of points may come more than
-     * once. The second has the last turn of the setup and of each step.
-     */
-    static String text(String argument) {
-        String ends = argument.split("\n")[1];
-        boolean keepsRepeats = argument.startsWith("true");
+    /** The trails that pass one of the lines. Takes the last turn of the setup and of each step. */
+    private static String text(boolean keepsRepeats, String ends) {
         StringBuilder text = new StringBuilder();
         Set<Set<List<String>>> told = new HashSet<>();
         for (List<Passage> trail : byWork(ends.split(" "))) {
