@@ -151,6 +151,8 @@ interface Described {
   readonly isDense?: boolean;
   /** It runs in real time, and a campaign begins with a few scenarios that check the core promises as a client sees them. */
   readonly isAuditedFromOutside?: boolean;
+  /** It obeys `isSkewed` of `createTable`, so that some of its scenarios get tablets of unequal sizes. */
+  readonly takesSkew?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;
 }

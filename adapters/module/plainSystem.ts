@@ -24,6 +24,8 @@ export interface PlainSystem<Shown extends WireShown = WireObservation> {
   /** As it is named in reports. */
   readonly name: string;
   readonly capabilities: readonly Capability[];
+  /** It obeys `isSkewed` of `createTable`. */
+  readonly takesSkew?: boolean;
   open(topology: Topology): PlainCluster<Shown> | Promise<PlainCluster<Shown>>;
   /** Answers a pure decision; needed for the capability `laws`. */
   law?(call: LawCall): unknown;
@@ -43,6 +45,7 @@ export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): 
     target: system.name,
     profile: profile.name,
     capabilities: capabilitiesOf(system.capabilities),
+    ...(system.takesSkew === true && { takesSkew: true }),
     open: async (topology) => sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,

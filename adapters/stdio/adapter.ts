@@ -36,7 +36,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
   const program = startProgram(argv, options.env ?? process.env);
   const conversation = new Conversation(program, checks);
   const hello = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
-  const { name, capabilities, config } = await conversation.ask('hello', hello, timeoutMs);
+  const { name, capabilities, config, takesSkew } = await conversation.ask('hello', hello, timeoutMs);
   const able = capabilitiesOf(capabilities);
   const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
   return {
@@ -45,6 +45,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     profile: profile.name,
     capabilities: able,
     isSteered: true,
+    ...(takesSkew === true && { takesSkew }),
     ...(config === undefined ? {} : { inForce: declared(program, profile, config) }),
     open: (topology) => openSession(connection, topology),
     law: async ({ law, args }) => {

@@ -100,6 +100,7 @@ export interface Answers {
   readonly hello: {
     readonly name: string;
     readonly capabilities: readonly Capability[];
+    readonly takesSkew?: boolean;
     readonly config?: Readonly<Record<string, number>>;
   };
   readonly done: { readonly observation?: WireShown };

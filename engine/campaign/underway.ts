@@ -58,6 +58,7 @@ export function walkOptionsOf({
     ...(adapter.stepping && capabilities.has('beginSchemaChange') && withScriptedSchemaChanges(adapter)),
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
+    ...(adapter.takesSkew === true && { takesSkew: true }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
     ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };

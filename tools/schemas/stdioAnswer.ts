@@ -12,6 +12,7 @@ import {
   definition,
   described,
   exactly,
+  flag,
   listOf,
   mapOf,
   named,
@@ -96,6 +97,7 @@ const hello = definition<Answer<'hello'> & { readonly protocol: typeof PROTOCOL_
     id,
     protocol: described('The version of the protocol that it speaks.', exactly(PROTOCOL_VERSION)),
     name: described('Its name in reports.', text(200, 1)),
+    takesSkew: optional('It obeys isSkewed of createTable, and so gets tablets of unequal sizes.', flag),
     config: optional(
       "Numbers in which every new cluster differs from the profile, by the names of StarRocks' configuration.",
       mapOf(decimal(0)),

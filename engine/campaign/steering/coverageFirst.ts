@@ -4,6 +4,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { type BaseSuite, isRelease, type Property, suites } from '../../../properties/questions/index.ts';
 import { basesOf } from '../../../properties/subjects.ts';
 import type { Judge } from '../../running/checker/judge.ts';
+import { withUnequalTablets } from '../../scenarios/edits.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
 import { chosenWalk, type Drawing, OPENING_RUNS, sourcesFor, turnOf } from '../../scenarios/sources.ts';
@@ -79,7 +80,8 @@ export function coverageFirst(
         ...(source.draw(nth, random) ?? chosenWalk(drawing, random)),
         profile: options.profile.name,
       });
-      return new ScenarioArbitrary(options, draw).generate(chanceFor(seed, source.name, nth)).value;
+      const { value } = new ScenarioArbitrary(options, draw).generate(chanceFor(seed, source.name, nth));
+      return options.takesSkew === true && source.name === 'walk' && nth % 2 === 1 ? withUnequalTablets(value) : value;
     },
     sourceOf: (run) => turnOf(sources, run).source.name,
     note: (judge) => {

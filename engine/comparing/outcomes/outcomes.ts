@@ -17,7 +17,7 @@ import { largeScenario, largeSizes } from './large.ts';
 import { type Course, courseOf, curveOf } from './measures.ts';
 import { regressionIn, worseMeasures } from './regression.ts';
 import { sampled } from './sampling.ts';
-import { type Workload, workloadsFor } from './workloads.ts';
+import { areSkewable, type Workload, workloadsFor } from './workloads.ts';
 
 /** A repair is stuck if it has not come after so many times the longest that it may take. */
 const PATIENCE = 4;
@@ -54,11 +54,9 @@ export class Outcomes {
   /** The workloads that both builds can run. */
   workloads(seed: number): Workload[] {
     const { base, target } = this.#pair;
-    const fits = ({ commands }: Scenario): boolean =>
-      [base, target].every(
-        ({ adapter }) => adapter.topology === undefined && commands.every((each) => carriesOut(adapter, each)),
-      );
-    return workloadsFor(base, seed).filter(({ scenario }) => fits(scenario) && this.#canJudge(scenario));
+    return workloadsFor(base, seed, areSkewable([base.adapter, target.adapter])).filter(
+      ({ scenario }) => this.#fits(scenario) && this.#canJudge(scenario),
+    );
   }
 
   /** Runs a workload. */
@@ -72,6 +70,7 @@ export class Outcomes {
     if (isOver(this.#endMs - LARGE_MS)) return void this.remarks.add('no time was left for the large cluster');
     const sized = (tablets: number): Scenario => largeScenario(this.#pair.base.profile.name, seed, tablets);
     const [full, origin] = [sized(largeSizes.full), { run: 0, source: 'the large cluster' }];
+    if (!this.#fits(full)) return void this.remarks.add('the large cluster needs a command that was left out');
     const usual = await this.#pair.both(async (build) => courseOf(full, await build.measure(sampled(full))));
     this.remarks.add(
       `a cluster of ${full.topology.backends.length} backends and over ${largeSizes.full} tablets was measured`,
@@ -96,6 +95,12 @@ export class Outcomes {
     this.#attempts += 1;
     if (this.#attempts <= ATTEMPTS || Number.isInteger(Math.log2(this.#attempts)))
       await this.#examine(scenario, { run: number, ...(source && { source }) });
+  }
+
+  #fits({ commands }: Scenario): boolean {
+    return [this.#pair.base, this.#pair.target].every(
+      ({ adapter }) => adapter.topology === undefined && commands.every((each) => carriesOut(adapter, each)),
+    );
   }
 
   #canJudge(scenario: Scenario): boolean {

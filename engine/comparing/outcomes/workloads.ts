@@ -1,6 +1,8 @@
+import type { Adapter } from '../../../adapters/adapter.ts';
 import { addBackend, crash, createTable, decommission, fault, load, wait } from '../../../model/commands/script.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { withUnequalTablets } from '../../scenarios/edits.ts';
 import { recoveryMs } from '../../shrinking/recovery/measure.ts';
 import type { Build } from '../traces/build.ts';
 import { withOtherChoices } from '../traces/execute.ts';
@@ -34,15 +36,17 @@ const table = [
   ['a crowded disk',        twoDisks,        [...heavy, crowded]],
 ] as const;
 
+/** Whether their workloads may have unequal tablets. A program may refuse a member that was added after it was written. */
+export function areSkewable(adapters: readonly Adapter[]): boolean {
+  return adapters.every((each) => each.mode === 'sync' || each.stepping !== undefined || each.takesSkew === true);
+}
+
 /** The workloads, each with twice the time that this build may take for a repair. */
-export function workloadsFor({ adapter, profile }: Build, seed: number): Workload[] {
-  // A program may refuse a member that was added after it was written.
-  const isSkewed = adapter.mode === 'sync' || adapter.stepping !== undefined;
-  const sized = (command: Command): Command =>
-    command.do === 'createTable' && isSkewed ? { ...command, isSkewed } : command;
+export function workloadsFor({ adapter, profile }: Build, seed: number, isSkewed = true): Workload[] {
   return table.map(([name, topology, commands]) => {
     const start = { profile: profile.name, suite: 'replication,balancing', topology, commands, choices: [] };
-    const scenario = { ...start, commands: [...commands.map(sized), wait(2 * recoveryMs(adapter, start, profile))] };
+    const even = { ...start, commands: [...commands, wait(2 * recoveryMs(adapter, start, profile))] };
+    const scenario = isSkewed ? withUnequalTablets(even) : even;
     return {
       name,
       scenario:

@@ -70,13 +70,14 @@ export function scenariosFor(
   const intervals = (hasTablets && target?.stepping?.intervals) || [];
   const flipping = seededFor(seed, 'switches', 0);
   const sizing = seededFor(seed, 'sizes', 0);
+  const takesSkew = corpus !== undefined || (adapter.takesSkew === true && target?.takesSkew === true);
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
     // With other sizes, a seed could miss the branch for which it was chosen.
-    const isSkewed = corpus !== undefined && drawn.source !== 'aimed' && oneIn(sizing, 2);
+    const isSkewed = takesSkew && drawn.source !== 'aimed' && oneIn(sizing, 2);
     const hurried = withShortIntervals(isSkewed ? withUnequalTablets(cut) : cut, intervals, codeOf(guide), flipping);
     return {
       ...drawn,

@@ -34,6 +34,8 @@ export interface PlanOptions extends Abilities {
   readonly topology?: Topology;
   /** The target is stepped, so that waiting is what costs most. */
   readonly isDense?: boolean;
+  /** Every other random walk of a campaign gets tablets of unequal sizes. */
+  readonly takesSkew?: boolean;
   /** A dense walk also draws the commands that only such targets have. New faults are among those, so that they change no other walk. */
   readonly drawsDenseCommands?: boolean;
 }
