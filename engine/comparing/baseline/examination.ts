@@ -8,7 +8,7 @@ import { failsOnReference, failsOnSoundSystem } from '../../tolerating/accusatio
 import { RECURRENCES } from '../examining/incidents.ts';
 import { schedulesFor } from '../examining/schedules.ts';
 import { type Budget, shrunk } from '../examining/shrink.ts';
-import { otherHolds } from '../traces/otherPauses.ts';
+import { otherHolds } from '../traces/holds/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import { firstOf, isShared, unmatched } from './matching.ts';
 import { type Replayed, replayOn } from './replay.ts';

@@ -6,7 +6,7 @@ import { brokenBy, harmIn, hasNewSwitch } from '../recovery/harm.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import type { Build } from '../traces/build.ts';
 import { type Divergence, differsOnlyInWords, divergenceOf, isPaused } from '../traces/divergence.ts';
-import { otherHolds } from '../traces/otherPauses.ts';
+import { otherHolds } from '../traces/holds/otherPauses.ts';
 import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, lastWait } from '../traces/waits.ts';

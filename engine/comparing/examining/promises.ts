@@ -3,7 +3,7 @@ import { findingKey } from '../../running/findings.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
 import type { Build } from '../traces/build.ts';
 import type { Schedule } from '../traces/execute.ts';
-import { refusedPauses } from '../traces/otherPauses.ts';
+import { refusedPauses } from '../traces/holds/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Broken, opposite, type Side } from '../types.ts';

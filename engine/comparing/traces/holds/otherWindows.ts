@@ -1,10 +1,10 @@
-import { changedMethods, type Passage, type Trail } from '../../../adapters/adapter.ts';
-import type { Pause } from '../../../model/commands/pause.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { grouped } from '../../../model/util/lists.ts';
-import { holding, withCommands } from '../../scenarios/pauses/aiming.ts';
-import { type Focus, focusOn, isEditIn, pointKey, type Window, windowsIn } from '../../scenarios/pauses/windows.ts';
-import type { Build } from './build.ts';
+import { changedMethods, type Passage, type Trail } from '../../../../adapters/adapter.ts';
+import type { Pause } from '../../../../model/commands/pause.ts';
+import type { Scenario } from '../../../../model/scenario.ts';
+import { grouped } from '../../../../model/util/lists.ts';
+import { holding, withCommands } from '../../../scenarios/pauses/aiming.ts';
+import { type Focus, focusOn, isEditIn, pointKey, type Window, windowsIn } from '../../../scenarios/pauses/windows.ts';
+import type { Build } from '../build.ts';
 
 const MOST_WINDOWS = 48;
 const MOST_METHODS = 200;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainCluster } from '../../../model/plainCluster.ts';
+import { plainCluster } from '../../../../model/plainCluster.ts';
 import { pausesOnTheWay } from './otherPauses.ts';
 
 function method(name: string, ...calls: string[]) {

@@ -1,10 +1,10 @@
-import { changedMethods, type Incident, type Method } from '../../../adapters/adapter.ts';
-import type { Pause } from '../../../model/commands/pause.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import type { Build } from './build.ts';
-import { isPaused } from './divergence.ts';
+import { changedMethods, type Incident, type Method } from '../../../../adapters/adapter.ts';
+import type { Pause } from '../../../../model/commands/pause.ts';
+import type { Scenario } from '../../../../model/scenario.ts';
+import type { Build } from '../build.ts';
+import { isPaused } from '../divergence.ts';
+import type { Trace } from '../trace.ts';
 import { otherWindows } from './otherWindows.ts';
-import type { Trace } from './trace.ts';
 
 /** So many changed methods, and so many callers in each stack, are tried in the place of one that a build lacks. */
 const MOST_METHODS = 12;

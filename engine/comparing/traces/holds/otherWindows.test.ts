@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trail } from '../../../adapters/adapter.ts';
+import type { Trail } from '../../../../adapters/adapter.ts';
 import { samePlace } from './otherWindows.ts';
 
 const pointAt = (lock: string) => ({ method: 'Store.add', lock, edge: 'takes' }) as const;
