@@ -105,7 +105,7 @@ function shownProblem(problem: Problem, shown: Shown): ShownProblem {
     outlook: outlook.text,
     ...(outlook.inMs === undefined ? {} : { endsInSeconds: Math.round(outlook.inMs / 1000) }),
     remedies: remedies.map((steps) => steps.map((step) => shownStep(step, shown))),
-    holdsIf: provisos.map(({ text }) => text),
+    holdsIf: distinct(provisos.map(({ text }) => text)),
     ...firstOf(problem.questions ?? [], shown),
     tabletCount: tablets.length,
     alikeCount: problem.alike?.length ?? 0,

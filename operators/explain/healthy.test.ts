@@ -280,6 +280,19 @@ describe('a cluster is not called healthy', () => {
   });
 });
 
+test('a partition whose version has risen between two answers is only busy', () => {
+  const versions = (row: string) =>
+    answer(
+      'SELECT * FROM information_schema.partitions_meta',
+      'TABLE_NAME,VISIBLE_VERSION,NEXT_VERSION',
+      `orders,${row}`,
+    );
+  const verdicts = ['', versions('9,11'), versions('12,13')].map((later) =>
+    verdictOf(tablets + versions('9,11') + later),
+  );
+  expect(verdicts).toEqual(['unknown', 'problem', 'healthy']);
+});
+
 test('what was not judged is named, without what may be secret', () => {
   const text = `hush\n${tablets}${answer('SHOW USERS', 'User,Password,State', 'bob,hush,LOCKED')}${setting('ldap_pwd,hush')}`;
   const { doubts } = documentOf(explainedText(text), { redact: (each) => each, hasLines: true });
@@ -331,9 +344,25 @@ test('a tablet that is moved to and fro is a problem, and one whose replicas are
 });
 
 test.each([
+  'mysql> ADMIN SET FRONTEND CONFIG ("recover_with_empty_tablet" = "true");\nQuery OK, 0 rows affected\n',
+  'recover_with_empty_tablet = true\n',
+])('%j gets a warning of empty tablets', (text) => {
+  expect(explainedText(`${text}\n${lagging}`).notes.join()).toContain('replaced by empty ones');
+});
+
+const speeds = (...rows: readonly string[]): string =>
+  answer(
+    'SELECT * FROM information_schema.be_configs',
+    'NAME,BE_ID,VALUE',
+    ...rows.map((row) => `max_download_speed_kbps,${row}`),
+  );
+
+test.each([
   ['mysql> ADMIN SET FRONTEND CONFIG ("tablet_sched_slot_num_per_path" = "1");\nQuery OK, 0 rows affected\n', true],
   ['max_scheduling_tablets = 0\n', true],
   ['max_download_speed_kbps=100\n', true],
+  [speeds('10013,50', '10011,50000'), true],
+  [speeds('10013,50') + speeds('10013,50000'), false],
   ['# max_scheduling_tablets = 0\n', false],
   ['max_download_speed_kbps=90000\n', false],
 ])('%j throttles repairs: %s', (text, throttles) => {

@@ -91,9 +91,9 @@ function liesElsewhere({ tablets, backends, statistic }: Shown, mayBeCut: boolea
   );
 }
 
-const assignment = /^\s*(?:ADMIN\s+SET\s+FRONTEND\s+CONFIG\W+)?([a-z]+_\w+)["'\s]*=["'\s]*(-?[\d.]+)\b/i;
+const assignment = /^\s*(?:ADMIN\s+SET\s+FRONTEND\s+CONFIG\W+)?([a-z]+_\w+)["'\s]*=["'\s]*(-?[\d.]+|true|false)\b/i;
 
-/** A numeric setting in a statement or in a line of `fe.conf` or `be.conf`, as if a view had shown it. */
+/** A setting in a statement or in a line of `fe.conf` or `be.conf`, as if a view had shown it. */
 function assignmentIn({ line, text }: LooseLine): readonly SessionAnswer[] {
   const [, name, value = ''] = assignment.exec(text.slice(0, 300)) ?? [];
   return name === undefined ? [] : [{ line, columns: ['Key', 'Value'], rows: [[name, value]] }];

@@ -137,13 +137,9 @@ function harmIn(state: State, { replicationNum, writeQuorum, waitingLoads }: Cas
     : 'weakened';
 }
 
-/** The measures that help alone. If none does, the fewest that help together. */
 function curesOf(state: State): Forecast['cures'] {
   const measures = measuresFor(state).filter(({ commands }) => commands.length > 0);
-  const helps = (taken: readonly Measure[]) => wellAfterMs(after(state, taken, 0)) !== undefined;
-  const alone = measures.map((measure) => [measure]).filter(helps);
-  if (alone.length > 0) return alone;
-  return helps(measures) ? [fewest(measures, helps)] : [];
+  return remediesAmong(measures, (taken) => wellAfterMs(after(state, taken, 0)) !== undefined);
 }
 
 /** Those that take away one obstacle come first. More backends help against several. */
@@ -209,10 +205,14 @@ function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
     online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
   );
 }
-/** Those of `all` that are needed to help, given that all together do. Later ones are given up first. */
-export function fewest<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): readonly T[] {
-  return all.reduceRight((kept, one) => {
+
+/** Each that helps alone. If none does, the fewest that help together, of which later ones are given up first. */
+export function remediesAmong<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): (readonly T[])[] {
+  const alone = all.map((one) => [one]).filter(helps);
+  if (alone.length > 0 || !helps(all)) return alone;
+  const fewest = all.reduceRight((kept, one) => {
     const others = kept.filter((other) => other !== one);
     return helps(others) ? others : kept;
   }, all);
+  return [fewest];
 }

@@ -40,7 +40,7 @@ export function withRepeats(evidence: Evidence, problems: readonly Problem[]): r
       const tablets = distinct(tasks.map(({ tabletId }) => tabletId));
       const backends = distinct(tasks.flatMap(({ destination }) => destination ?? []));
       const { harm, why, advice } = repeating[verb];
-      const what = `within a few hours the scheduler has ${verb} ${tabletsText(tablets)} ${tasks.length} times, on ${backendsText(backends)}`;
+      const what = `within a few hours the scheduler has ${verb} ${tabletsText(tablets)} at least ${tasks.length} times, on ${backendsText(backends)}`;
       const quotes = quotesOf(tasks.slice(-3), 'TabletId|Type|SrcBe|DestBe|Finished|VisibleVer');
       return { ...asking(), harm, what, why, quotes, remedies: advised(advice), tablets, backends };
     },
@@ -84,10 +84,11 @@ export function throttlesIn({ settings, config }: Evidence) {
 
 const [SPEED, USUAL_SPEED] = ['max_download_speed_kbps', 50_000];
 
-/** A lowered limit of backends for the speed of clones. */
+/** A lowered limit of any backend for the speed of clones. */
 function speedLimitIn({ sheets }: Evidence) {
-  const row = rowsWith(sheets, 'Key|NAME', 'Value').findLast((each) => each.text('Key', 'NAME') === SPEED);
-  const value = row?.id('Value') || USUAL_SPEED;
+  const rows = rowsWith(sheets, 'Key|NAME', 'Value').filter((each) => each.text('Key', 'NAME') === SPEED);
+  const latest = new Map(rows.map((row) => [row.id('BE_ID'), row.id('Value') || USUAL_SPEED]));
+  const value = Math.min(...latest.values());
   const step = advice(`set ${SPEED} of the backends back to ${USUAL_SPEED}`);
   return value < USUAL_SPEED ? [{ name: SPEED, value, step }] : [];
 }
