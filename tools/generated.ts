@@ -5,7 +5,7 @@ import { renderContainers } from './renderContainers.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
-import { renderReleases } from './renderReleases.ts';
+import { renderRecognition, renderReleases } from './renderReleases.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
@@ -36,6 +36,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'docs/reference/action.md', render: renderAction },
   { path: 'docs/reference/bugs.md', render: renderBugs },
   { path: 'docs/reference/releases.md', render: renderReleases },
+  { path: 'fixtures/deviations/habits/README.md', render: renderRecognition },
   { path: 'docs/reference/internals/mutants.md', render: renderMutants },
   { path: 'docs/reference/internals/profiles.md', render: renderProfiles },
   { path: 'docs/reference/properties.md', render: renderProperties },

@@ -13,7 +13,7 @@ documentation says.
 | \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |
-| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](tested.md): the same as the main branch |
+| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](tested.md): as the main branch, except in how a snapshot job finishes |
 | \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../../fixtures/vectors/README.md) |
 
 [internals/profiles.md](internals/profiles.md) has every value of every profile.`;
@@ -61,17 +61,27 @@ export const profilesSection: readonly string[] = ['## Profiles', intro];
 /** `docs/reference/internals/profiles.md`: every field of every profile. */
 export function renderProfiles(): string {
   const fields = [...new Set(Object.values(profiles).flatMap(Object.keys))].filter((field) => field !== 'name');
+  const common = fields.filter(
+    (field) => new Set(Object.values(profiles).map((each) => fieldOf(each, field))).size === 1,
+  );
+  const differing = fields.filter((field) => !common.includes(field));
   return page(
     'The fields of profiles',
     introOfFields,
-    markdownTable(['field', '`documented-3.4`', '`starrocks-main`', 'exceptions'], fields.map(rowOf)),
+    markdownTable(['field', '`documented-3.4`', '`starrocks-main`', 'exceptions'], differing.map(rowOf)),
+    '## The same in all profiles',
+    common.map((field) => `- \`${field}\`: ${fieldOf(profiles['documented-3.4'], field)}`).join('\n'),
     '## Differences without a field',
     markdownTable(['release', 'what it does', 'why there is no field'], unexpressed),
   );
 }
 
+function fieldOf(profile: Profile, field: string): string {
+  return shown(Object.entries(profile).find(([name]) => name === field)?.[1]);
+}
+
 function rowOf(field: string): readonly string[] {
-  const valueIn = (profile: Profile): string => shown(Object.entries(profile).find(([name]) => name === field)?.[1]);
+  const valueIn = (profile: Profile): string => fieldOf(profile, field);
   const documented = valueIn(profiles['documented-3.4']);
   const main = valueIn(profiles['starrocks-main']);
   const exceptions = Object.values(profiles)

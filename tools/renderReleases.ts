@@ -7,7 +7,7 @@ import { page } from './page.ts';
 import { profilesSection } from './renderProfiles.ts';
 
 const intro = `A [deviation list](deviations.md) names these under the key \`habits\`. Each name links to its description, and [bugs.md](bugs.md) has the harm and the fixtures.
-A **bold** one also tolerates lost rows. \`fixtures/deviations/habits\` defines how each is recognised, and what is no longer checked after it.`;
+A **bold** one also tolerates lost rows. [A table](../../fixtures/deviations/habits/README.md) says how each is recognised, and what is no longer checked after it.`;
 
 const releases = Object.values(profiles).filter(isRelease);
 
@@ -28,6 +28,28 @@ export function renderReleases(): string {
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
     'If your release shows one of them, check it with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
   );
+}
+
+const recognition = `A [known deviation](../../../docs/reference/deviations.md#a-cause-is-tolerated-not-a-name) is tolerated only if the run shows its cause. It is recognised by:
+
+- **profile**: the same step passes when it is checked against the profile of the release.
+- **kind**: the property has a kind of failure for this cause alone.
+- a fact that must hold of the failure. \`report.json\` has these under \`facts\`.`;
+
+/** `fixtures/deviations/habits/README.md`: how each habit is recognised, and what it excuses. */
+export function renderRecognition(): string {
+  const head = ['deviation', 'shows in', 'recognised by', 'no longer checked', 'tolerates lost rows'];
+  return page('How known deviations are recognised', recognition, markdownTable(head, habits.map(recognitionRow)));
+}
+
+function recognitionRow({ name, link, shows, by, facts = {}, subject, losesRows }: Habit): readonly string[] {
+  return [
+    `[${name}](../../../docs/reference/starrocks/${link})`,
+    Object.keys(shows).join(', '),
+    [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
+    subject === undefined ? '' : `its ${subject}`,
+    losesRows ? 'yes' : '',
+  ];
 }
 
 function tableOf(wanted: Habit['evidence']): string {

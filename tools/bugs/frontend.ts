@@ -12,12 +12,13 @@ const versions = { '3.4.3': '3.4.3', '3.5.2': '3.5.2', '2025-12': 'main-de0fe4a'
 
 /** The row of a frontend's bug. */
 export function frontendRow(bug: KnownBug): BugRow {
+  const builds = buildsOf(bug);
   return {
     part: 'FE',
     title: bug.upstream === undefined ? bug.title : `${bug.title}. ${bug.upstream}`,
     harm: worstOf(bug, 'harm'),
     needs: bug.needs,
-    seenOn: buildsOf(bug).join(', '),
+    seenOn: builds.length === searchedBuilds.length ? 'all' : builds.join(', '),
     fixedIn: bug.fixedIn,
     isConfirmed: worstOf(bug, 'onCluster') !== undefined,
     cluster: clusterCell(bug),

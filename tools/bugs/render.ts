@@ -6,7 +6,7 @@ import { frontendRow } from './frontend.ts';
 import { type BugRow, isSevere } from './row.ts';
 
 const legend = `- **Backend** marks the bugs of [real backends](../realBackends.md). The others are bugs of the frontend, found with simulated backends.
-- **Seen on** names the unmodified builds that showed the bug. 2025-12 and 2026-04 are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
+- **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
 - **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
 - **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit played the frontend; by its source, a real one can send the same tasks.
 - **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first two tables are written for filing upstream.`;
