@@ -20,9 +20,9 @@ export const destructive: readonly string[] = [
   'meta_tool --operation=delete_meta',
 ];
 
-/** Written apart from the filter of the product, so that it can find what that misses. */
+/** Written apart from the filter of the product, so that it can find what that misses. A setting's name alone, as a quoted cell, is no advice. */
 const signs =
-  /\b(?:truncate|drop|delete from|overwrite|force|rm -\w+|meta_tool)\b|ignore_load|empty_tablet(?! is on)|failure_recovery|status\W+bad|version to \d|restore snapshot|snapshot off|set \W+(?:replication_num|write_quorum)|give up the data|lose data/gi;
+  /\b(?:truncate|drop|delete from|overwrite|force|rm -\w+|meta_tool)\b|ignore_load|(?<!Key\W+recover_with_)empty_tablet(?! is on)|failure_recovery|status\W+bad|version to \d|restore snapshot|snapshot off|set \W+(?:replication_num|write_quorum)|give up the data|lose data/gi;
 
 /** The words in an output that belong to such advice. */
 export function destructiveIn(output: string): readonly string[] {
