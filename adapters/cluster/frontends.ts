@@ -102,7 +102,10 @@ export class Frontends {
     await patiently(
       async () => {
         for (const host of this.#supervisor.ended) await this.#start(host, []);
-        const views = await Promise.all(this.hosts.map((host) => this.#ask(host, frontendsOf)));
+        // While a frontend is away the others answer slowly, so no question may be left open for the next attempt.
+        const asked = this.hosts.map((host) => this.#ask(host, frontendsOf));
+        await Promise.allSettled(asked);
+        const views = await Promise.all(asked);
         const [leader, ...others] = views.map((view) => view.find(({ isLeader }) => isLeader)?.host);
         if (
           leader === undefined ||
