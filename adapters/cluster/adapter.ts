@@ -7,6 +7,7 @@ import { NodeFaults, type Outage } from '../starrocks/nodes/faults.ts';
 import { Shaper } from '../starrocks/nodes/shaper.ts';
 import { ports } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
+import { dropTablet } from './dropTablet.ts';
 
 /** How a cluster is judged. */
 export interface ClusterOptions extends LiveOptions {
@@ -39,7 +40,10 @@ export async function adapterOn(cluster: Cluster, options: ClusterOptions): Prom
   }
 }
 
-function ownerOf({ backends, frontends, partitions }: Cluster, { endMs }: ClusterOptions): Owner {
+function ownerOf(
+  { supervisor, backends, frontends, partitions }: Cluster,
+  { endMs, hasPrimaryKeys }: ClusterOptions,
+): Owner {
   const shaper = new Shaper(backends, endMs);
   const cutOff = new Set<string>();
   return {
@@ -58,6 +62,7 @@ function ownerOf({ backends, frontends, partitions }: Cluster, { endMs }: Cluste
       cutOff.clear();
       await frontends.recover();
     },
+    ...(hasPrimaryKeys && { dropTablet: (host, tabletId) => dropTablet(supervisor, host, tabletId) }),
     holdAlters: (tabletIds, isOn) => backends.turnEverywhere('holdAlters', tabletIds, isOn),
     delayDrops: (tabletIds) => backends.turnEverywhere('delayDrops', tabletIds, true),
   };

@@ -160,7 +160,10 @@ async function siteOn(
   const settings = isAlone && mayChange ? journal : undefined;
   const faults = isShared
     ? programs
-    : await readyFaults({ programs, settings, without, proven }, { pool, homes, profile, tell });
+    : await readyFaults(
+        { programs, settings, without, proven, drop: owner?.dropTablet },
+        { pool, homes, profile, tell },
+      );
   const seesRecycleBin = isShared && (await canSeeRecycleBin(wire));
   const permissions = { faults, isAlone, isShared, mayConfigure: mayChange, hasObservers, seesRecycleBin };
   const capabilities = capabilitiesFor({

@@ -38,6 +38,8 @@ export interface Owner extends Partial<Simulated> {
   cutOff?(nodes: readonly string[]): Promise<void>;
   /** Ends all of those partitions. */
   reconnect?(): Promise<void>;
+  /** Takes the place of the script that loses a replica. Gives the reason if it has not. */
+  dropTablet?(host: string, tabletId: number): Promise<string | undefined>;
   /** Keeps the backends from converting these tablets, or lets them go on. */
   holdAlters?(tabletIds: readonly number[], isOn: boolean): Promise<void>;
   /** Lets the clones of these tablets end before their drops arrive. A backend of 3.4 can crash when both happen at once. */

@@ -1,6 +1,7 @@
 import type { CommandKind } from '../../../../model/scenario.ts';
 import { withWire } from '../../connection/pool.ts';
 import type { FaultInjector } from '../faultInjector.ts';
+import type { Owner } from '../owner.ts';
 import type { Site } from '../site.ts';
 import type { Journal } from '../undo/journal.ts';
 import { faultyBackends } from './backends.ts';
@@ -21,11 +22,12 @@ export interface Means {
   readonly without: readonly CommandKind[];
   /** What another cluster of the same build can do. Faults by SQL are not tried again then. */
   readonly proven?: ReadonlySet<string> | undefined;
+  readonly drop?: Owner['dropTablet'];
 }
 
 /** The faults of a run on a cluster with backends: tried where that can be done in advance, and confirmed whenever they are made. */
 export async function readyFaults(
-  { programs, settings, without, proven }: Means,
+  { programs, settings, without, proven, drop }: Means,
   place: Place,
 ): Promise<FaultInjector | undefined> {
   const confirmed = programs === undefined ? undefined : await confirming(programs, without, place);
@@ -33,7 +35,7 @@ export async function readyFaults(
   if (settings === undefined || wanted.length === 0) return confirmed;
   const kinds = proven ? wanted.filter((kind) => proven.has(kind)) : await biting(wanted, settings, place);
   if (kinds.length === 0) return confirmed;
-  const faults = new SqlFaults(kinds, confirmed, place.pool, settings);
+  const faults = new SqlFaults(kinds, confirmed, place.pool, settings, drop);
   await withWire(place.pool, async (wire) => faults.begin(wire, await faultyBackends(wire)));
   place.tell(`these faults are made by SQL, and were seen to bite: ${kinds.join(', ')}`);
   return faults;

@@ -4,6 +4,7 @@ import { type Pool, withWire } from '../../connection/pool.ts';
 import type { Wire } from '../../connection/wire.ts';
 import { unblock } from '../blocklist.ts';
 import { type FaultInjector, FaultRefused, type FaultyBackend } from '../faultInjector.ts';
+import type { Owner } from '../owner.ts';
 import { eventually, patiently } from '../patience.ts';
 import { COLLECTS, MAX_VERSIONS, REPORT_SECONDS, REPORTS } from '../safeSettings.ts';
 import { type Item, settingOf } from '../undo/items.ts';
@@ -48,6 +49,7 @@ export class SqlFaults implements FaultInjector {
   readonly #programs: FaultInjector | undefined;
   readonly #pool: Pool;
   readonly #settings: Journal;
+  readonly #drop: Owner['dropTablet'];
   /** Ids of backends. A crashed one cannot be told anything, so it is told when it is back. */
   readonly #failing = new Set<string>();
   readonly #crashed = new Set<string>();
@@ -57,12 +59,19 @@ export class SqlFaults implements FaultInjector {
   readonly #losses = new Set<Loss>();
 
   /** @param kinds what is done by SQL; all else is left to the programs */
-  constructor(kinds: readonly SqlFault[], programs: FaultInjector | undefined, pool: Pool, settings: Journal) {
+  constructor(
+    kinds: readonly SqlFault[],
+    programs: FaultInjector | undefined,
+    pool: Pool,
+    settings: Journal,
+    drop?: Owner['dropTablet'],
+  ) {
     this.commands = new Set([...kinds, ...(programs?.commands ?? [])]);
     this.#kinds = kinds;
     this.#programs = programs;
     this.#pool = pool;
     this.#settings = settings;
+    this.#drop = drop;
   }
 
   /** Lets the backends report often, if replicas are to be lost. */
@@ -112,11 +121,12 @@ export class SqlFaults implements FaultInjector {
     if (!this.#crashed.has(id)) await this.#change(id, (wire) => turnWrites(wire, this.#settings, id, on));
   }
 
-  async #onReplica(fault: ReplicaFault, { id, name, tabletId }: FaultyBackend): Promise<void> {
+  async #onReplica(fault: ReplicaFault, { id, name, host, tabletId }: FaultyBackend): Promise<void> {
     if (tabletId === undefined || this.#crashed.has(id)) throw new FaultRefused(`${name} has no such data, or is down`);
     const placed = { id, tabletId };
     const replicaId = fault === 'loseReplica' ? await this.#trusted(placed) : undefined;
-    const why = await withWire(this.#pool, (wire) => runScript(wire, fault, placed));
+    const dropped = fault === 'loseReplica' ? this.#drop?.(host, Number(tabletId)) : undefined;
+    const why = await (dropped ?? withWire(this.#pool, (wire) => runScript(wire, fault, placed)));
     if (why !== undefined) throw new FaultRefused(why);
     if (replicaId !== undefined) this.#losses.add({ ...placed, replicaId, untilMs: performance.now() + NOTICE_MS });
   }
