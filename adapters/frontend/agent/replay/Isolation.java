@@ -21,6 +21,7 @@ public final class Isolation {
     private static Optional<Object> state;
     private static boolean isCheckpoint;
     private static boolean hasWaited;
+    private static SystemExit exit;
     private static List<Field> settings;
     private static SavedField[] values;
 
@@ -29,7 +30,25 @@ public final class Isolation {
         private static final long serialVersionUID = 1;
     }
 
+    /** A twin would have ended its process, as a frontend does over metadata that it refuses. */
+    static final class SystemExit extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        SystemExit(int status) {
+            super("the frontend ends itself with status " + status);
+        }
+    }
+
     private Isolation() {}
+
+    /** For System.exit. */
+    public static void exit(int status) {
+        if (!isEntered()) {
+            System.exit(status);
+        }
+        exit = exit == null ? new SystemExit(status) : exit;
+        throw exit;
+    }
 
     /** A class is initialised only once, so that always happens for the leader. */
     static boolean isEntered() {
@@ -116,6 +135,7 @@ public final class Isolation {
         state = catalog == null ? null : Optional.of(catalog);
         isCheckpoint = asCheckpoint;
         hasWaited = false;
+        exit = null;
         thread = Thread.currentThread();
     }
 
@@ -126,6 +146,9 @@ public final class Isolation {
         if (hasWaited) {
             // The frontend may have caught the first one.
             throw new Stuck();
+        }
+        if (exit != null) {
+            throw exit;
         }
     }
 

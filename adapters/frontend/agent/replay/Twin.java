@@ -64,7 +64,7 @@ final class Twin {
 
     /** Whether the frontend's own loop would go on after this failure of a replay. */
     boolean skips(Exception failure) throws Exception {
-        return Member.missing(Member.Use.SKIPPING).isEmpty()
+        return !(failure instanceof Isolation.SystemExit) && Member.missing(Member.Use.SKIPPING).isEmpty()
                 && (Boolean) Isolation.run(state, isCheckpoint, Clock.millis(), () -> Member.CAN_SKIP.of(state, failure));
     }
 

@@ -55,6 +55,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         replace("java/lang/Thread.getId()J", "Dice", "threadId", CONCURRENT + "ThreadLocalRandom");
         replace("java/lang/Thread.threadId()J", "Dice", "threadId", CONCURRENT + "ThreadLocalRandom");
         replace("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z", "Monitors", "isHeld", Hooks.OWN);
+        replace("java/lang/System.exit(I)V", "Isolation", "exit", Hooks.OWN);
         replace("java/lang/Object.notify()V", "Monitors", "signal", Hooks.OWN);
         replace("java/lang/Object.notifyAll()V", "Monitors", "signalAll", Hooks.OWN);
         for (String map : new String[] {"java/util/Map", CONCURRENT + "ConcurrentMap", CONCURRENT + "ConcurrentHashMap"}) {

@@ -97,6 +97,11 @@ test('a checkpoint that replays otherwise than a follower, or writes what cannot
   ]);
 });
 
+test('an image over which a frontend would end itself is reported, and the leader lives on', async () => {
+  const toy = await bench.start('Catalog');
+  expect((await played(toy, 'refusedImage')).incidents).toMatchObject([{ kind: 'SystemExit in loadImage' }]);
+});
+
 test('a field that main saves, and this build does not, is left to a comparison of builds', async () => {
   const toy = await bench.start('Catalog');
   await tellSavedFields(toy);

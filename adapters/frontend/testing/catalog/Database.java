@@ -51,6 +51,9 @@ public final class Database {
 
     /** Reads what was saved. */
     public void load(String image) {
+        if (Catalog.has("refusedImage")) {
+            System.exit(-1);
+        }
         orders.add("refresh");
         image.lines().map(line -> line.split(" ")).forEach(words -> table(words[0]).setVersion(Long.parseLong(words[1])));
     }
