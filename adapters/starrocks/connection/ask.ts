@@ -31,8 +31,14 @@ export async function askText(wire: Wire, sql: string): Promise<string> {
   return text;
 }
 
+/** A busy frontend says this when it has waited five seconds for its catalog, and has done nothing. */
+const BUSY = /Failed to acquire \w+ lock\. Try again/;
+const ATTEMPTS = 12;
+
 /** Runs a statement that must work; rejects with a TargetError when it is refused. */
 export async function mustDo(wire: Wire, sql: string): Promise<void> {
-  const answer = await wire.ask(sql);
+  let answer = await wire.ask(sql);
+  for (let tried = 1; tried < ATTEMPTS && answer.kind === 'error' && BUSY.test(answer.message); tried += 1)
+    answer = await wire.ask(sql);
   if (answer.kind === 'error') throw refusedStatement(sql, answer.errno, answer.message);
 }

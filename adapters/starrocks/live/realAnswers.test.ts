@@ -4,6 +4,7 @@ import { UnreliableError } from '../../adapter.ts';
 import { controlPortFaults } from '../../testing/controlPortFaults.ts';
 import { useTimedServer } from '../../testing/servers.ts';
 import { connect } from '../adapter.ts';
+import { mustDo } from '../connection/ask.ts';
 import { createPool } from '../connection/pool.ts';
 import type { Answer, Wire } from '../connection/wire.ts';
 import type { FaultInjector } from './faultInjector.ts';
@@ -87,4 +88,13 @@ test('a disk that leaves the list has failed, although the next one is online in
   const faults = new ConfirmedFaults(breaking, pool, profile, new Set());
 
   await expect(faults.inject({ do: 'failDisk', backend: 'b1', disk: 0 }, backend)).resolves.toBeUndefined();
+});
+
+test('a statement of the kit is repeated while the catalog is locked, but not for ever', async () => {
+  const busy: Answer = { kind: 'error', errno: 1064, message: 'Failed to acquire globalStateMgr lock. Try again' };
+  const answers: Answer[] = [busy, busy, { kind: 'ok', info: '' }];
+  const wire = answering(() => answers.shift() ?? busy);
+
+  await expect(mustDo(wire, 'CREATE DATABASE d')).resolves.toBeUndefined();
+  await expect(mustDo(wire, 'CREATE DATABASE d')).rejects.toThrow('Try again');
 });
