@@ -201,7 +201,7 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
       backends({ data: 920 }, { data: 920 }, { data: 920 }),
       tasks('pending', waiting('unable to find dest path for new replica')),
     ],
-    'undecided,disk-full',
+    'no-room',
     'SHOW TABLET 50',
   ],
   [

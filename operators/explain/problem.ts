@@ -159,7 +159,6 @@ export function isDoubt(finding: Finding): finding is Doubt {
 }
 
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
-export const onceCopied: Outlook = { ends: 'by itself', text: 'It ends by itself, as fast as the backends copy.' };
 export const uncertain = (text: string): Outlook => ({ ends: 'unknown', text });
 export const untold = uncertain('The text does not tell whether it ends by itself.');
 

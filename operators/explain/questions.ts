@@ -24,6 +24,7 @@ const tables = (databaseId: number) => proc(`/dbs/${databaseId}`, 'whether the t
 
 export const backends = asked('SHOW BACKENDS', 'which backends are alive, which are leaving, and how full they are');
 export const computeNodes = asked('SHOW COMPUTE NODES', 'which compute nodes are alive');
+export const volumes = asked('SHOW STORAGE VOLUMES', 'which volumes there are');
 export const statistic = proc('/statistic', 'how many tablets are unhealthy');
 export const slots = proc('/cluster_balance/working_slots', 'which disks have a free clone slot');
 export const colocation = proc('/colocation_group', 'whether tablets belong to colocate groups');
@@ -190,7 +191,7 @@ export function unseenOverviews(evidence: Evidence): readonly Question[] {
   return [...unseenBackends(evidence), ...(evidence.statistic.tablets === undefined ? [statistic] : [])];
 }
 
-/** The proviso that a setting is on, unless it was shown. */
-export function ifSet(evidence: Evidence, name: string): readonly Proviso[] {
-  return provided(`${name} is true`, evidence.settings.has(name) ? [] : [settings(name, 'whether that is so')]);
+/** The proviso that a setting has this value, unless it was shown. */
+export function ifSet(evidence: Evidence, name: string, value: boolean): readonly Proviso[] {
+  return provided(`${name} is ${value}`, evidence.settings.has(name) ? [] : [settings(name, 'whether that is so')]);
 }

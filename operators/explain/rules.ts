@@ -24,7 +24,7 @@ export const tabletRules = {
     clauses: ['R08', 'R11'],
   },
   'no-room': {
-    why: 'A new replica needs a working disk with room, on a backend that is alive, is not leaving, and has no replica of the tablet on its host. So the repairs find no destination.',
+    why: 'A new replica needs a working disk with room, on a backend that has no replica of the tablet yet. So the repairs find no destination.',
     clauses: ['R08'],
   },
   'schema-change': {

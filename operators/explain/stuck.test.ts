@@ -190,8 +190,8 @@ describe('a new backend that stays empty', () => {
     expect([heldByNew(state), causesOf(await inquired(state))]).toEqual([0, [cause]]);
   });
 
-  test.each(bothKinds)('is given no cause under %s when it has only just come', async (profile) => {
-    expect(causesOf(await inquired(played(filled(profile, 3), [add])))).toEqual(['undecided']);
+  test.each(bothKinds)('is being filled under %s when it has only just come', async (profile) => {
+    expect(causesOf(await inquired(played(filled(profile, 3), [add])))).toEqual(['balance-under-way']);
   });
 });
 

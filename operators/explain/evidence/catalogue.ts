@@ -1,7 +1,7 @@
 import type { Cause, Harm } from '../problem.ts';
 import { readable, tabletRules, writable } from '../rules.ts';
 
-type View = 'backends' | 'computeNodes' | 'statistic' | 'versions' | 'jobs';
+type View = 'backends' | 'computeNodes' | 'statistic' | 'versions' | 'volumes' | 'jobs';
 type Asked = View | 'pending' | 'history' | 'replicas' | 'disks';
 
 /** What an error says by itself. It has a cause, or else questions. */
@@ -291,11 +291,38 @@ const catalogue = {
     'take IP and HeartbeatPort from the list of nodes',
     'backends',
   ),
+  'disk state': refused(
+    /disk:? \S{1,200} (?:does not exist|is in (?:DISABLED|DECOMMISSIONED) state)/,
+    'a disk was named that the backend does not have, or that is out of use already',
+    'A disk is known by its root path.',
+    'take RootPath and State from the list of disks',
+    'backends',
+    'disks',
+  ),
+  quota: refused(
+    /replica number exceeds quota/,
+    'a database has as many replicas as its quota allows',
+    'No table or partition is made beyond the quota.',
+    'raise the replica quota of the database',
+  ),
   value: refused(
-    /disk:? \S{1,200} (?:does not exist|is in (?:DISABLED|DECOMMISSIONED) state)|replica number exceeds quota|replication num should larger than|invalid replication number|unknown write quorum|has different replication num|snapshot only support share data|(?:unknown|failed to get) storage volume/,
-    'a statement was refused',
-    'The message names the disk, volume, quota, mode or property that does not fit.',
-    'correct what it names',
+    /replication num should larger than|invalid replication number|unknown write quorum|has different replication num/,
+    'a number of replicas or a write quorum was refused',
+    'replication_num is at least 1, and for a restore that of the table that exists. write_quorum is MAJORITY, ONE or ALL.',
+    'correct the property',
+  ),
+  'snapshot mode': refused(
+    /snapshot only support share data/,
+    'automated snapshots need a cluster with shared data',
+    'A snapshot has only metadata, and relies on the data in the object store.',
+    'use BACKUP for this cluster',
+  ),
+  volume: refused(
+    /unknown storage volume|failed to get storage volume/,
+    'a storage volume was not found',
+    'Snapshots and tables need a volume that exists, in exactly that spelling.',
+    'name one that is listed, or create it',
+    'volumes',
   ),
   'snapshot job': {
     says: /upload image failed|checkpoint (?:failed|journal id) for|capture consistent journal id|snapshot job has been failed|because of automated cluster snapshot/,

@@ -115,7 +115,7 @@ export function clusterOf(
   config: Config,
   backends: readonly KnownBackend[],
   partitions: readonly StandInPartition[],
-  table: Partial<Table>,
+  table: Partial<Table> = {},
 ): State {
   const state = { config, nowMs: NOW_MS, nextId: FIRST_ID, tablets: emptyVector<Tablet | undefined>() };
   const { draft, tablet } = knownCluster(referenceRules, config, { backends, table, state });

@@ -41,15 +41,16 @@ export interface Known extends Evidence {
 /** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
 export function examine(evidence: Evidence): Known {
   const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
+  const outcomeOf = memoized((readings: Readings) => outcomeIn(readings.cases.map(forecast)));
   const unwell: Examined[] = [];
   const [well, uncounted] = [new Set<number>(), new Set<number>()];
   const areAllHealthy = evidence.statistic.tablets !== undefined && evidence.statistic.unhealthy === 0;
   for (const tablet of evidence.tablets.values()) {
     if (!tablet.isWhole) continue;
     const readings = readingsOf(tablet);
-    const { forecasts, cause, harm } = outcomeIn(readings.cases.map(forecast));
+    const { forecasts, cause, harm } = outcomeOf(readings);
     if (forecasts.length === 0) well.add(tablet.id);
-    else unwell.push({ ...readings, tablet, forecasts, cause, harm });
+    else unwell.push({ cases: readings.cases, gaps: readings.gaps, tablet, forecasts, cause, harm });
     const isCounted = areAllHealthy || !readings.gaps.includes('replicationNum') || has(tablet.sheet, 'Status');
     if (well.has(tablet.id) && !isCounted) uncounted.add(tablet.id);
   }
@@ -110,11 +111,21 @@ interface Surroundings extends Pick<Evidence['catalog'], 'partitions' | 'unpubli
   readonly tableState: string | undefined;
 }
 
-/** Finds the readings of tablets. Many have one home, which is looked up once. */
+/** Where there are more kinds of tablets, as on many backends, few are alike. */
+const MOST_KEPT = 1_000;
+
+/** Finds the readings of tablets. Many have one home, which is looked up once. Tablets that are alike get the same object. */
 function createReadings(evidence: Evidence): (tablet: SeenTablet) => Readings {
   const aroundKey = memoizedByValue((key: string) => surroundingsOf(evidence, JSON.parse(key)));
   const around = memoized((home: Home) => aroundKey(JSON.stringify(home)));
-  return (tablet) => readingsOf(evidence, tablet, around(tablet.home));
+  const known = new Map<string, Readings>();
+  return (tablet) => {
+    const shown = shownOf(evidence, tablet, around(tablet.home));
+    const key = JSON.stringify(shown);
+    const readings = known.get(key) ?? readingsOf(evidence, shown);
+    if (known.size < MOST_KEPT) known.set(key, readings);
+    return readings;
+  };
 }
 
 function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
@@ -142,7 +153,17 @@ function agreed<T>(values: readonly T[]): T | undefined {
   return distinct(values).length === 1 ? values[0] : undefined;
 }
 
-function readingsOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Readings {
+/** All that the readings of a tablet depend on. */
+interface Shown {
+  readonly given: Omit<Case, 'backends' | 'replicationNum'>;
+  readonly numbers: readonly number[];
+  /** Its backends that the list lacks, if that may be cut. */
+  readonly unlisted: readonly Pick<SeenReplica, 'backendId' | 'liveness'>[];
+  readonly gaps: readonly Gap[];
+}
+
+function shownOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Shown {
+  const { backends, hasAllBackends } = evidence;
   // The model begins an unfinished clone anew.
   const seen = tablet.replicas.filter(({ state }) => state !== 'CLONE');
   const shownNum = agreed(around.partitions.map(replicationNumOf));
@@ -152,13 +173,22 @@ function readingsOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings
     around.writeQuorum === undefined && 'writeQuorum',
     around.tableState === undefined && 'tableState',
   ];
-  const [given, clusters] = [caseOf(evidence, tablet, seen, around), clustersFor(evidence, seen)];
-  const numbers = wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted];
+  const unlisted = hasAllBackends ? [] : seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
+  return {
+    given: caseOf(evidence, tablet, seen, around),
+    numbers: wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted],
+    unlisted: unlisted.map(({ backendId, liveness }) => ({ backendId, liveness })),
+    gaps: gaps.filter((gap) => gap !== false),
+  };
+}
+
+function readingsOf(evidence: Evidence, { given, numbers, unlisted, gaps }: Shown): Readings {
+  const clusters = clustersFor(evidence, unlisted);
   const [first, ...others] = numbers
     .map((wanted) => Math.min(wanted, MOST_REPLICAS))
     .flatMap((replicationNum) => clusters.map((backends) => ({ backends, replicationNum, ...given })));
   if (first === undefined) throw new RangeError('every tablet has a reading');
-  return { cases: [first, ...others], gaps: gaps.filter((gap) => gap !== false) };
+  return { cases: [first, ...others], gaps };
 }
 
 function caseOf(evidence: Evidence, tablet: SeenTablet, seen: readonly SeenReplica[], around: Surroundings) {
@@ -209,12 +239,8 @@ function numbersFor({ config, tasks }: Evidence, { id }: SeenTablet, seen: reado
 }
 
 /** Without the whole list of backends there may or may not be a spare one, and one that is shown as DEAD may be leaving or gone. */
-function clustersFor(
-  { backends, hasAllBackends }: Evidence,
-  seen: readonly SeenReplica[],
-): readonly Case['backends'][] {
+function clustersFor({ backends, hasAllBackends }: Evidence, unlisted: Shown['unlisted']): readonly Case['backends'][] {
   if (hasAllBackends) return [backends];
-  const unlisted = seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
   const isOpen = unlisted.some(({ liveness }) => liveness === 'unavailable');
   const meanings: readonly Liveness[] = isOpen ? ['dead', 'leaving', 'dropped'] : ['dead'];
   return meanings.flatMap((meaning) => {

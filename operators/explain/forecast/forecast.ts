@@ -137,9 +137,13 @@ function harmIn(state: State, { replicationNum, writeQuorum, waitingLoads }: Cas
     : 'weakened';
 }
 
+/** The measures that help alone. If none does, the fewest that help together. */
 function curesOf(state: State): Forecast['cures'] {
   const measures = measuresFor(state).filter(({ commands }) => commands.length > 0);
-  return remediesAmong(measures, (taken) => wellAfterMs(after(state, taken, 0)) !== undefined);
+  const helps = (taken: readonly Measure[]) => wellAfterMs(after(state, taken, 0)) !== undefined;
+  const alone = measures.map((measure) => [measure]).filter(helps);
+  if (alone.length > 0) return alone;
+  return helps(measures) ? [fewest(measures, helps)] : [];
 }
 
 /** Those that take away one obstacle come first. More backends help against several. */
@@ -205,14 +209,10 @@ function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
     online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
   );
 }
-
-/** Each that helps alone. If none does, the fewest that help together, of which later ones are given up first. */
-export function remediesAmong<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): (readonly T[])[] {
-  const alone = all.map((one) => [one]).filter(helps);
-  if (alone.length > 0 || !helps(all)) return alone;
-  const fewest = all.reduceRight((kept, one) => {
+/** Those of `all` that are needed to help, given that all together do. Later ones are given up first. */
+export function fewest<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): readonly T[] {
+  return all.reduceRight((kept, one) => {
     const others = kept.filter((other) => other !== one);
     return helps(others) ? others : kept;
   }, all);
-  return [fewest];
 }

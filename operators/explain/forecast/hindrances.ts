@@ -1,50 +1,82 @@
 import { profiles } from '../../../model/profile.ts';
 import { advice, type Cause, type Step } from '../problem.ts';
-import { settingStep } from '../remedies.ts';
+import { endingOfChanges, settingStep } from '../remedies.ts';
 import { distinct, gigabytesText, percentText } from '../words.ts';
-import { remediesAmong } from './forecast.ts';
+import { fewest } from './forecast.ts';
 import { type Layout, picksMoves, type Store } from './moves.ts';
 
-/** What keeps the balancer from moving replicas. */
+/** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
 export interface Hindrance {
   readonly cause: Cause;
   readonly why: string;
   readonly step: Step;
-}
-
-/** If the balancer picks a move without it, it was in the way. */
-interface Candidate extends Hindrance {
   readonly remove: (layout: Layout) => Layout;
 }
 
 export const switchName = 'tablet_sched_disable_balance';
-const limitName = 'tablet_sched_max_balancing_tablets';
 
-/** The settings with which the balancer moves nothing at all. */
-export function switchesIn({ name, disableBalance, maxBalancingTablets }: Layout['config']): readonly Hindrance[] {
-  const allowing = settingStep('allow moves', limitName, profiles[name].maxBalancingTablets);
-  return [
-    disableBalance && {
-      why: `But ${switchName} is true.`,
-      step: settingStep('switch balancing on', switchName, false),
-    },
-    maxBalancingTablets <= 0 && { why: `But ${limitName} allows no move.`, step: allowing },
-  ].flatMap((each) => (each ? { cause: 'balance-off', ...each } : []));
+export const switchedOff: Hindrance = {
+  cause: 'balance-off',
+  why: `But ${switchName} is true.`,
+  step: settingStep('switch balancing on', switchName, false),
+  remove: withConfig({ disableBalance: false }),
+};
+
+function noMoves({ name }: Layout['config']): Hindrance {
+  const { maxBalancingTablets } = profiles[name];
+  return {
+    cause: 'balance-off',
+    why: 'But tablet_sched_max_balancing_tablets allows no move.',
+    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', maxBalancingTablets),
+    remove: withConfig({ maxBalancingTablets }),
+  };
 }
 
-function withConfig(changed: Partial<Layout['config']>): Candidate['remove'] {
+function withConfig(changed: Partial<Layout['config']>): Hindrance['remove'] {
   return (layout) => ({ ...layout, config: { ...layout.config, ...changed } });
 }
 
-function withStores(change: (store: Store) => Partial<Store>): Candidate['remove'] {
+function withStores(change: (store: Store) => Partial<Store>): Hindrance['remove'] {
   return (layout) => ({ ...layout, stores: layout.stores.map((store) => ({ ...store, ...change(store) })) });
 }
 
-/** The fewest without which the balancer picks a move; none if it picks none even without all. */
-export function hindrancesIn(layout: Layout, emptiest: number): readonly Hindrance[] {
-  const helps = (removed: readonly Candidate[]) =>
-    picksMoves(removed.reduce((changed, { remove }) => remove(changed), layout));
-  return remediesAmong(candidates(layout, emptiest), helps)[0] ?? [];
+interface Hindered {
+  /** The fewest without which it picks a move; none if it picks none even without all. */
+  readonly blocking: readonly Hindrance[];
+  /** Those, and what else it takes until all is even; undefined when nothing gets it so far. */
+  readonly all: readonly Hindrance[] | undefined;
+}
+
+/** @param getsEven whether the balancer ends the problem in a layout. */
+export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean): Hindered {
+  const without = (removed: readonly Hindrance[]): Layout =>
+    removed.reduce((changed, { remove }) => remove(changed), layout);
+  const known = candidates(layout, emptiest);
+  const blocking = enoughOf(known, (removed) => picksMoves(without(removed))) ?? [];
+  if (blocking.length === 0) return { blocking, all: undefined };
+  const files = otherFiles(layout.stores);
+  // Moves elsewhere change where the replicas end up, so that the balancer is not counted on to make up for other files.
+  const sure = filesDiffer(layout.stores) ? [...blocking, files] : blocking;
+  const ends = (more: readonly Hindrance[]) => getsEven(without([...sure, ...more]));
+  const others = [...known.filter((each) => each.step.act !== 'other'), files].filter((each) => !sure.includes(each));
+  const more = ends([]) ? [] : enoughOf(others, ends);
+  return { blocking, all: more === undefined ? undefined : [...sure, ...more] };
+}
+
+/** The settings with which the balancer moves nothing at all. */
+export function switchesIn(layout: Layout): readonly Hindrance[] {
+  const { disableBalance, maxBalancingTablets } = layout.config;
+  return [...(disableBalance ? [switchedOff] : []), ...(maxBalancingTablets > 0 ? [] : [noMoves(layout.config)])];
+}
+
+/** The first that helps alone, or else the fewest that help together. */
+function enoughOf(
+  all: readonly Hindrance[],
+  helps: (removed: readonly Hindrance[]) => boolean,
+): readonly Hindrance[] | undefined {
+  const alone = all.find((one) => helps([one]));
+  if (alone !== undefined) return [alone];
+  return helps(all) ? fewest(all, helps) : undefined;
 }
 
 /** Every file system has a few. */
@@ -54,8 +86,13 @@ function shareOfFiles({ totalBytes, freeBytes, dataBytes }: Store): number {
   return (totalBytes - freeBytes - dataBytes) / totalBytes;
 }
 
+function filesDiffer(stores: readonly Store[]): boolean {
+  const shares = stores.map(shareOfFiles);
+  return Math.max(...shares) - Math.min(...shares) > 3 * FEW_FILES;
+}
+
 /** Trash and logs make a disk fuller, and no balancer moves them. */
-export function otherFiles(stores: readonly Store[]): Candidate {
+export function otherFiles(stores: readonly Store[]): Hindrance {
   const hasSome = (store: Store) => shareOfFiles(store) > FEW_FILES;
   const backends = distinct(stores.filter(hasSome).map(({ backendId }) => backendId));
   const [most] = stores.toSorted((one, other) => shareOfFiles(other) - shareOfFiles(one));
@@ -71,7 +108,7 @@ export function otherFiles(stores: readonly Store[]): Candidate {
 }
 
 /** What makes a difference real comes before the thresholds, which can be lowered until anything moves. What no operator can change comes last. */
-function candidates({ config }: Layout, emptiest: number): readonly Candidate[] {
+function candidates({ config, altered }: Layout, emptiest: number): readonly Hindrance[] {
   const usual = profiles[config.name];
   const finer =
     config.loadScoreThreshold > usual.loadScoreThreshold
@@ -83,6 +120,14 @@ function candidates({ config }: Layout, emptiest: number): readonly Candidate[] 
       ? 'one load score lies above their average and one below it, each by'
       : 'the use of disks differs by';
   return [
+    switchedOff,
+    noMoves(config),
+    {
+      cause: 'schema-change',
+      why: 'But it leaves out tables that are being altered, and there is no other.',
+      step: endingOfChanges(altered),
+      remove: (layout) => ({ ...layout, altered: [] }),
+    },
     {
       cause: 'other-medium',
       why: `But backend ${emptiest} has no disk of the medium on which the others keep their replicas.`,

@@ -5,13 +5,13 @@ import type { Medium } from '../../../model/scenario.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import {
   type Evidence,
+  type Home,
   has,
   isDiskless,
   mediumNamed,
   type Row,
   type Sheet,
   type Space,
-  stays,
 } from '../evidence/index.ts';
 import { backendOf, clusterOf, diskOf, emptySpace, opened, type StandIn } from './cases.ts';
 
@@ -31,6 +31,8 @@ export interface Layout {
   readonly stores: readonly Store[];
   /** How many partitions there are. Each is taken to be spread as evenly as the stores allow. */
   readonly partitions: number;
+  /** The tables, if every one is being altered; otherwise none. */
+  readonly altered: readonly Home[];
 }
 
 /** The stores of the backends that are alive and stay, each from the most telling view: disks, load statistics, or the list of backends. */
@@ -51,12 +53,12 @@ export function storesIn({ backends, sheets, disks }: Evidence): readonly Store[
   const media = lists.flatMap((sheet) => (sheet.isWhole ? (mediumOf(sheet) ?? []) : []));
   const medium = media.length === 1 ? mediums.find((each) => each !== media[0]) : undefined;
   return backends.flatMap((backend): readonly Store[] => {
-    const { id, row, space, replicas, disks: own } = backend;
+    const { id, alive, decommissioned, row, space, replicas, disks: own } = backend;
     const hasNoDisk =
       own.length > 0
         ? !shown.has(id)
         : !loads.has(id) && lists.some(({ rows }) => rows.some((each) => each.id('BeId') === id));
-    if (!stays(backend) || hasNoDisk || isDiskless(backend)) return [];
+    if (!alive || decommissioned || hasNoDisk || isDiskless(backend)) return [];
     const whole =
       replicas === undefined
         ? []
@@ -85,10 +87,52 @@ function loadStore(row: Row): readonly Store[] {
 /** The fullest store has at most so many stand-ins, and the others fewer in proportion. */
 const MOST_STAND_INS = 24;
 
+/** A tablet with one replica, which stands in for some of the real ones. Those were not shown. */
+interface Piece {
+  readonly at: number;
+  readonly bytes: number;
+  readonly replicas: number;
+  readonly partition: number;
+}
+
 /** Whether the model's balancer picks a move in this layout. */
 export function picksMoves(layout: Layout): boolean {
   const stores = sampleOf(layout.stores);
-  const config = { ...layout.config, maxBalancingTablets: 1 };
+  const config = { ...layout.config, maxBalancingTablets: Math.min(1, layout.config.maxBalancingTablets) };
+  const pieces = piecesOf(stores, layout.partitions);
+  return moved({ ...layout, config, stores }, pieces) !== pieces;
+}
+
+/** The balancer has done what it can after so many rounds, each with all the moves that it picks. */
+const ROUNDS = 6;
+
+/** Views round. A difference that lies right at a threshold may lie below it. */
+const ROUNDING = 1.005;
+
+/** The stores when the model's balancer has done what it surely can. */
+export function balanced(layout: Layout): readonly Store[] {
+  const stores = sampleOf(layout.stores);
+  const { loadScoreThreshold, diskSafeThreshold } = layout.config;
+  const config = {
+    ...layout.config,
+    loadScoreThreshold: ROUNDING * loadScoreThreshold,
+    diskSafeThreshold: ROUNDING * diskSafeThreshold,
+  };
+  let pieces = piecesOf(stores, layout.partitions);
+  for (let round = 0, before: unknown; round < ROUNDS && before !== pieces; round += 1) {
+    before = pieces;
+    pieces = moved({ ...layout, config, stores }, pieces);
+  }
+  return stores.map((store, nth) => {
+    const own = pieces.filter(({ at }) => at === nth);
+    const sum = (part: 'bytes' | 'replicas') => own.reduce((all, piece) => all + piece[part], 0);
+    const freeBytes = store.freeBytes + store.dataBytes - sum('bytes');
+    return { ...store, dataBytes: sum('bytes'), freeBytes, replicas: Math.round(sum('replicas')) };
+  });
+}
+
+/** The pieces after one round of moves; the same list when the balancer picks none. */
+function moved({ config, stores, altered }: Layout, pieces: readonly Piece[]): readonly Piece[] {
   const backends = [...grouped(stores, ({ backendId }) => backendId)].map(([id, own]) => ({
     ...backendOf({ id, alive: true, decommissioned: false }, 'HDD'),
     // What replicas take comes with their stand-ins.
@@ -97,47 +141,49 @@ export function picksMoves(layout: Layout): boolean {
       return diskOf(id, stores.indexOf(store), space, store.medium ?? 'HDD');
     }),
   }));
-  return [...grouped(standInsFor(stores, layout.partitions), ({ medium }) => medium)].some(([medium, own]) => {
-    const partitions = [...grouped(own, ({ partition }) => partition).values()].map((tablets) => ({
-      tablets,
+  const places = new Map<Piece | undefined, number>();
+  for (const [medium, own] of grouped(pieces, ({ at }) => stores[at]?.medium ?? 'HDD')) {
+    const groups = [...grouped(own, ({ partition }) => partition).values()];
+    const partitions = groups.map((members) => ({
+      tablets: members.map((piece) => standInOf(piece, stores, medium)),
       replicationNum: 1,
       visibleVersion: 2,
       committedVersion: 2,
     }));
-    const draft = opened(clusterOf(config, backends, partitions, { medium }));
+    const draft = opened(clusterOf(config, backends, partitions, { medium, altering: altered.length > 0 }));
     queueMoves(draft);
-    return draft.state.pending.length > 0;
-  });
+    const inOrder = groups.flat();
+    for (const { ordinal, destination } of draft.state.pending)
+      places.set(inOrder[ordinal], Number(destination?.pathHash.split(':')[1]));
+  }
+  return places.size === 0 ? pieces : pieces.map((piece) => ({ ...piece, at: places.get(piece) ?? piece.at }));
 }
-
-/** What replicas take of it. */
-export const dataShareOf = ({ dataBytes, totalBytes }: Store) => dataBytes / totalBytes;
 
 const MOST_STORES = 48;
 
 /** Of a large cluster, stores at even distances from the emptiest to the fullest. */
 function sampleOf(stores: readonly Store[]): readonly Store[] {
   if (stores.length <= MOST_STORES) return stores;
-  const sorted = stores.toSorted(
-    (one, other) => dataShareOf(one) - dataShareOf(other) || one.replicas - other.replicas,
-  );
+  const shareOf = ({ dataBytes, totalBytes }: Store) => dataBytes / totalBytes;
+  const sorted = stores.toSorted((one, other) => shareOf(one) - shareOf(other) || one.replicas - other.replicas);
   const distance = (sorted.length - 1) / (MOST_STORES - 1);
   return Array.from({ length: MOST_STORES }, (_, nth) => sorted[Math.round(nth * distance)] ?? []).flat();
 }
 
-/**
- * Tablets with one replica, which stand in for the real ones. One of each store is as small as a real replica: where most backends are
- * alike, no larger one would be moved.
- */
-function standInsFor(stores: readonly Store[], partitions: number) {
+/** One piece of each store is as small as a real replica: where most backends are alike, no larger one would be moved. */
+function piecesOf(stores: readonly Store[], partitions: number): readonly Piece[] {
   const scale = Math.max(1, ...stores.map(({ replicas }) => replicas / MOST_STAND_INS));
-  const standIns = stores.flatMap(({ backendId, replicas, dataBytes, medium = 'HDD' }, at) => {
+  const pieces = stores.flatMap(({ replicas, dataBytes }, at) => {
     const length = Math.ceil(replicas / scale);
-    const replica = { backendId, pathHash: `${backendId}:${at}`, version: 2 };
-    return Array.from({ length }, (_, nth): StandIn => {
+    return Array.from({ length }, (_, nth) => {
       const own = length === 1 ? replicas : nth === 0 ? 1 : (replicas - 1) / (length - 1);
-      return { replicas: [replica], medium, rowBytes: Math.floor((dataBytes * own) / replicas) };
+      return { at, bytes: Math.floor((dataBytes * own) / replicas), replicas: own };
     });
   });
-  return standIns.map((each, nth) => ({ ...each, partition: nth % Math.max(1, Math.ceil(partitions / scale)) }));
+  return pieces.map((piece, nth) => ({ ...piece, partition: nth % Math.max(1, Math.ceil(partitions / scale)) }));
+}
+
+function standInOf({ at, bytes }: Piece, stores: readonly Store[], medium: Medium): StandIn {
+  const backendId = stores[at]?.backendId ?? 0;
+  return { replicas: [{ backendId, pathHash: `${backendId}:${at}`, version: 2 }], medium, rowBytes: bytes };
 }

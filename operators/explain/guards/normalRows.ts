@@ -34,7 +34,10 @@ import { normalIn } from './normalCells.ts';
 type Test = readonly [passes: Passes, sign: string, shown: string];
 type Passes = (row: Row, known: Known) => boolean;
 
+const room: Test = [hasRoom, 'less than a tenth of the space is free', 'AvailCapacity|TotalCapacity'];
+
 const ofNodes: readonly Test[] = [
+  room,
   [keepsUp, 'a node lags or differs from the others', 'Role|ClusterId|ReplayedJournalId|LastHeartbeat|Version'],
   [ifCopied(isSteady), 'a node has just started, or its disks have changed', 'LastStartTime|StartTime|TotalCapacity'],
   [hasReported, 'a tablet report is late, or is shown in another time zone', 'LastHeartbeat|Status'],
@@ -58,7 +61,7 @@ const altered = `a table is being altered or restored, so ${meanings.altering.ad
 /** The tests of each view, by its columns. The first view that fits counts. Of any other view only single cells are checked. */
 const views: Readonly<Record<string, readonly Test[]>> = {
   'Alive,BackendId|ComputeNodeId|Role': ofNodes,
-  'RootPath,State,AvailCapacity,TotalCapacity': [],
+  'RootPath,State,AvailCapacity,TotalCapacity': [room],
   UnhealthyTabletNum: [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum']],
   'UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|Balanced|current_version()': [],
   'Graph|CapCoeff': [[ifCopied(isOfListedBackend), 'a backend is not in the list of backends', 'ReplicaNum']],
@@ -67,7 +70,7 @@ const views: Readonly<Record<string, readonly Test[]>> = {
   'TableId,State': [[shows('State', /^(?:NORMAL|N\/A|)$/), altered, `TableName|${ofStates}`]],
   TransactionStatus: [[ifCopied(shows('TransactionStatus', /^(?:PREPARE|VISIBLE)$/)), 'a load is not done', ofStates]],
   'ReplicationNum|Create Table': [[hasHosts, 'more replicas are wanted than there are hosts', 'ReplicationNum|Table']],
-  'VISIBLE_VERSION,NEXT_VERSION': [],
+  'VISIBLE_VERSION,NEXT_VERSION': [[ifCopied(isPublished), 'a version is not visible', 'VISIBLE_VERSION|NEXT_VERSION']],
   'Key,Value': [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']],
   'AvailSlots,TotalSlots': [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']],
   'Item,Number': [[countsNoWork, 'the scheduler has tasks or hints', 'Number']],
@@ -133,6 +136,12 @@ function hasAllSlots(row: Row): boolean {
 
 function countsNoWork(row: Row): boolean {
   return row.id('Number') === 0 || !/pending|running|repair/.test(`${row.text('Item')}`);
+}
+
+/** Releases show one byte for no disk. */
+function hasRoom(row: Row): boolean {
+  const [total = 0, free = total] = [row.bytes('TotalCapacity'), row.bytes('AvailCapacity')];
+  return total <= 1 || free > total / 10;
 }
 
 const frontOf = memoized(({ rows }: Sheet) => ({
@@ -208,6 +217,10 @@ function isOfListedBackend(row: Row, { backends }: Known): boolean {
 function hasHosts(row: Row, known: Known): boolean {
   const [, defined = 0] = /"replication_num" *= *"(\d+)/.exec(row.text('Create Table') ?? '') ?? [];
   return (row.id('ReplicationNum') ?? Number(defined)) <= Math.max(1, hostsLeft(known));
+}
+
+function isPublished(row: Row): boolean {
+  return row.id('NEXT_VERSION') === (row.id('VISIBLE_VERSION') ?? 0) + 1;
 }
 
 function tabletIdOf(row: Row): number {

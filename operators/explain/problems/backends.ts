@@ -1,3 +1,4 @@
+import { referenceRules } from '../../../model/replication/rules.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import {
@@ -186,11 +187,11 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
   const { tablets, unhealthy } = evidence.statistic;
   const hasAll = tablets !== undefined && told.flatMap((each) => each.tablets ?? []).length >= unhealthy;
   const provisos = [
-    ...told.flatMap((each) => each.provisos ?? []),
+    ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : ask.unhealthy(evidence)),
-    ...ask.ifSet(evidence, dropping),
+    ...ask.ifSet(evidence, dropping, true),
     // A load that is open shows in no view until a task waits for it.
-    ...loadsEnd,
+    ...(told.some((each) => each.provisos?.some((proviso) => loadsEnd.includes(proviso))) ? [] : loadsEnd),
   ];
   return { outlook: { ends: 'by itself', text }, provisos };
 }
@@ -203,8 +204,9 @@ function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Prob
   const remedies = [[settingStep('let the frontend take it off the list', dropping, true)]];
   const why = `An empty backend is dropped after its decommission only while ${dropping} is true.`;
   const base = { ...shown, harm: 'uneven', what, why, clauses: ['R11'] } as const;
-  if (!evidence.config.dropsDecommissioned) return { ...base, cause: 'backend-kept', outlook: stuck, remedies };
+  if (!referenceRules.leaves(0, evidence.config.dropsDecommissioned))
+    return { ...base, cause: 'backend-kept', outlook: stuck, remedies };
   const inMs = evidence.config.statisticsIntervalMs;
   const outlook = { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` } as const;
-  return { ...base, cause: 'decommission-under-way', outlook, provisos: ask.ifSet(evidence, dropping) };
+  return { ...base, cause: 'decommission-under-way', outlook, provisos: ask.ifSet(evidence, dropping, true) };
 }

@@ -1,8 +1,10 @@
+import { referenceRules } from '../../../model/replication/rules.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import {
   allTasks,
   type Evidence,
+  type Home,
   has,
   heardAtMs,
   isOpen,
@@ -13,23 +15,29 @@ import {
   sharesData,
 } from '../evidence/index.ts';
 import { emptySpace } from '../forecast/cases.ts';
-import { type Hindrance, hindrancesIn, otherFiles, switchesIn, switchName } from '../forecast/hindrances.ts';
-import { dataShareOf, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
+import {
+  type Hindrance,
+  hindrancesIn,
+  otherFiles,
+  switchedOff,
+  switchesIn,
+  switchName,
+} from '../forecast/hindrances.ts';
+import { balanced, type Layout, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
 import {
   advice,
   asking,
   backendsTold,
   endedBy,
-  onceCopied,
   type Problem,
   provided,
   type Question,
   quotesOf,
   type Reason,
-  type Step,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { distinct, listed, percentText } from '../words.ts';
+import { distinct, durationText, listed, percentText } from '../words.ts';
+import { byPace } from './tasks.ts';
 
 const columns =
   'BackendId|BeId|RootPath|StorageMedium|TabletNum|ReplicaNum|DataUsedCapacity|OtherUsedCapacity|UsedPct|MaxDiskUsedPct|TotalUsedPct|UsedPercent|Class';
@@ -48,7 +56,8 @@ export function balanceProblems(evidence: Evidence, told: readonly Problem[]): r
   return found.flatMap((uneven) => {
     const reason = reasonOf(evidence, uneven);
     if (reason === undefined) return [];
-    const quotes = quotesOf(uneven.rows, columns);
+    const switches = reason.cause === 'balance-off' ? [evidence.settings.get(switchName) ?? []].flat() : [];
+    const quotes = [...quotesOf(uneven.rows, columns), ...quotesOf(switches, 'Key|Value')];
     return [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId] })];
   });
 }
@@ -64,55 +73,62 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   const moves = movesIn(evidence, between);
   if (moves.length > 0 && !config.disableBalance) return underWay(evidence, moves.filter(isOpen).length);
   const clutter = otherFiles(stores);
-  const layout = { config, stores, partitions: partitionsIn(evidence, uneven) };
-  const withoutFiles = (between === 'disks' ? betweenDisks : betweenBackends)(clutter.remove(layout).stores);
-  if (uneven.cluttered !== undefined && withoutFiles.length === 0) return hindered([clutter]);
+  const layout = { config, stores, partitions: partitionsIn(evidence, uneven), altered: allAltered(evidence) };
+  if (uneven.cluttered !== undefined && isEven(between, clutter.remove(layout).stores)) return hindered([clutter]);
   const immovable = (why: string): Reason =>
     uneven.cluttered === undefined
       ? { cause: 'nothing-can-move', why, ...endedBy([makeRoom]) }
-      : hindered([clutter], makeRoom);
+      : hindered([clutter], [clutter.step, makeRoom]);
   if (between === 'backends' && holdsAll(evidence, uneven))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
-  const off = ifSwitchedOff(evidence);
-  if (off !== undefined) return off;
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
-  const [first, ...others] = hindrancesIn(layout, backendId);
-  if (first === undefined)
+  const { blocking, all } = hindrancesIn(layout, backendId, (changed) => getsEven(evidence, between, changed));
+  const [first, ...others] = blocking;
+  if (first === undefined) {
+    // The real tablets may differ from those that stand in for them, and moves to other backends change the disks too.
+    const off = switchesIn(layout);
+    if (off[0] !== undefined) return hindered([off[0]], [...off.map(({ step }) => step), makeRoom]);
     return immovable(
       between === 'disks' && config.balanceBy === 'loadScore'
         ? 'According to the documentation it moves nothing between the disks of one backend.'
         : 'But no replica can be moved so that the difference gets smaller.',
     );
+  }
   // Backends of two media are meant to differ.
   if (first.cause === 'other-medium' && replicasOn(uneven) > 0) return undefined;
   const isByThresholds =
-    first.cause !== 'other-medium' && !evidence.settings.has('tablet_sched_balance_load_score_threshold');
+    first.cause !== 'balance-off' &&
+    first.cause !== 'other-medium' &&
+    !evidence.settings.has('tablet_sched_balance_load_score_threshold');
   return {
-    ...hindered([first, ...others], askAgain),
+    ...hindered([first, ...others], all?.map(({ step }) => step) ?? [...blocking.map(({ step }) => step), makeRoom]),
     provisos: isByThresholds ? provided('the settings of the balancer are the usual ones', [settings]) : [],
   };
 }
 
-function ifSwitchedOff({ config }: Evidence): Reason | undefined {
-  const [first, ...others] = switchesIn(config);
-  return first && hindered([first, ...others], askAgain);
-}
-
-function hindered(blocking: readonly [Hindrance, ...Hindrance[]], ...more: readonly Step[]): Reason {
-  const steps = [...blocking.map(({ step }) => step), ...more];
+function hindered(blocking: readonly [Hindrance, ...Hindrance[]], steps = blocking.map(({ step }) => step)): Reason {
   return { cause: blocking[0].cause, why: blocking.map(({ why }) => why).join(' '), ...endedBy(steps) };
 }
-
-/** How far the moves get depends on tablets that were not shown. */
-export const askAgain = advice('ask again if a difference stays once the moves have ended');
 
 /** For a difference that no setting of the balancer takes away. */
 const makeRoom = advice('where a difference stays, enlarge the fuller disks before they are full');
 
+/** The tables, if the statistic counts no other than those that are being altered. */
+function allAltered({ catalog, statistic }: Evidence): readonly Home[] {
+  const latest = new Map(catalog.tables.map((table) => [table.home.tableId ?? table.home.table, table]));
+  const altered = [...latest.values()].filter(({ row }) => (row.word('State') ?? 'NORMAL') !== 'NORMAL');
+  const count = statistic.rows.reduce((sum, row) => sum + (row.id('TableNum') ?? Infinity), 0);
+  const named = (id: number | undefined) => statistic.rows.find((row) => row.id('DbId') === id)?.word('DbName');
+  return statistic.tablets === undefined || altered.length < count
+    ? []
+    : altered.map(({ home }) => ({ ...home, database: home.database ?? named(home.databaseId) }));
+}
+
 function underWay(evidence: Evidence, open: number): Reason {
+  const text = `${byPace(evidence, Math.max(1, open)).text} Then the next moves are picked.`;
   const why = `It is at work${open === 0 ? ': moves have just finished' : `, with ${counted(open, 'move')} waiting or running`}.`;
   const provisos = provided('the moves succeed', ask.unseenTasks(evidence, 'history'));
-  return { cause: 'balance-under-way', why, outlook: onceCopied, provisos };
+  return { cause: 'balance-under-way', why, outlook: { ends: 'by itself', text }, provisos };
 }
 
 /** The model picks moves, and the text shows none. */
@@ -120,8 +136,14 @@ function wouldMove(evidence: Evidence, uneven: Unevenness): Reason {
   const open = openQuestions(evidence, uneven);
   const would = 'By its rules it would move some here';
   if (open.length > 0) return { why: `${would}, and the text does not show whether it does.`, ...asking(...open) };
-  const why = `${would}, but no move is listed. It leaves out backends that have only just joined, colocate tables, tables that are being altered, tablets that are unhealthy or too large, and partitions whose few tablets cannot be spread more evenly.`;
-  return { why, ...asking(ask.colocation) };
+  const why = `${would}, but no move is listed. It leaves out colocate tables, tables that are being altered, tablets that are unhealthy or too large, and partitions whose few tablets cannot be spread more evenly.`;
+  if (!isNew(evidence, uneven.backendId)) return { why, ...asking(ask.colocation) };
+  const text = `It ends by itself. The first moves are picked within ${durationText(evidence.config.statisticsIntervalMs)}.`;
+  return {
+    cause: 'balance-under-way',
+    why: 'The backend has only just started.',
+    outlook: { ends: 'by itself', text },
+  };
 }
 
 /** Moves that wait, run or have just succeeded. Those between disks begin only when there is none between backends to make. */
@@ -139,7 +161,7 @@ function movesIn(evidence: Evidence, between: Unevenness['between']): readonly S
 }
 
 function replicasOn({ stores, backendId }: Unevenness): number {
-  return summed(stores).find((store) => store.backendId === backendId)?.replicas ?? 0;
+  return stores.reduce((sum, store) => sum + (store.backendId === backendId ? store.replicas : 0), 0);
 }
 
 function holdsAll({ statistic: { tablets = 0 } }: Evidence, uneven: Unevenness): boolean {
@@ -174,6 +196,13 @@ function openQuestions(evidence: Evidence, { stores, backendId, between }: Uneve
   ];
 }
 
+/** It has started so lately that the balancer may not have seen it. */
+function isNew({ backends, config }: Evidence, id: number): boolean {
+  const startedMs = backends.find((backend) => backend.id === id)?.row.moment('LastStartTime');
+  const nowMs = heardAtMs(backends);
+  return startedMs !== undefined && nowMs !== undefined && nowMs - startedMs <= 2 * config.statisticsIntervalMs;
+}
+
 /** The cells in which later releases say, as JSON, whether something is balanced. */
 const balanceStates = ['TabletBalanceStat', 'ClusterDiskBalanceStat', 'BackendDiskBalanceStat'];
 
@@ -204,7 +233,7 @@ function calledUneven(evidence: Evidence): readonly Problem[] {
     rows,
     `StorageMedium|BalanceType|Balanced|PendingTablets|RunningTablets|${balanceStates.join('|')}`,
   );
-  return [problemOf(ifSwitchedOff(evidence) ?? working, { what, quotes })];
+  return [problemOf(evidence.config.disableBalance ? hindered([switchedOff]) : working, { what, quotes })];
 }
 
 /** Something that an operator would call uneven. Whether the cluster does too is for the model to say. */
@@ -227,6 +256,32 @@ function unevennessIn(evidence: Evidence): readonly Unevenness[] {
     betweenDisks,
   );
   return [...acrossBackends.slice(0, 1), ...[...withinOne, ...bySums(evidence, stores)].slice(0, 1)];
+}
+
+/** Whether nothing would be said of these stores: those of the cluster, or the disks of one backend. */
+function isEven(between: Unevenness['between'], stores: readonly Store[]): boolean {
+  return (between === 'disks' ? betweenDisks(stores) : betweenBackends(stores)).length === 0;
+}
+
+/**
+ * Whether the model's balancer makes it so. The disks of a backend must get even with and without moves by the numbers of replicas, which
+ * depend on what was not shown, and also when the backend has given to others what it has above the average.
+ */
+function getsEven(evidence: Evidence, between: Unevenness['between'], layout: Layout): boolean {
+  if (between === 'backends') return isEven(between, balanced(layout));
+  const kept = Math.min(1, dataShareOf(storesIn(evidence)) / dataShareOf(layout.stores) || 1);
+  const drained = layout.stores.map((store) => {
+    const dataBytes = kept * store.dataBytes;
+    return { ...store, dataBytes, freeBytes: store.freeBytes + store.dataBytes - dataBytes };
+  });
+  const withoutCounts = { ...layout, partitions: Infinity };
+  return [layout, withoutCounts, { ...withoutCounts, stores: drained }].every((each) =>
+    isEven(between, balanced(each)),
+  );
+}
+
+function dataShareOf(stores: readonly Store[]): number {
+  return sumOf(stores, 'dataBytes') / sumOf(stores, 'totalBytes');
 }
 
 function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
@@ -267,7 +322,7 @@ function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
   if (least === undefined || most === undefined || most.replicas - least.replicas < 2) return [];
   const average = sumOf(backends, 'replicas') / backends.length;
   const isAsFull = least.dataBytes > 0 && shareOf(least) >= shareOf(most);
-  if (least.replicas >= average / 2 || isAsFull) return [];
+  if (referenceRules.classifyLoad(least.replicas, average, 0.5) !== 'LOW' || isAsFull) return [];
   const few = least.replicas === 0 ? `has no replica${of}` : `has only ${least.replicas} replicas${of}`;
   const what = `backend ${least.backendId} ${few}, while backend ${most.backendId} has ${most.replicas}`;
   return [{ between: 'backends', what, rows: [least.row, most.row], stores, backendId: least.backendId }];
@@ -276,7 +331,7 @@ function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
 function spreadOf(stores: readonly Store[], toldBy: (least: Store, most: Store) => Omit<Unevenness, 'rows'>) {
   const [least, most] = extremes(stores, shareOf);
   if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
-  const isCluttered = dataShareOf(most) - dataShareOf(least) <= SPREAD / 2;
+  const isCluttered = dataShareOf([most]) - dataShareOf([least]) <= SPREAD / 2;
   return [{ ...toldBy(least, most), rows: [most.row, least.row], cluttered: isCluttered ? most.backendId : undefined }];
 }
 

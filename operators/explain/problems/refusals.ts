@@ -49,7 +49,7 @@ function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readon
     if (each === 'backends') return ask.unseenBackends(evidence);
     if (each === 'pending' || each === 'history') return ask.tasks(each);
     if (each === 'computeNodes') return computeNodesIn(sheets).length > 0 ? [] : ask.computeNodes;
-    return { statistic: ask.statistic, versions: ask.versions, jobs: ask.jobs }[each];
+    return { statistic: ask.statistic, versions: ask.versions, volumes: ask.volumes, jobs: ask.jobs }[each];
   });
 }
 
@@ -65,6 +65,11 @@ const details: Partial<Record<Complaint, Detail>> = {
   },
   'no backend': withoutBackends,
   'no space': withoutBackends,
+  'too few stay': (_evidence, { text }) => {
+    const [, table, wanted] = /the table (\S{1,200}) requires (\d{1,4})/.exec(text) ?? [];
+    const what = `a decommission was refused: the table ${table} needs ${wanted} replicas, and fewer backends would stay`;
+    return table === undefined ? {} : { what };
+  },
   heartbeat: (_evidence, { text }) => {
     const objection = objectionIn(text);
     return objection ? { what: `a backend runs, but ${objection.what}`, remedies: advised(objection.advice) } : {};
@@ -90,7 +95,7 @@ function idsAfter(words: RegExp, text: string): readonly number[] | undefined {
   return ids === undefined ? undefined : (ids.match(/\d+/g) ?? []).map(Number);
 }
 
-function placementDetail(evidence: Evidence, { text }: Message): Partial<Problem> {
+function placementDetail(evidence: Evidence, { text }: Message, problem: Problem): Partial<Problem> {
   if (evidence.hasNoBackend && computeNodesIn(evidence.sheets).length > 0)
     return { cause: 'too-few-backends', outlook: stuck, ...withoutBackends(evidence) };
   const usable = idsAfter(/(?:alive backend is|available backends)/, text);
@@ -107,7 +112,10 @@ function placementDetail(evidence: Evidence, { text }: Message): Partial<Problem
   const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
   // Some releases give the default in place of the number that was asked for, and list backends whose disks are full.
   const isCounted = hosts === 0 || (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
-  if (told === undefined ? !isCounted : Number(told) <= hosts) return {};
+  if (told === undefined ? !isCounted || !Number.isFinite(hosts) : Number(told) <= hosts)
+    return Number.isFinite(alive)
+      ? { why: `${problem.why} The message counts ${counted(alive, 'living backend')}.` }
+      : {};
   const wanted = Number(told ?? Math.max(hosts + 1, evidence.config.defaultReplicationNum));
   const left = counted(hosts, hosts < alive ? 'host' : 'backend');
   const what = `a table or partition was refused: it asks for ${told ? counted(wanted, 'replica') : 'more replicas'}, and ${left} could take one`;

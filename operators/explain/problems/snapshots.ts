@@ -66,7 +66,7 @@ export function isUnfinished(job: Row): boolean {
 
 function failedAtEnd(jobs: readonly Row[]): readonly Row[] {
   const ended = jobs.filter((job) => !isUnfinished(job));
-  return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== 'ERROR') + 1);
+  return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== referenceJobRules.stateOfFailed()) + 1);
 }
 
 function leftText(seen: Snapshots): string {
@@ -187,7 +187,8 @@ function openQuestions({ jobs, isOn }: Snapshots): readonly Question[] {
 function isOverdue({ config }: Evidence, { intervalMs }: Snapshots, afterMs: number | undefined): boolean {
   const facts = { onSinceMs: 0, leaderSinceMs: 0, lastStartedMs: 0, lastStartedHereMs: 0, lastFailed: false };
   // A new leader waits a whole interval before its first job, and the job takes a while.
-  return (afterMs ?? 0) >= referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
+  const dueMs = referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
+  return referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs: afterMs ?? 0, dueMs });
 }
 
 function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
@@ -223,7 +224,9 @@ function noneProblem(evidence: Evidence, seen: Snapshots): Problem {
 function firstJobOutlook({ config }: Evidence, { intervalMs }: Snapshots): Outlook {
   const inMs = config.firstJobAfter === 'firstRound' ? 2 * intervalMs : intervalMs;
   const text = `Snapshots are on, so the next job starts within ${durationText(inMs)}`;
-  return uncertain(`${text}, unless the leader FE restarts or changes before that.`);
+  return config.firstJobAfter === 'on'
+    ? { ends: 'by itself', inMs, text: `${text}.` }
+    : uncertain(`${text}, unless the leader FE restarts or changes before that.`);
 }
 
 function ofInterval({ isIntervalShown, intervalMs }: Snapshots): readonly Proviso[] {

@@ -1,11 +1,14 @@
+import { pathsFor } from '../../../model/replication/choices/destinations.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
+import { isAvailable } from '../../../model/replication/state.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import { allTasks, type Evidence, lastWith, meanings, stays } from '../evidence/index.ts';
+import { backendOf, clusterOf, opened } from '../forecast/cases.ts';
 import {
   asking,
   endedBy,
-  onceCopied,
+  type Outlook,
   type Problem,
   provided,
   type Question,
@@ -16,7 +19,7 @@ import {
   untold,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { endingOfChanges, mending, restartLeader, settingStep } from '../remedies.ts';
+import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
 import { causedBy, readable, tabletRules } from '../rules.ts';
 import { agreeing, backendsText, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
@@ -107,9 +110,18 @@ const FILLING = 0.8;
 /** A backend that could take any replica, and does not take this one, has one of its tablet already. */
 function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   const questions = questionsOf(evidence, ids);
-  const what = `the repair of ${tabletsText(ids)} finds no backend that can take a new replica`;
-  const open = { ...tabletRules['no-room'], what, questions };
+  const finds = `the repair of ${tabletsText(ids)} finds no backend that can take a new replica`;
+  const why =
+    'A new replica needs a backend that is alive, is not leaving, has room, and has no replica of the tablet on its host.';
+  const open = { what: finds, why, clauses: ['R01', 'R08'], questions } as const;
   if (!evidence.hasAllBackends || ids.some((id) => evidence.tablets.get(id)?.isWhole === true)) return open;
+  const decided = { ...open, outlook: stuck, questions: [] };
+  const full = allIfFull(evidence);
+  if (full.length > 0) {
+    const provisos = provided('one of them has no replica of the tablet yet', questions);
+    const what = `${finds}: no disk of ${backendsText(full)} has room`;
+    return { ...decided, cause: 'no-room', what, remedies: [[roomOn(full)]], provisos, backends: full };
+  }
   const failing = idsOf(evidence.backends.filter((each) => !stays(each)));
   const mayBeFull = evidence.backends.some(
     ({ id, row }) => !failing.includes(id) && (row.share('MaxDiskUsedPct') ?? 1) >= FILLING,
@@ -117,12 +129,21 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   if (mayBeFull || failing.length === 0) return open;
   const wanted = hostsLeft(evidence) + 1;
   return {
+    ...decided,
     what: shortageText(evidence, { ids, replicas: `at least ${wanted} replicas` }),
     ...causedBy('too-few-backends'),
-    ...endedBy(...shortageRemedies(evidence, wanted)),
+    remedies: shortageRemedies(evidence, wanted),
     provisos: provided('each backend that stays has a replica of these tablets already', questions),
     backends: failing,
   };
+}
+
+/** The backends that are alive and stay, if the model finds room on none of them. */
+function allIfFull({ config, backends }: Evidence): readonly number[] {
+  const known = backends.map((backend) => backendOf(backend, 'HDD'));
+  const draft = opened(clusterOf(config, known, []));
+  const available = draft.state.backends.filter(isAvailable);
+  return available.some((backend) => pathsFor(draft, backend, 1).length > 0) ? [] : idsOf(available);
 }
 
 function sourceProblem(evidence: Evidence, ids: readonly number[]): Said {
@@ -175,7 +196,7 @@ function underWayProblem(evidence: Evidence, ids: readonly number[], obstacles: 
     ...ifLoadsEnd(evidence),
   ];
   const what = `the repair of ${tabletsText(ids)} is under way`;
-  return { ...causedBy('repair-under-way'), what, outlook: onceCopied, provisos };
+  return { ...causedBy('repair-under-way'), what, outlook: byPace(evidence, ids.length), provisos };
 }
 
 function quoting(obstacles: Obstacles, columns: string): readonly Quote[] {
@@ -278,5 +299,19 @@ function slotsProblem(evidence: Evidence, ids: readonly number[], obstacles: Obs
   const text = 'allow more clones at a time, which puts more load on the disks';
   const remedies = [[settingStep(text, 'tablet_sched_slot_num_per_path', more)]];
   const provisos = provided('the clones succeed', ask.unseenTasks(evidence, 'history'));
-  return { ...base, cause: 'slots-busy', outlook: onceCopied, remedies, provisos };
+  const outlook = byPace(evidence, obstacles.length + running.length);
+  return { ...base, cause: 'slots-busy', outlook, remedies, provisos };
+}
+
+/** When so many tasks will be done, at the pace that the history of the last hour shows. */
+export function byPace(evidence: Evidence, open: number): Outlook {
+  const done = allTasks(evidence).filter(
+    ({ state, ranMs, agoMs }) => state === 'FINISHED' && ranMs !== undefined && agoMs < 3_600_000,
+  );
+  const spanMs = done.reduce((most, { agoMs, ranMs = 0 }) => Math.max(most, agoMs + ranMs), 0);
+  const unknown = 'It ends by itself, as fast as the backends copy. The text does not show that pace.';
+  if (done.length < 2 || spanMs === 0) return { ends: 'by itself', text: unknown };
+  const inMs = (open * spanMs) / done.length;
+  const text = `It ends by itself. At the pace of the last ${done.length} clones, the tasks that are listed take about ${durationText(inMs)}.`;
+  return { ends: 'by itself', inMs, text };
 }

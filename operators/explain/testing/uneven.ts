@@ -7,8 +7,7 @@ import { roomOf, usedShareOf } from '../../../model/replication/usage.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Explanation } from '../explain.ts';
 import type { Cause, Problem, Remedy } from '../problem.ts';
-import { askAgain } from '../problems/balance.ts';
-import { allStatements, commandsOf, minutes, pasted, played } from './reference.ts';
+import { commandsOf, minutes, played } from './reference.ts';
 import { settling, tabletsOf } from './stuck.ts';
 import { type Trial, trialBy } from './trial.ts';
 
@@ -162,29 +161,21 @@ export function isTrueOfLayout(state: State, problem: Problem): boolean {
     'other-files': () => backends.some(({ disks }) => disks.some(({ usedBytes }) => usedBytes > 0)),
     'nothing-can-move': () => !moves(...on) || remains(after(...on), problem),
     'balance-under-way': () => moves(),
+    'schema-change': () => state.tables.some(({ altering }) => altering),
     'clones-fail': () => backends.some((backend) => suffers(backend, 'clones fail')),
     'disk-full': () => complaints.full(state),
   };
   return truths[problem.cause]?.() === true;
 }
 
-/**
- * A backend that fails at clones, or a table that is being altered, shows only once moves are tried. That is another problem, and is ended
- * too. Where the remedy says to ask again, the next answers must end the problem, or say that no setting does.
- */
-function ends(state: State, problem: Problem, steps: Remedy, answersLeft = 3): boolean | undefined {
-  const taken = steps.filter((step) => step !== askAgain);
-  if (taken.some(({ act }) => act === 'other') || problem.outlook.ends === 'by itself') return undefined;
-  const mending: readonly Command[] =
-    problem.cause === 'clones-fail' ? [] : [{ do: 'heal' }, { do: 'endSchemaChange', table: 't1' }];
+/** A backend that fails at clones shows that only once moves are tried. That is another problem, and is ended too. */
+function ends(state: State, problem: Problem, steps: Remedy): boolean | undefined {
+  if (steps.some(({ act }) => act === 'other') || problem.outlook.ends === 'by itself') return undefined;
+  const mending: readonly Command[] = problem.cause === 'clones-fail' ? [] : [{ do: 'heal' }];
   // Replicas that come to an emptied backend may make its disks differ anew, which is another problem.
   const wait = problem.cause === 'other-files' && complaintOf(problem) === 'disks' ? [] : [settling];
-  const cured = played(state, [...taken.flatMap((step) => commandsOf(state, step)), ...mending, ...wait]);
-  if (problem.cause === 'clones-fail') return placesIn(cured) !== placesIn(state);
-  if (!remains(cured, problem)) return true;
-  if (!steps.includes(askAgain) || answersLeft === 0) return false;
-  const next = pasted(cured, allStatements(cured)).problems.find((each) => complaintOf(each) === complaintOf(problem));
-  return next?.remedies?.[0] !== undefined && ends(cured, next, next.remedies[0], answersLeft - 1);
+  const cured = played(state, [...steps.flatMap((step) => commandsOf(state, step)), ...mending, ...wait]);
+  return problem.cause === 'clones-fail' ? placesIn(cured) !== placesIn(state) : !remains(cured, problem);
 }
 
 /** The trial of what is said about balance and full disks. */
