@@ -141,7 +141,8 @@ async function recorded<T>(
   }
 }
 
-function unstagedBy(error: unknown): Staging {
+/** A conversation that broke says nothing about the scenario. The death of a node is thrown again. */
+export function unstagedBy(error: unknown): Staging {
   if (error instanceof TargetError && !(error instanceof GoneError)) return unstaged(error.message);
   throw error;
 }
