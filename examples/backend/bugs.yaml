@@ -15,8 +15,9 @@
 
 - report: backend/compaction-after-migration-breaks-a-replica
   harm: stuck
-  needs: no load or trash sweep between the two. No fault
+  needs: no load or trash sweep between the two, and a late compaction or a short `primary_key_disk_schedule_time`. No fault
   seenOn: 3.4.3
+  onCluster: true
   fixedIn: 2026-04, by its source
   fixtures: [compaction-after-migration-breaks-a-replica]
 
