@@ -16,6 +16,8 @@ const JAVA_OPTIONS = '-Xmx1g -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djava.io.
 const ofFrontends = [
   // All backends share a few cores.
   'tablet_create_timeout_second = 20',
+  // An alter whose creations are lost in a partition waits this long. The measure of harm must outlast that.
+  'max_create_table_timeout_second = 50',
   // Followers notice after this time that the leader is cut off.
   'bdbje_heartbeat_timeout_second = 10',
   'stream_load_default_timeout_second = 86400',
