@@ -59,6 +59,8 @@ export class Tablet {
   #increments: readonly Rowset[] = [];
   /** A publication does not save the tablet's metadata, so a restart keeps only these of them. */
   #savedIncrements: readonly Rowset[] = [];
+  /** Its version in that metadata. A restart adds later publications only after it has set the oldest readable version. */
+  #savedVersion: number;
   /** `min_readable_version`, which is -1 until the versions are first swept or loaded anew (storage/version_graph.cpp). */
   oldest = -1;
 
@@ -66,6 +68,7 @@ export class Tablet {
     this.identity = identity;
     this.disk = disk;
     this.#copy = copy;
+    this.#savedVersion = copy.version;
   }
 
   get copy(): Copy {
@@ -188,7 +191,8 @@ export class Tablet {
   reload(): void {
     this.#stale = [];
     this.#increments = this.#savedIncrements;
-    this.oldest = Math.max(1, ...this.#endsOf(this.copy.rowsets.filter(({ first, last }) => first < last)));
+    const merged = this.copy.rowsets.filter(({ first, last }) => first < last && last <= this.#savedVersion);
+    this.oldest = Math.max(1, ...this.#endsOf(merged));
   }
 
   /** Merges all versions below the first gap, so long ago that no clone gets them singly any more. */
@@ -212,6 +216,7 @@ export class Tablet {
   #save(increments = this.#increments): void {
     this.#increments = increments;
     this.#savedIncrements = increments;
+    this.#savedVersion = this.copy.version;
   }
 
   /** The last versions of those that lie below the first gap. */
