@@ -26,10 +26,13 @@ function codeOf(...digests: number[]): Code {
 function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
     const session = reference.open(topology);
+    // An upgrade comes first, and is not cut to the length of the search.
+    const isOfSearch = commands.length <= search.length;
     return {
       apply: async (command, choices) => session.apply(command, choices),
       observe: async () => session.observe(),
-      hits: async () => new Map((played.push(commands) === 1 ? [0, 1, 8] : [0]).map((probe) => [probe, 4])),
+      hits: async () =>
+        new Map((isOfSearch && played.push(commands) === 1 ? [0, 1, 8] : [0]).map((probe) => [probe, 4])),
       close: async () => undefined,
     };
   };

@@ -76,8 +76,8 @@ export function scenariosFor(
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
-    // With other sizes, a seed could miss the branch for which it was chosen.
-    const isSkewed = takesSkew && drawn.source !== 'aimed' && oneIn(sizing, 2);
+    // With other sizes, a seed or a variation could miss the branch for which it was chosen.
+    const isSkewed = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation' && oneIn(sizing, 2);
     const hurried = withShortIntervals(isSkewed ? withUnequalTablets(cut) : cut, intervals, codeOf(guide), flipping);
     return {
       ...drawn,
