@@ -20,8 +20,9 @@ test.for(realStores)(
 
     const { place, kill } = await startServed({ ...access, dataFolder: join(folder, 'served') });
     onTestFinished(kill);
+    // Soon after its start, SeaweedFS holds writes for over ten seconds while it waits for further volume servers.
     const { code, out, err } = await certify(
-      `mysql://root@${place.host}:${place.port}/`,
+      `mysql://root@${place.host}:${place.port}/?timeout=60s`,
       ['--allow-destructive', '--jobs', '1', ...effort.split(' ')],
       { TABLETPROOF_S3_ENDPOINT: access.endpoint, TABLETPROOF_S3_BUCKET: access.bucket, ...keyVariablesOf(access) },
     );
