@@ -33,7 +33,7 @@ describe('what operators bring', () => {
     ['misleading/truncate-behind-escaped-line-end', 1, /quoted +".*Tablet lost replicas.*\[left out/s],
     ['misleading/cause-cut-from-message', 1, /quoted +"upload image failed.*temporary file: Access Denied/s],
     ['misleading/empty-tablet-setting-unmentioned', 1, /recover_with_empty_tablet is on.*replaced by empty ones/s],
-    ['misleading/healthy-beside-endless-moves', 1, /moved tablet 30000 12 times/],
+    ['misleading/healthy-beside-endless-moves', 1, /moved tablet 30000 at least 12 times/],
     ['misleading/healthy-frontends-ahead-of-backends', 0, /Not checked:.*fitting releases/s],
     ['misleading/healthy-with-data-but-no-tablets', 2, /data without tablets/],
     ['misleading/healthy-with-old-heartbeats', 2, /age of the heartbeats/],

@@ -70,7 +70,7 @@ const views: Readonly<Record<string, readonly Test[]>> = {
   'TableId,State': [[shows('State', /^(?:NORMAL|N\/A|)$/), altered, `TableName|${ofStates}`]],
   TransactionStatus: [[ifCopied(shows('TransactionStatus', /^(?:PREPARE|VISIBLE)$/)), 'a load is not done', ofStates]],
   'ReplicationNum|Create Table': [[hasHosts, 'more replicas are wanted than there are hosts', 'ReplicationNum|Table']],
-  'VISIBLE_VERSION,NEXT_VERSION': [[ifCopied(isPublished), 'a version is not visible', 'VISIBLE_VERSION|NEXT_VERSION']],
+  'VISIBLE_VERSION,NEXT_VERSION': [],
   'Key,Value': [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']],
   'AvailSlots,TotalSlots': [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']],
   'Item,Number': [[countsNoWork, 'the scheduler has tasks or hints', 'Number']],
@@ -217,10 +217,6 @@ function isOfListedBackend(row: Row, { backends }: Known): boolean {
 function hasHosts(row: Row, known: Known): boolean {
   const [, defined = 0] = /"replication_num" *= *"(\d+)/.exec(row.text('Create Table') ?? '') ?? [];
   return (row.id('ReplicationNum') ?? Number(defined)) <= Math.max(1, hostsLeft(known));
-}
-
-function isPublished(row: Row): boolean {
-  return row.id('NEXT_VERSION') === (row.id('VISIBLE_VERSION') ?? 0) + 1;
 }
 
 function tabletIdOf(row: Row): number {
