@@ -181,14 +181,15 @@ test('only keys=primary asks for such tables', () => {
 });
 
 test.for([
-  [false, ['stale clone accepted']],
-  [true, []],
-] as const)('a replica below the version of its finished clone; primary key: %s', async ([hasPrimaryKey, kinds]) => {
+  [false, 'VERSION_INCOMPLETE', ['stale clone accepted']],
+  [true, 'REPLICA_MISSING', ['stale clone accepted']],
+  [true, 'VERSION_INCOMPLETE', []],
+] as const)('a replica below the version of its clone; primary key: %s, %s', async ([hasPrimaryKey, Status, kinds]) => {
   const [reference, topology] = [memoryAdapter(profile), plainCluster(2)];
   const session = reference.open(topology);
   const observe = () => {
     const seen = session.observe();
-    const ended = seen.ended.map((task) => ({ ...task, VisibleVer: task.VisibleVer + 1 }));
+    const ended = seen.ended.map((task) => ({ ...task, Status, VisibleVer: task.VisibleVer + 1 }));
     return { ...seen, ended, tables: seen.tables.map((table) => ({ ...table, hasPrimaryKey })) };
   };
   const adapter = { ...reference, open: () => ({ apply: session.apply.bind(session), observe }) };
