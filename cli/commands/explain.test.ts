@@ -116,7 +116,7 @@ describe('what operators bring', () => {
       /bring the disk of backend 20011 back.*clears the mark/,
       'SHOW BACKENDS',
     ],
-    ['healthy-beside-refused-decommission', 'too-few-backends', /_statistics_.column_statistics needs 3 replicas/],
+    ['healthy-beside-refused-decommission', 'too-few-backends', /_statistics_.column_statistics requires 3 replicas/],
     [
       'healthy-beside-unreadable-tablet-min-readable-version',
       'version-compacted',

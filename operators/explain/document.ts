@@ -56,7 +56,7 @@ const credentials =
 
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
-  const { verdict, profile, problems, doubts, seen, notes, passed, unchecked = [] } = explanation;
+  const { problems, doubts, notes, unchecked } = explanation;
   const masked = (text: string) => plain(redact(text).replace(credentials, '$1$2***'));
   const shown: Shown = {
     text: (text) => withoutChanges(masked(text)),
@@ -69,17 +69,15 @@ export function documentOf(explanation: Explanation, { redact, hasLines }: Showi
   };
   return {
     kind: 'tabletproof-explanation',
-    verdict,
-    profile,
+    ...explanation,
     problems: problems.map((problem) => shownProblem(problem, shown)),
     doubts: doubts.map(({ text, questions, quotes = [] }) => ({
       text: shown.text(text),
       ...(quotes.length === 0 ? {} : { rows: shown.rows(quotes) }),
       ...firstOf(questions, shown),
     })),
-    seen,
     notes: notes.map(shown.text),
-    ...(passed && { passed, unchecked: unchecked.map(shown.text) }),
+    ...(unchecked && { unchecked: unchecked.map(shown.text) }),
   };
 }
 

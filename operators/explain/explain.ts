@@ -1,14 +1,6 @@
 import { grouped } from '../../model/util/lists.ts';
 import { counted } from '../../reports/text.ts';
-import {
-  type Evidence,
-  evidenceOf,
-  isBefore4,
-  type Snapshots,
-  says,
-  snapshotsIn,
-  type Told,
-} from './evidence/index.ts';
+import { type Evidence, evidenceOf, isBefore4, says, type Told } from './evidence/index.ts';
 import { type Examined, examine, type Known } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
 import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
@@ -18,7 +10,6 @@ import {
   type Doubt,
   type Finding,
   harms,
-  isDoubt,
   isProblem,
   type Problem,
   type Question,
@@ -44,7 +35,6 @@ import { sortedOut, tabletProblems } from './problems/tablets.ts';
 import { taskProblems } from './problems/tasks.ts';
 import * as ask from './questions.ts';
 import { checksOf, notesOn, seenIn } from './scope.ts';
-import { distinct } from './words.ts';
 
 /** What the answers of a cluster tell about it. */
 export interface Explanation {
@@ -62,23 +52,16 @@ export interface Explanation {
 
 /** Says what is wrong with a cluster, why, and what would end it. Questions that the answers hold already are left out. */
 export function explain(told: Told): Explanation {
-  const { tabletId } = told;
-  const evidence = examine(narrowed(evidenceOf(told), tabletId));
-  const snapshots = tabletId === undefined ? snapshotsIn(evidence, told.answers) : undefined;
-  const found = findingsIn(evidence, snapshots, tabletId);
-  const open = openIn(told, evidence);
+  const evidence = examine(narrowed(evidenceOf(told)));
+  const [found, open] = [findingsIn(evidence), openIn(evidence)];
   const ofViews = withMessages(evidence, found.filter(isProblem));
   const ofErrors = errorFindings(evidence, ofViews);
-  const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
+  const all = [...ofViews.map((problem) => grounded(evidence, problem)), ...ofErrors.filter(isProblem)];
   const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, withThrottles(evidence, problem), open));
-  const own = [...found, ...ofErrors].filter(isDoubt);
+  const own = [...found, ...ofErrors].flatMap((each) => (isProblem(each) ? [] : each));
   const doubts = [
-    ...(problems.length + own.length === 0 ? unseenIn(evidence, snapshots, told) : own),
-    ...(problems.length === 0
-      ? unjudgedIn(evidence, told)
-      : tabletId === undefined
-        ? unjudgedBeside(evidence, problems)
-        : []),
+    ...(problems.length + own.length === 0 ? unseenIn(evidence) : own),
+    ...(problems.length === 0 ? unjudgedIn(evidence) : unjudgedBeside(evidence, problems)),
   ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
   const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
   return {
@@ -86,9 +69,9 @@ export function explain(told: Told): Explanation {
     profile: evidence.config.name,
     problems,
     doubts,
-    seen: seenIn(evidence, snapshots),
-    notes: notesOn(evidence, told, problems),
-    ...(verdict === 'healthy' && checksOf(evidence, snapshots, told)),
+    seen: seenIn(evidence),
+    notes: notesOn(evidence, problems),
+    ...(verdict === 'healthy' && checksOf(evidence)),
   };
 }
 
@@ -107,7 +90,8 @@ function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
 /** Where these are told, tablets that are only counted may well have the same cause. */
 const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'heartbeat-refused', 'undecided'];
 
-function findingsIn(evidence: Known, snapshots: Snapshots | undefined, tabletId?: number): readonly Finding[] {
+function findingsIn(evidence: Known): readonly Finding[] {
+  const { snapshots, tabletId } = evidence;
   const ofTablets = problemsOfTablets(evidence);
   const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
   if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, told)];
@@ -116,26 +100,21 @@ function findingsIn(evidence: Known, snapshots: Snapshots | undefined, tabletId?
   const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
   const ofDisks = diskProblems(evidence, [...ofTablets, ...ofReach]);
   const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
-  const causes = [...told, ...ofLoads.filter(isProblem), ...ofMany];
   return [
     ...told,
     ...ofLoads,
     ...ofBackends,
     ...ofReach,
     ...ofDisks,
-    ...unexplainedTablets(evidence, causes),
+    ...unexplainedTablets(evidence, [...told, ...ofLoads.filter(isProblem), ...ofMany]),
     ...balanceProblems(evidence, [...ofTablets, ...ofDisks]),
-    ...(snapshots === undefined ? [] : snapshotProblems(evidence, snapshots)),
+    ...(snapshots === undefined ? [] : snapshotProblems(snapshots)),
   ];
 }
 
 function problemsOfTablets(evidence: Known): readonly Problem[] {
   const isColocated = colocatedIn(evidence);
-  const obstacles = [...evidence.tasks.values()]
-    .flatMap((tasks) => obstacleOf(evidence, tasks) ?? [])
-    .map((each) =>
-      each.kind === 'destination' && isColocated(each.task.tabletId) ? { ...each, kind: 'other' as const } : each,
-    );
+  const obstacles = [...evidence.tasks].flatMap(([id, tasks]) => obstacleOf(evidence, tasks, isColocated(id)) ?? []);
   const byTablet = new Map(obstacles.map((obstacle) => [obstacle.task.tabletId, obstacle]));
   // What the model would repair, and the cluster does not, has a cause that only the tasks show.
   const decided = evidence.unwell.filter(
@@ -176,7 +155,8 @@ function merged(problems: readonly Problem[]): readonly Problem[] {
   });
 }
 
-function narrowed(evidence: Evidence, id: number | undefined): Evidence {
+function narrowed(evidence: Evidence): Evidence {
+  const id = evidence.tabletId;
   if (id === undefined) return evidence;
   const only = <T>(all: ReadonlyMap<number, T>) => new Map([...all].filter(([key]) => key === id));
   const unhealthyIds = new Set(evidence.statistic.unhealthyIds.has(id) ? [id] : []);
@@ -193,13 +173,12 @@ function worstFirst(one: Problem, other: Problem): number {
 type Open = (questions: readonly Question[]) => readonly Question[];
 
 /** Keeps the questions that have no answer yet, not even a refusal. A list of backends that may be cut is asked for again. */
-function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
+function openIn(evidence: Evidence): Open {
+  const { answers, isCopied } = evidence;
   const plain = (sql: string) => sql.replace(/[\s;`'"]|\\g/gi, '').toLowerCase();
-  const statements = distinct(answers.map(({ sql, gap }) => (gap === undefined ? (sql ?? '') : '')));
-  const asked = new Set(statements.map(plain));
+  const asked = new Set(answers.flatMap(({ sql = '', gap }) => (gap === undefined ? plain(sql) : [])));
   const refused = new Set(answers.flatMap(({ sql = '', error }) => (error === undefined ? [] : [plain(sql)])));
-  const mayBeCut =
-    isCopied === true && !evidence.hasAllBackends && !evidence.hasNoBackend && !refused.has('showbackends');
+  const mayBeCut = isCopied && !evidence.hasAllBackends && !evidence.hasNoBackend && !refused.has('showbackends');
   return (questions) =>
     questions.flatMap((question) => {
       if (question === ask.schedule && isBefore4(evidence)) return [];

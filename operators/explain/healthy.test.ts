@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { PATH_BUSY } from '../../model/replication/tasks.ts';
 import { readPasted } from '../pasted/read.ts';
 import { type Exchange, type layouts, printed, transports, type typings } from '../pasted/testing/printing.ts';
 import { documentOf } from './document.ts';
@@ -324,7 +325,6 @@ test('a replica that is repaired again and again is a problem without a time, un
       'TabletId,Type,State,DestBe,Finished,ErrMsg',
       ...minutes.map((minute) => `50,REPAIR,FINISHED,10013,2026-03-04 ${hour}:${minute}:00,`),
     );
-  const endsOf = (text: string) => explainedText(text).problems.map(({ outlook }) => outlook.ends);
   expect(endsOf(lagging + history('09', 59))).toEqual(['by itself']);
   expect(endsOf(lagging + history('09', 55, 57, 59))).toEqual(['unknown', 'unknown']);
   const running = answer("SHOW PROC '/cluster_balance/running_tablets'", 'TabletId,Type,State', '50,REPAIR,RUNNING');
@@ -361,6 +361,8 @@ test.each([
   ['mysql> ADMIN SET FRONTEND CONFIG ("tablet_sched_slot_num_per_path" = "1");\nQuery OK, 0 rows affected\n', true],
   ['max_scheduling_tablets = 0\n', true],
   ['max_download_speed_kbps=100\n', true],
+  ['conf/fe.conf:71:tablet_sched_max_scheduling_tablets = 0\n', true],
+  [`${setting('tablet_sched_max_scheduling_tablets,10000')}\nmax_scheduling_tablets = 0\n`, true],
   [speeds('10013,50', '10011,50000'), true],
   [speeds('10013,50') + speeds('10013,50000'), false],
   ['# max_scheduling_tablets = 0\n', false],
@@ -396,4 +398,41 @@ test.each([
       error: { errno: 5203, message: 'Access denied' },
     };
   expect((await inquire({ ask, pause: async () => undefined })).explanation.verdict).toBe(verdict);
+});
+
+const nodes = tablets.slice(0, tablets.indexOf('mysql> SHOW PROC'));
+const queued = (list: string, row: string): string =>
+  answer(`SHOW PROC '/cluster_balance/${list}_tablets'`, 'TabletId,Type,State,SrcBe,DestBe,Create,ErrMsg', row);
+const endsOf = (text: string) => explainedText(text).problems.map(({ outlook }) => outlook.ends);
+
+test.each([
+  ['REPAIR', lagging],
+  ['BALANCE', nodes.replace('| 40 ', '| 2  ').replace('100.000 GB', '0.000 B   ')],
+])('no end is promised while a %s task has waited for days', (type, text) => {
+  const since = (day: string) => endsOf(text + queued('pending', `50,${type},PENDING,-1,-1,2026-03-${day} 09:59:00,`));
+  expect(['04', '02'].flatMap(since)).toEqual(['by itself', 'unknown']);
+});
+
+test('no end is promised while slots are taken on a backend without a clone', () => {
+  const clones =
+    queued('pending', `50,REPAIR,PENDING,-1,-1,,${PATH_BUSY.replace(',', '')}`) +
+    queued('running', '60,REPAIR,RUNNING,10011,10012,,');
+  const takenOn = (id: number) =>
+    endsOf(
+      nodes + clones + answer("SHOW PROC '/cluster_balance/working_slots'", 'BeId,AvailSlots,TotalSlots', `${id},0,1`),
+    );
+  expect([10012, 10013].flatMap(takenOn)).toEqual(['by itself', 'unknown']);
+});
+
+test('versions that were shown before a load do not prove that it has become visible', () => {
+  const versions = answer('SELECT * FROM information_schema.partitions_meta', 'VISIBLE_VERSION,NEXT_VERSION', '9,10');
+  const load = '\nmysql> INSERT INTO orders VALUES (1);\nERROR 1064 (HY000): publish timeout\n';
+  expect([tablets + load + versions, tablets + versions + load].map(verdictOf)).toEqual(['unknown', 'problem']);
+});
+
+test('a list of backends from before one was dropped is outdated', () => {
+  const fewer = nodes.replace(/^\| 10013.*\n/m, '').replace('3 rows', '2 rows');
+  expect(explainedText(tablets + fewer).doubts).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining('has changed since') }),
+  );
 });

@@ -10,7 +10,7 @@ export function informantOn({ ask }: Pick<Wire, 'ask'>, signal?: AbortSignal): I
   return {
     // Releases leave cells out of the rows of missing replicas. Those that matter stand before the gap.
     ask: async (sql) => replyOf(await ask(sql, 'any')),
-    pause: () => sleep(PAUSE_MS, undefined, signal === undefined ? {} : { signal }).catch(() => undefined),
+    pause: () => sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined),
   };
 }
 

@@ -20,8 +20,6 @@ export const MOST_STATEMENTS = 50;
 /** Of so many databases and backends the details are asked for before anything is explained. */
 const MOST_OF_A_KIND = 6;
 
-const configuration = 'ADMIN SHOW FRONTEND CONFIG';
-
 /** The statistic comes after the backends and before the lists, so that a repair which ends meanwhile is in one of them. */
 const ofTablets: readonly Question[] = [
   ask.backends,
@@ -42,19 +40,21 @@ export interface Inquiry {
 /** Explains a cluster: asks for the overviews, and then whatever the explanation would ask of an operator. */
 export async function inquire(informant: Informant, wishes: Pick<Told, 'profile' | 'tabletId'> = {}): Promise<Inquiry> {
   const answers: SessionAnswer[] = [];
-  const send = async (sql: string): Promise<void> => {
-    answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
+  const send = async (questions: readonly Pick<Question, 'statement'>[]): Promise<void> => {
+    for (const { statement: sql } of questions)
+      answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
   };
-  for (const sql of [ask.frontends.statement, configuration]) await send(sql);
-  for (const { statement } of sharesData(answers) ? ofSnapshots : ofTablets) await send(statement);
-  for (const { statement } of detailQuestions(answers)) await send(statement);
+  await send([ask.frontends, { statement: 'ADMIN SHOW FRONTEND CONFIG' }]);
+  const sharesData = evidenceOf({ answers }).settings.get('run_mode')?.text('Value') === 'shared_data';
+  await send(sharesData ? ofSnapshots : ofTablets);
+  await send(detailQuestions(answers));
   for (;;) {
     const explanation = explain({ ...wishes, answers });
     const last = wishes.tabletId === undefined ? ask.stuckWork(evidenceOf({ answers })) : [];
     const next = nextQuestions(explanation, answers, last).slice(0, MOST_STATEMENTS - answers.length);
     if (next.length === 0) return { explanation, answers };
     if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
-    for (const { statement } of next) await send(statement);
+    await send(next);
   }
 }
 
@@ -68,10 +68,6 @@ function detailQuestions(answers: readonly SessionAnswer[]): readonly Question[]
   const disks = inOrder.map(({ id }) => ask.disks(id));
   const unhealthy = evidence.statistic.unhealthy > 0 ? ask.unhealthy(evidence) : [];
   return [...unhealthy.slice(0, MOST_OF_A_KIND), ...disks.slice(0, MOST_OF_A_KIND)];
-}
-
-function sharesData(answers: readonly SessionAnswer[]): boolean {
-  return answers.some(({ rows = [] }) => rows.some((row) => row[0] === 'run_mode' && row.includes('shared_data')));
 }
 
 /** One for each problem and doubt. Checks and the `last` ones come only when no question is left. */

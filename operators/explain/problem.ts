@@ -93,7 +93,7 @@ export type Remedy = readonly Step[];
 export interface Outlook {
   readonly ends: 'by itself' | 'not by itself' | 'unknown';
   readonly text: string;
-  readonly inMs?: number;
+  readonly inMs?: number | undefined;
 }
 
 /** A row with the columns that matter. */
@@ -154,11 +154,8 @@ export function isProblem(finding: Finding): finding is Problem {
   return 'cause' in finding;
 }
 
-export function isDoubt(finding: Finding): finding is Doubt {
-  return !isProblem(finding);
-}
-
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
+export const passing = (text: string, inMs?: number): Outlook => ({ ends: 'by itself', text, inMs });
 export const uncertain = (text: string): Outlook => ({ ends: 'unknown', text });
 export const untold = uncertain('The text does not tell whether it ends by itself.');
 

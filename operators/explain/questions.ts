@@ -14,7 +14,7 @@ import {
   tableOf,
   UNNAMED,
 } from './evidence/index.ts';
-import { type Proviso, provided, type Question } from './problem.ts';
+import type { Question } from './problem.ts';
 
 /* Every question that is ever suggested, or sent to a cluster. Of the text that was read, only numbers and quoted names go into them. */
 
@@ -79,7 +79,7 @@ function homeQuestions(id: number): readonly Question[] {
   return id === UNNAMED ? [] : [asked(`SHOW TABLET ${id}`, tells)];
 }
 
-function homeOf({ catalog, tablets }: Evidence, id: number): Home {
+export function homeOf({ catalog, tablets }: Evidence, id: number): Home {
   return catalog.homes.get(id) ?? tablets.get(id)?.home ?? {};
 }
 
@@ -111,8 +111,7 @@ export function status(home: Home): readonly Question[] {
 export function partition(evidence: Evidence, id: number): readonly Question[] {
   const home = homeOf(evidence, id);
   const tells = 'how many replicas the partition asks for, and its visible version';
-  if (home.databaseId !== undefined && home.tableId !== undefined)
-    return [proc(`/dbs/${home.databaseId}/${home.tableId}/partitions`, tells)];
+  if (home.databaseId && home.tableId) return [proc(`/dbs/${home.databaseId}/${home.tableId}/partitions`, tells)];
   const table = tableOf(home);
   return table === undefined ? homeQuestions(id) : [asked(`SHOW PARTITIONS FROM ${table}`, tells)];
 }
@@ -164,8 +163,8 @@ export function repeated(question: Question, how: string): Question {
 export function behind(evidence: Evidence, sheet: Sheet, ids: readonly number[] = []): readonly Question[] {
   const own = ids.filter((id) => evidence.tablets.get(id)?.sheet === sheet);
   if (own.length > 0) return [...status(homeOfSheet(sheet)), ...replicas(evidence, own)];
-  const lists = [...evidence.lists].filter(([, shown]) => shown === sheet);
-  if (lists.length > 0) return lists.map(([list]) => tasks(list));
+  const lists = [...evidence.lists].flatMap(([list, shown]) => (shown === sheet ? tasks(list) : []));
+  if (lists.length > 0) return lists;
   const { backendId } = evidence.disks.find(({ row }) => row.sheet === sheet) ?? {};
   if (backendId !== undefined) return [disks(backendId)];
   const byColumn = {
@@ -179,8 +178,9 @@ export function behind(evidence: Evidence, sheet: Sheet, ids: readonly number[] 
     'ERROR_MESSAGE|FINISHED_TIME': jobs,
     SNAPSHOT_NAME: snapshots,
   };
-  const [, question] = Object.entries(byColumn).find(([names]) => has(sheet, names)) ?? [];
-  return question === undefined ? [] : [question];
+  return Object.entries(byColumn)
+    .flatMap(([names, question]) => (has(sheet, names) ? question : []))
+    .slice(0, 1);
 }
 
 export function unseenBackends({ hasAllBackends }: Evidence): readonly Question[] {
@@ -189,9 +189,4 @@ export function unseenBackends({ hasAllBackends }: Evidence): readonly Question[
 
 export function unseenOverviews(evidence: Evidence): readonly Question[] {
   return [...unseenBackends(evidence), ...(evidence.statistic.tablets === undefined ? [statistic] : [])];
-}
-
-/** The proviso that a setting has this value, unless it was shown. */
-export function ifSet(evidence: Evidence, name: string, value: boolean): readonly Proviso[] {
-  return provided(`${name} is ${value}`, evidence.settings.has(name) ? [] : [settings(name, 'whether that is so')]);
 }

@@ -10,20 +10,16 @@ import { backendsText, distinct, ofBackends } from './words.ts';
 
 /** What the model was made to do, as an operator does it to these tablets. */
 export function stepOf(evidence: Evidence, { act, backends, count }: Measure, tablets: readonly SeenTablet[]): Step {
-  switch (act) {
-    case 'start backends':
-      return revival(evidence, backends);
-    case 'cancel decommission':
-      return keeping(evidence, backends);
-    case 'add backends':
-      return addition(count);
-    case 'free disks':
-      return roomOn(backends);
-    case 'end schema change':
-      return endingOfChanges(distinct(tablets.map(({ home }) => home)).map((home) => withState(evidence, home)));
-    default:
-      return mending(backends);
-  }
+  if (act === 'start backends') return revival(evidence, backends);
+  if (act === 'cancel decommission') return keeping(evidence, backends);
+  if (act === 'add backends') return addition(count);
+  if (act === 'free disks') return roomOn(backends);
+  if (act !== 'end schema change') return mending(backends);
+  const stateAt = (home: Home) =>
+    evidence.catalog.tables.findLast((table) => mayBeSame(table.home, home))?.home.tableState;
+  return endingOfChanges(
+    distinct(tablets.map(({ home }) => home)).map((home) => ({ ...home, tableState: stateAt(home) })),
+  );
 }
 
 export function addition(count = 1): Step {
@@ -42,23 +38,18 @@ export function roomOn(backends: readonly number[]): Step {
   return { act: 'free disks', backends, text };
 }
 
-function withState({ catalog }: Evidence, home: Home): Home {
-  const own = catalog.tables.findLast((table) => mayBeSame(table.home, home));
-  return { ...home, tableState: own?.home.tableState };
-}
-
 /** What CANCEL calls the job that puts a table into each state. It is refused for any other job. */
 const jobs = { SCHEMA_CHANGE: 'COLUMN', WAITING_STABLE: 'COLUMN', ROLLUP: 'ROLLUP', OPTIMIZE: 'OPTIMIZE' } as const;
 
 /** For these tables, or for one that the text does not name. */
 export function endingOfChanges(homes: readonly Home[]): Step {
-  const tables = homes.length === 0 ? [{}] : homes;
-  const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }: Home) =>
+  const tables: readonly Home[] = homes.length === 0 ? [{}] : homes;
+  const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }) =>
     Object.entries(jobs)
       .filter(([state]) => state === tableState)
       .map(([, job]): Statement => `CANCEL ALTER TABLE ${job} FROM ${tableOf(home) ?? '<table>'}`),
   );
-  const isPlain = tables.every(({ tableState }: Home) => tableState === 'SCHEMA_CHANGE');
+  const isPlain = tables.every(({ tableState }) => tableState === 'SCHEMA_CHANGE');
   const kinds = '; CANCEL must name the kind of the job: COLUMN, ROLLUP or MATERIALIZED VIEW';
   // A restore that is cancelled late leaves a damaged table.
   const text = `wait for the job on the table to end${statements.length === 0 ? '' : `, or cancel it${isPlain ? '' : kinds}`}`;
@@ -77,8 +68,9 @@ export function keeping({ backends }: Evidence, ids: readonly number[]): Step {
   return { act: 'cancel decommission', backends: ids, text: `keep ${backendsText(ids)}`, statements: [statement] };
 }
 
-export function settingStep(text: string, name: Setting, value: number | boolean): Step {
-  return { act: 'change setting', text, statements: [`ADMIN SET FRONTEND CONFIG ("${name}" = "${value}")`] };
+export function settingStep(text: string, names: Setting | Setting[], value: number | boolean): Step {
+  const statements = [names].flat().map((name): Statement => `ADMIN SET FRONTEND CONFIG ("${name}" = "${value}")`);
+  return { act: 'change setting', text, statements };
 }
 
 /** For a scheduler whose memory is wrong: only the leader has its tasks and slots. */
@@ -97,12 +89,10 @@ export function diskReturn(disks: Evidence['disks']): Step {
 /** A backend that counts as dead may be running already, or be unable to start. */
 export function revival({ backends, messages }: Evidence, ids: readonly number[]): Step {
   const rowOf = (id: number) => backends.find((each) => each.id === id)?.row;
-  const allRun = ids.every((id) => objectionIn(rowOf(id)?.text('ErrMsg')) !== undefined);
+  const allRun = ids.every((id) => objectionIn(rowOf(id)));
   const groups = grouped(ids, (id) => adviceForDead(rowOf(id), messages) ?? '');
-  const text = [...groups]
-    .map(([advice, same]) =>
-      advice === '' ? `start ${backendsText(same)} again` : `for ${backendsText(same)}, ${advice}`,
-    )
-    .join('; ');
-  return { act: allRun ? 'mend backends' : 'start backends', backends: ids, text };
+  const texts = [...groups].map(([advice, same]) =>
+    advice ? `for ${backendsText(same)}, ${advice}` : `start ${backendsText(same)} again`,
+  );
+  return { act: allRun ? 'mend backends' : 'start backends', backends: ids, text: texts.join('; ') };
 }

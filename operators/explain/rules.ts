@@ -8,25 +8,22 @@ export const readable =
 export const writable =
   'A load succeeds only if as many replicas of each tablet store it as the write quorum asks for. Replicas that are bad, have missed a load or lie on a dead backend do not count.';
 
+export const placeable =
+  'Each replica needs a host of its own, with a backend that is alive, is not leaving, has reported a disk with room, and fits any location label of the table.';
+
+export const leaves =
+  'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
+
 /** What stands behind the causes that keep a tablet from being well. These are words for people: the model decides. */
 export const tabletRules = {
-  'no-complete-replica': {
-    why: `${readable} There is none, so no replica can be read, and none can be cloned from.`,
-    clauses: ['R10'],
-  },
+  'no-complete-replica': { why: `${readable} There is none.`, clauses: ['R10'] },
   'source-on-dead-backend': { why: `${readable} The only ones that would do lie on dead backends.`, clauses: ['R10'] },
-  'too-few-backends': {
-    why: 'Each replica of a tablet needs a backend of its own, on a host of its own, that is alive and not being decommissioned. So the repairs find no destination.',
-    clauses: ['R01', 'R08'],
-  },
+  'too-few-backends': { why: placeable, clauses: ['R01', 'R08'] },
   'no-free-backend': {
     why: 'A new replica needs a backend that has none of the tablet, not even a bad one. Every backend that could take it has one, and the rules remove none of these first.',
     clauses: ['R08', 'R11'],
   },
-  'no-room': {
-    why: 'A new replica needs a working disk with room, on a backend that has no replica of the tablet yet. So the repairs find no destination.',
-    clauses: ['R08'],
-  },
+  'no-room': { why: placeable, clauses: ['R08'] },
   'schema-change': {
     why: 'While a table is being altered, only replicas that lag are repaired. Every other repair waits.',
     clauses: ['R09'],

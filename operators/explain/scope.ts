@@ -1,5 +1,6 @@
 import { counted } from '../../reports/text.ts';
-import { type Evidence, lastWith, rowsWith, type Snapshots, type Told, tooOld } from './evidence/index.ts';
+import { lastWith, tooOld } from './evidence/index.ts';
+import type { Known } from './forecast/examine.ts';
 import { isNew, isUnknown } from './guards/normalRows.ts';
 import type { Problem } from './problem.ts';
 import { hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
@@ -8,26 +9,22 @@ import { stuckWork } from './questions.ts';
 /* How far an explanation goes: what it has seen and checked, and what it warns of. */
 
 /** What the answers have shown. */
-export function seenIn(
-  { backends, disks, tablets, tasks, statistic }: Evidence,
-  snapshots: Snapshots | undefined,
-): readonly string[] {
-  const some = (count: number, noun: string, before = ''): readonly string[] =>
-    count === 0 ? [] : [`${before}${counted(count, noun)}`];
+export function seenIn({ backends, disks, tablets, tasks, statistic, snapshots }: Known): readonly string[] {
+  const some = (count: number | undefined, noun: string, before = '') => (count ? [before + counted(count, noun)] : []);
   return [
     ...some(backends.length, 'backend'),
     ...some(disks.length, 'disk'),
     ...(statistic.tablets === undefined ? [] : [`the statistic of ${counted(statistic.tablets, 'tablet')}`]),
     ...some(tablets.size, 'tablet', 'the replicas of '),
     ...some(tasks.size, 'tablet', 'the tasks of '),
-    ...some(snapshots?.jobs?.length ?? 0, 'snapshot job'),
-    ...some(snapshots?.listed?.length ?? 0, 'snapshot'),
+    ...some(snapshots?.jobs?.length, 'snapshot job'),
+    ...some(snapshots?.listed?.length, 'snapshot'),
   ];
 }
 
 /** For an explanation that has found nothing: the checks that have passed, and what was not looked at. */
-export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, { tabletId }: Told) {
-  const { sheets, statistic, tablets, lists, catalog, disks } = evidence;
+export function checksOf(evidence: Known) {
+  const { sheets, statistic, tablets, lists, catalog, disks, snapshots, tabletId } = evidence;
   const showsLoads = catalog.unpublished !== undefined || sheets.some(({ path }) => path?.endsWith('/running'));
   const checks: readonly (readonly [isMade: boolean, passed: string, subject: string])[] = [
     [true, 'the listed nodes are alive', 'nodes'],
@@ -60,21 +57,20 @@ export function checksOf(evidence: Evidence, snapshots: Snapshots | undefined, {
 const ofOpenLoads = [undefined, 'invisible', 'unwritable', 'publication', 'node lost', 'connection', 'no tablet'];
 
 /** Warnings, and where the kit's knowledge ends. */
-export function notesOn(evidence: Evidence, told: Told, problems: readonly Problem[]): readonly string[] {
-  const { backends, version, messages, sheets } = evidence;
-  const settings = rowsWith(sheets, 'Key', 'Value');
+export function notesOn(evidence: Known, problems: readonly Problem[]): readonly string[] {
+  const { backends, version, messages, settings, loose, profile } = evidence;
   const notes = [
     (problems.some(({ harm }) => harm === 'invisible') ||
-      told.loose?.some(({ text }) => /\blabel\b|stream.?load|INSERT INTO/i.test(text)) ||
+      loose?.some(({ text }) => /\blabel\b|stream.?load|INSERT INTO/i.test(text)) ||
       messages.some(({ complaint }) => ofOpenLoads.includes(complaint))) &&
       'Never send a load again before you have looked up its label, at /api/DATABASE/get_load_state?label=LABEL on the leader. Unless it is ABORTED, it may be committed, and under a new label its rows would be stored twice.',
-    settings.findLast((row) => row.text('Key') === 'recover_with_empty_tablet')?.flag('Value') === true &&
+    settings.get('recover_with_empty_tablet')?.flag('Value') === true &&
       'recover_with_empty_tablet is on. If a backend returns without its disk, lost tablets are replaced by empty ones. Switch it off before you start a backend.',
     backends.length > 0 &&
       backends.every(({ row }) => isNew(row)) &&
       'All backends have just started. If nobody has started them, be.out says why. Look again in five minutes.',
     hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
-    told.profile === undefined &&
+    profile === undefined &&
       tooOld.test(version) &&
       `The kit does not know release ${version}, and has used the rules of 3.4.`,
     problems.length > 0 &&

@@ -10,7 +10,12 @@ export function explanationText(document: ExplanationDocument): string {
   const { problems, doubts, notes, passed = [], unchecked = [] } = document;
   const asked = [...problems, ...doubts].map(({ question }) => question?.statement);
   const next = (question: ShownQuestion | undefined, nth: number) =>
-    question === undefined || asked.indexOf(question.statement) < nth ? [] : questionLines(question);
+    question === undefined || asked.indexOf(question.statement) < nth
+      ? []
+      : labelled('next', [
+          `${question.statement};`,
+          flowing(`It tells ${question.tells}. Add its answer to the text.`),
+        ]);
   const blocks = [
     ...problems.map((each, nth) => [
       wrapped(`${nth + 1}. ${each.what}`, 3),
@@ -77,8 +82,4 @@ function rowLines({ line, statement, cells }: ShownRow, nth: number, all: readon
 
 function stepLines({ text, statements = [] }: ShownStep, nth: number): readonly string[] {
   return [flowing(sentence(nth === 0 ? text : `and ${text}`)), ...statements.map((statement) => `  ${statement};`)];
-}
-
-function questionLines({ statement, tells }: ShownQuestion): readonly string[] {
-  return labelled('next', [`${statement};`, flowing(`It tells ${tells}. Add its answer to the text.`)]);
 }

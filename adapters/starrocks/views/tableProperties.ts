@@ -25,7 +25,7 @@ export function tablePropertiesIn(statement: string): TableProperties | undefine
 }
 
 /** The medium of that name, whose case does not matter; undefined when there is none. */
-export function mediumNamed(name: string): Medium | undefined {
+export function mediumNamed(name = ''): Medium | undefined {
   return media.find((medium) => medium === name.toUpperCase());
 }
 

@@ -1,6 +1,6 @@
-import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
+import { mediumNamed } from '../../../adapters/starrocks/views/tableProperties.ts';
 import type { Medium } from '../../../model/scenario.ts';
-import { has, lastWith, latestIn, type Row, type Sheet } from './sheets.ts';
+import { has, idIn, lastWith, latestIn, type Row, type Sheet } from './sheets.ts';
 
 /** How full a disk is, or all disks of a backend together. */
 export interface Space {
@@ -85,11 +85,10 @@ export function disksIn(sheets: readonly Sheet[]): readonly SeenDisk[] {
 }
 
 function diskIn(row: Row): SeenDisk {
-  const [, backendId] = /^\/backends\/(\d{1,15})$/.exec(row.sheet.path ?? '') ?? [];
   return {
     row,
     ...(spaceIn(row) ?? { totalBytes: 0, freeBytes: 0, dataBytes: 0 }),
-    backendId: backendId === undefined ? undefined : Number(backendId),
+    backendId: idIn(row.sheet.path?.replace('/backends/', '')),
     path: row.text('RootPath') ?? '',
     medium: mediumNamed(row.text('StorageMedium')),
     isOnline: (row.word('State') ?? 'ONLINE') === 'ONLINE',
@@ -112,10 +111,6 @@ export function heardAtMs(backends: readonly SeenBackend[]): number | undefined 
   return latestIn(backends[0]?.row.sheet.rows ?? [], 'LastHeartbeat');
 }
 
-export function mediumNamed(name: string | undefined): Medium | undefined {
-  return mediums.find((medium) => medium === name?.toUpperCase());
-}
-
 /** The rows of the latest list of compute nodes. */
 export function computeNodesIn(sheets: readonly Sheet[]): readonly Row[] {
   return lastWith(sheets, 'ComputeNodeId', 'Alive')?.rows ?? [];
@@ -125,6 +120,8 @@ export function stays({ alive, decommissioned }: Pick<SeenBackend, 'alive' | 'de
   return alive && !decommissioned;
 }
 
+export { mediumNamed };
+
 export function deadIds(backends: readonly SeenBackend[]): readonly number[] {
   return backends.flatMap(({ id, alive }) => (alive ? [] : id));
 }
@@ -132,4 +129,9 @@ export function deadIds(backends: readonly SeenBackend[]): readonly number[] {
 /** How many replicas these backends have. */
 export function heldBy(backends: readonly SeenBackend[]): number {
   return backends.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
+}
+
+/** For how long a node has run; NaN if its row does not tell. */
+export function upMsOf(row: Row): number {
+  return Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime'));
 }

@@ -1,17 +1,14 @@
-import type { Cause, Harm } from '../problem.ts';
-import { readable, tabletRules, writable } from '../rules.ts';
+import type { Cause, Harm, Problem } from '../problem.ts';
+import { leaves, placeable, readable, tabletRules, writable } from '../rules.ts';
 
 type View = 'backends' | 'computeNodes' | 'statistic' | 'versions' | 'volumes' | 'jobs';
 type Asked = View | 'pending' | 'history' | 'replicas' | 'disks';
 
 /** What an error says by itself. It has a cause, or else questions. */
-export interface Meaning {
+export interface Meaning extends Pick<Problem, 'harm' | 'what' | 'why' | 'clauses'> {
   /** A few words by which it is known, so that no client's wrapping matters. */
   readonly says: RegExp;
   readonly cause?: Cause;
-  readonly harm: Harm;
-  readonly what: string;
-  readonly why: string;
   readonly advice?: string;
   /** The best first. `replicas` are those of the tablet that it names, `disks` those of the living backends. */
   readonly asks?: readonly Asked[];
@@ -30,6 +27,12 @@ function outside(says: RegExp, harm: Harm, what: string, subject: string, advice
 
 function refused(says: RegExp, what: string, why: string, advice: string, ...asks: Asked[]): Meaning {
   return { says, cause: 'statement-refused', harm: 'uneven', what, why, advice, asks };
+}
+
+function objecting(says: RegExp, objection: string, advice: string): Meaning {
+  const why = 'It counts as dead until it accepts a heartbeat. Starting it again does not change what it objects to.';
+  const [cause, what] = ['heartbeat-refused', `a backend runs, but ${objection}`] as const;
+  return { says, cause, harm: 'weakened', what, why, advice, asks: ['backends'], followsFrom: [cause] };
 }
 
 const catalogue = {
@@ -81,8 +84,8 @@ const catalogue = {
     says: /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed|wait for publishing partition|'status' ?: ?'COMMITTED|transactions in the COMMITTED state/,
     harm: 'invisible',
     what: 'a load was committed, and was not visible yet when its client was answered',
-    why: tabletRules['load-not-published'].why,
-    asks: ['backends', 'versions'],
+    ...tabletRules['load-not-published'],
+    asks: ['replicas', 'versions', 'backends'],
   },
   'running loads': {
     says: /running txns on db \d+ is/,
@@ -118,7 +121,7 @@ const catalogue = {
     says: /replication num should be less than|find enough (?:host|backend)|find \d+ different hosts/,
     harm: 'unwritable',
     what: 'a table or partition was refused, because too few backends could take its replicas',
-    why: 'Each replica needs a host of its own, with a backend that is alive, is not leaving, has reported a disk with room, and fits any location label of the table.',
+    why: placeable,
     asks: ['backends', 'disks'],
     followsFrom: crowded,
   },
@@ -164,15 +167,26 @@ const catalogue = {
     'colocate groups',
     "compare the table with its group in SHOW PROC '/colocation_group'",
   ),
-  heartbeat: {
-    says: /Unmatched (?:cluster id|token|node type|backend ip)|invalid cluster id|Out-dated epoch|saved address not match|not equal to (?:to )?backend local|heartbeat with localhost ip|not compiled with SHARED_DATA/,
-    cause: 'heartbeat-refused',
-    harm: 'weakened',
-    what: 'a backend runs, but refuses the heartbeat of the leader',
-    why: 'It counts as dead until it accepts a heartbeat. Starting it again does not change what it objects to.',
-    asks: ['backends'],
-    followsFrom: ['heartbeat-refused'],
-  },
+  'other cluster': objecting(
+    /Unmatched (?:cluster id|token)|invalid cluster id|^invalid token\.?$/,
+    'belongs to another cluster',
+    'find out whether the storage of the backend comes from another cluster, or the frontend has started without its old metadata, and bring the matching one back; keep the files of the backend, which may be the only copy',
+  ),
+  'newer leader': objecting(
+    /Out-dated epoch/,
+    'has heard from a newer leader',
+    'check that only one frontend leads, and that it has the newest metadata',
+  ),
+  'other address': objecting(
+    /saved address not match|Unmatched backend ip|heartbeat with localhost ip|not equal to (?:to )?backend local/,
+    'does not agree with the frontend on their addresses',
+    'set priority_networks of both so that each has the address under which it was added',
+  ),
+  'other kind': objecting(
+    /Unmatched node type|not compiled with SHARED_DATA/,
+    'is another kind of node than the cluster expects',
+    'run the kind of node that was added, backend or compute node, in a build for the run mode of the cluster',
+  ),
   'node not found': {
     says: /(?:backend|compute) node not found|backend not found\. Check/,
     harm: 'unreadable',
@@ -209,7 +223,7 @@ const catalogue = {
     says: /table is unstable|is not stable|has few healthy replica|normal replica number of tablet|failed to choose replica/,
     harm: 'weakened',
     what: 'a job on a table cannot go on, because a tablet is unhealthy or is being moved',
-    why: 'A change or a backup of a table needs healthy tablets. The tasks of the scheduler show what it objects to.',
+    why: 'A change or a backup of a table needs healthy tablets.',
     asks: ['backends', 'history', 'pending', 'replicas', 'statistic'],
   },
   altering: {
@@ -249,7 +263,7 @@ const catalogue = {
     says: /unable to find dest path|only one path on backend/,
     harm: 'weakened',
     what: 'a repair finds no backend that can take a new replica',
-    why: tabletRules['no-room'].why,
+    why: placeable,
     asks: ['backends', 'pending', 'history', 'replicas'],
     followsFrom: ['too-few-backends', 'no-free-backend', 'no-room', 'location-labels'],
   },
@@ -265,7 +279,7 @@ const catalogue = {
     says: /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|(?:clone|storage migrate) fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone|cloning existing tablet skipped/,
     harm: 'weakened',
     what: 'a task of the tablet scheduler has had to wait, has failed or has changed nothing',
-    why: 'It is tried again. The lists of tasks show whether that goes on.',
+    why: 'It is tried again.',
     asks: ['backends', 'history', 'pending', 'replicas'],
     followsFrom: ['slots-busy', 'slots-leaked', 'clones-fail', 'clones-time-out', 'waits-for-loads'],
   },
@@ -273,7 +287,7 @@ const catalogue = {
     says: /lefts \d+ replicas to decommission/,
     harm: 'weakened',
     what: 'a backend that is decommissioned still has replicas',
-    why: 'It leaves when all of them have been made anew on other backends.',
+    why: leaves,
     asks: ['backends', 'statistic'],
     followsFrom: ['too-few-backends', 'decommission-under-way', 'recycle-bin'],
   },
@@ -328,7 +342,7 @@ const catalogue = {
     says: /upload image failed|checkpoint (?:failed|journal id) for|capture consistent journal id|snapshot job has been failed|because of automated cluster snapshot/,
     harm: 'unrestorable',
     what: 'a snapshot job has failed, or holds up other work',
-    why: 'A new job starts in each interval. The list of jobs shows whether the later ones have finished.',
+    why: 'A new job starts in each interval, and may have finished since.',
     asks: ['jobs'],
     followsFrom: ['snapshot-jobs-fail', 'snapshot-job-hangs'],
   },
@@ -368,9 +382,8 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = catalogue;
 export const complaints = Object.keys(catalogue).filter((name): name is Complaint => name in catalogue);
 
 const patterns = complaints.map((complaint) => new RegExp(meanings[complaint].says, 'i'));
-const anyPattern = new RegExp(patterns.map(({ source }) => source).join('|'), 'i');
 
 /** The first kind that fits; undefined when the catalogue does not have the error. */
 export function complaintIn(text: string): Complaint | undefined {
-  return anyPattern.test(text) ? complaints[patterns.findIndex((words) => words.test(text))] : undefined;
+  return complaints[patterns.findIndex((words) => words.test(text))];
 }

@@ -6,7 +6,7 @@ import { configItems, parsed } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import { copyWith } from '../../../model/util/copyWith.ts';
 import { idsOf } from '../words.ts';
-import { backendsIn, backendsSheet, disksIn, heldBy, type SeenBackend, type SeenDisk } from './backends.ts';
+import { backendsIn, backendsSheet, disksIn, heardAtMs, heldBy, type SeenBackend, type SeenDisk } from './backends.ts';
 import { type Catalog, catalogIn } from './homes.ts';
 import { type LooseLine, type Message, messagesIn, refusalsIn, replicasInMessages } from './messages.ts';
 import { has, latestIn, type Row, rowsWith, type Sheet, sheetsIn } from './sheets.ts';
@@ -26,7 +26,7 @@ export interface Told {
 }
 
 /** Everything that the answers say, by subject. Nothing in it is concluded. */
-export interface Evidence extends Scheduler {
+export interface Evidence extends Scheduler, Told {
   readonly sheets: readonly Sheet[];
   /** The release that the answers name, or empty. */
   readonly version: string;
@@ -48,7 +48,8 @@ export interface Evidence extends Scheduler {
   readonly isCopied: boolean;
 }
 
-export function evidenceOf({ answers, loose = [], isCopied = false, profile }: Told): Evidence {
+export function evidenceOf(told: Told): Evidence {
+  const { answers, loose = [], isCopied = false, profile } = told;
   const shown = sheetsIn(answers, isCopied);
   const messages = messagesIn(refusalsIn(answers, isCopied), shown, loose);
   const done = [...answers.flatMap(({ line, sql: text = '', error }) => (error ? [] : { line, text })), ...loose];
@@ -70,7 +71,7 @@ export function evidenceOf({ answers, loose = [], isCopied = false, profile }: T
   const hasNoBackend =
     !list &&
     sheets.some(({ rows, sql = '' }) => rows.length === 0 && /^SHOW\s+(?:BACKENDS|PROC\W+backends\W+)$/i.test(sql));
-  return { ...known, ...schedulerIn(sheets, list, config), statistic, outdated, hasNoBackend, isCopied };
+  return { ...told, ...known, ...schedulerIn(sheets, list, config), statistic, outdated, hasNoBackend, isCopied };
 }
 
 /** No profile describes a release before 3.4, and that of 3.4 is nearest. */
@@ -91,22 +92,18 @@ function liesElsewhere({ tablets, backends, statistic }: Shown, mayBeCut: boolea
   );
 }
 
-const assignment = /^\s*(?:ADMIN\s+SET\s+FRONTEND\s+CONFIG\W+)?([a-z]+_\w+)["'\s]*=["'\s]*(-?[\d.]+|true|false)\b/i;
+const assignment =
+  /^\s*(?:ADMIN\s+SET\s+FRONTEND\s+CONFIG\W+|\S+:)?([a-z]+_\w+)["'\s]*=["'\s]*(-?[\d.]+|true|false)\b/i;
 
-/** A setting in a statement or in a line of `fe.conf` or `be.conf`, as if a view had shown it. */
+/** A setting in a statement or in a line of `fe.conf` or `be.conf`, also from `grep`, as if a view had shown it. */
 function assignmentIn({ line, text }: LooseLine): readonly SessionAnswer[] {
   const [, name, value = ''] = assignment.exec(text.slice(0, 300)) ?? [];
   return name === undefined ? [] : [{ line, columns: ['Key', 'Value'], rows: [[name, value]] }];
 }
 
 function settingsIn(sheets: readonly Sheet[]): ReadonlyMap<string, Row> {
-  const rows = new Map(rowsWith(sheets, 'Key', 'Value').map((row) => [row.text('Key'), row]));
-  return new Map(
-    configItems.flatMap(({ name, alias = name }) => {
-      const row = rows.get(name) ?? rows.get(alias);
-      return row === undefined ? [] : [[name, row] as const];
-    }),
-  );
+  const present = (key = '') => configItems.find(({ alias }) => alias === key)?.name ?? key;
+  return new Map(rowsWith(sheets, 'Key', 'Value').map((row) => [present(row.text('Key')), row]));
 }
 
 function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Config {
@@ -161,25 +158,22 @@ function differ(before: Sheet, after: Sheet): boolean {
 }
 
 /** Of two answers that cannot both be true, the upper one. */
-function contradicted({ backends, tablets, statistic }: Shown): ReadonlySet<Sheet> {
+function contradicted({ backends, tablets, statistic }: Shown): readonly Sheet[] {
   const list = backends[0]?.row.sheet;
-  const byId = new Map(backends.map((backend) => [backend.id, backend]));
   const wellAt =
     statistic.tablets !== undefined && statistic.unhealthy === 0 ? (statistic.rows[0]?.sheet.line ?? 0) : 0;
   const isDenied = ({ backendId, liveness, row }: SeenReplica) => {
-    const backend = byId.get(backendId);
+    const backend = backends.find(({ id }) => id === backendId);
     if (backend === undefined) return liveness === 'alive' && list?.isComplete === true;
     if (liveness === 'unavailable') return backend.alive && !backend.decommissioned && row.flag('IsBad') === false;
     return liveness === (backend.alive ? 'dead' : 'alive');
   };
-  const found = new Set<Sheet>();
-  for (const { sheet, replicas } of tablets.values()) {
-    if (list !== undefined && has(list, 'Alive') && replicas.some(isDenied))
-      found.add(list.line < sheet.line ? list : sheet);
-    if (sheet.line < wellAt && replicas.some(({ bad, lastFailedVersion }) => bad || lastFailedVersion > 0))
-      found.add(sheet);
-  }
-  return found;
+  return [...tablets.values()].flatMap(({ sheet, replicas }) => [
+    ...(list && has(list, 'Alive') && replicas.some(isDenied) ? [list.line < sheet.line ? list : sheet] : []),
+    ...(sheet.line < wellAt && replicas.some(({ bad, lastFailedVersion }) => bad || lastFailedVersion > 0)
+      ? [sheet]
+      : []),
+  ]);
 }
 
 /** Longer than it takes to run the statements of one text. */
@@ -187,9 +181,8 @@ const SITTING_MS = 1_800_000;
 
 /** The list of backends, if another answer has a much later time. Logs and SELECT may have another time zone than SHOW. */
 function oldBackends({ sheets, backends }: Shown): readonly Sheet[] {
-  const living = backends.filter(({ alive }) => alive).map(({ row }) => row);
+  const list = backends.find(({ alive }) => alive)?.row.sheet;
   const times = ['LastHeartbeat', 'LstFailedTime', 'LstVisit'];
-  const heardMs = latestIn(living, 'LastHeartbeat') ?? Infinity;
   const latestMs = latestIn(rowsWith(sheets, times.join('|')), ...times) ?? 0;
-  return latestMs - heardMs > SITTING_MS ? living.slice(0, 1).map(({ sheet }) => sheet) : [];
+  return list && latestMs - Number(heardAtMs(backends)) > SITTING_MS ? [list] : [];
 }

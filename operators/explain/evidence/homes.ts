@@ -1,7 +1,7 @@
 import { quoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { parseWriteQuorum, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { type Row, rowsWith, type Sheet, textsIn } from './sheets.ts';
+import { idIn, type Row, rowsWith, type Sheet, textsIn } from './sheets.ts';
 
 /** Where a tablet or a partition belongs, as far as the text tells. */
 export interface Home {
@@ -48,20 +48,16 @@ export interface Catalog {
 export function catalogIn(sheets: readonly Sheet[]): Catalog {
   const homes = new Map(rowsWith(sheets, 'DetailCmd').flatMap(tabletHomeIn));
   const tables = rowsWith(sheets, 'TableName', 'State').map(placed);
-  const byId = new Map(
-    [...tables.map(({ home }) => home), ...homes.values()].map((home) => [home.tableId ?? -1, home]),
-  );
+  const byId = grouped([...tables.map(({ home }) => home), ...homes.values()], ({ tableId }) => tableId);
   const named = (home: Home): Home => {
-    const known = home.tableId === undefined ? undefined : byId.get(home.tableId);
+    const known = byId.get(home.tableId ?? -1)?.at(-1);
     return { ...home, database: home.database ?? known?.database, table: home.table ?? known?.table };
   };
   const partitions = rowsWith(sheets, 'PartitionName|PARTITION_NAME', 'ReplicationNum|REPLICATION_NUM').map(placed);
-  const gone = textsIn(rowsWith(sheets, 'DetailCmd'), 'DetailCmd').map(
-    (path) => /\/dbs\/-1\/.*\/(\d+)/.exec(path)?.[1],
-  );
+  const paths = textsIn(rowsWith(sheets, 'DetailCmd'), 'DetailCmd');
   return {
     homes,
-    gone: new Set(gone.flatMap((id) => idIn(id) ?? [])),
+    gone: new Set(paths.flatMap((path) => idIn(/\/dbs\/-1\/.*\/(\d+)/.exec(path)?.[1]) ?? [])),
     named,
     partitions: partitions.map(({ row, home }) => ({ row, home: named(home) })),
     tables,
@@ -97,10 +93,6 @@ function homeOfPath(path: string): Home {
   return { databaseId, tableId, partitionId, indexId, database: named(database), table: named(table) };
 }
 
-function idIn(part: string | undefined): number | undefined {
-  return /^\d{1,15}$/.test(part ?? '') ? Number(part) : undefined;
-}
-
 /** The tablet at the end of a path below `/dbs`. */
 export function tabletOfPath(path: string | undefined): number | undefined {
   return path?.startsWith('/dbs/') === true ? idIn(path.split('/')[7]) : undefined;
@@ -121,10 +113,10 @@ export function placed(row: Row): Placed {
 }
 
 function tabletHomeIn(row: Row): readonly (readonly [number, Home])[] {
-  const [path] = /\/dbs\/[\d/a-z]+/.exec(row.text('DetailCmd') ?? '') ?? [];
+  const [path = ''] = /\/dbs\/[\d/a-z]+/.exec(row.text('DetailCmd') ?? '') ?? [];
   const id = tabletOfPath(path);
   const { database, table, partition } = placed(row).home;
-  return id === undefined || path === undefined ? [] : [[id, { ...homeOfPath(path), database, table, partition }]];
+  return id === undefined ? [] : [[id, { ...homeOfPath(path), database, table, partition }]];
 }
 
 /** The default is not printed (loads.md#setting-the-quorum). */
@@ -158,5 +150,5 @@ export function versionOf({ row }: Placed): number | undefined {
 
 /** The table in a statement; undefined when its name is not known. */
 export function tableOf({ database, table }: Home): string | undefined {
-  return table === undefined ? undefined : [...(database === undefined ? [] : [database]), table].map(quoted).join('.');
+  return table && [database ?? [], table].flat().map(quoted).join('.');
 }

@@ -1,7 +1,7 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import { type Complaint, complaintIn } from './catalogue.ts';
-import { has, momentIn, type Sheet, sheetsIn } from './sheets.ts';
+import { has, idIn, momentIn, type Sheet, sheetsIn } from './sheets.ts';
 
 /** An error message of the cluster. */
 export interface Message {
@@ -53,8 +53,7 @@ function idsIn(text: string, pattern: RegExp): readonly number[] {
 }
 
 export function tabletNamedIn(text: string): number | undefined {
-  const [, id] = namedTablet.exec(text) ?? [];
-  return id === undefined ? undefined : Number(id);
+  return idIn(namedTablet.exec(text)?.[1]);
 }
 
 /** Clients and logs shorten long messages. A list is whole if neither a part of another replica nor dots follow it. */
@@ -122,9 +121,8 @@ const ofViews =
 /** The cells that no rule reads. What only looks like a table, as the lines of a log may, is here as a whole. */
 function unreadCellsIn(sheets: readonly Sheet[]): Lines {
   return sheets.flatMap((sheet) => {
-    const [names, isView] = [[...sheet.places.keys()], has(sheet, ofViews)];
-    if (isView && !has(sheet, errorColumns.join('|'))) return [];
-    const cells = sheet.rows.flatMap((row) => (isView ? errorColumns : names).flatMap((name) => row.text(name) ?? []));
+    const names = has(sheet, ofViews) ? errorColumns.filter((name) => has(sheet, name)) : [...sheet.places.keys()];
+    const cells = sheet.rows.flatMap((row) => names.flatMap((name) => row.text(name) ?? []));
     return cells.map((text) => ({ line: sheet.line, text }));
   });
 }
@@ -153,10 +151,6 @@ function isSaid({ text }: LooseLine): boolean {
 }
 
 function paragraphsOf(lines: Lines): readonly Lines[] {
-  const paragraphs: LooseLine[][] = [];
-  lines.forEach((each, nth) => {
-    if (each.line - 1 === lines[nth - 1]?.line) paragraphs.at(-1)?.push(each);
-    else paragraphs.push([each]);
-  });
-  return paragraphs;
+  const starts = lines.flatMap(({ line }, nth) => (line - 1 === lines[nth - 1]?.line ? [] : nth));
+  return starts.map((start, nth) => lines.slice(start, starts[nth + 1]));
 }

@@ -9,11 +9,9 @@ export function toldIn(bytes: Buffer, session: Session | undefined): Told {
   if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
   const texts = textLinesOf(bytes);
   const lineAt = (line: number) => ({ line, text: respelled(texts[line - 1] ?? '') });
-  if (session === undefined)
-    return { answers: [], texts, isCopied: true, loose: texts.map((_, nth) => lineAt(nth + 1)) };
   // An error that quotes a statement is read as one.
-  const quoting = session.typedLines?.filter((line) => isError(lineAt(line))) ?? [];
-  const lines = [...new Set([...session.remarks.map(({ line }) => line), ...quoting])];
-  const loose = lines.sort((one, other) => one - other).map(lineAt);
-  return { answers: session.answers, texts, isCopied: true, loose };
+  const quoting = session?.typedLines?.filter((line) => isError(lineAt(line))) ?? [];
+  const unread = session?.remarks.map(({ line }) => line) ?? texts.map((_, nth) => nth + 1);
+  const loose = [...new Set([...unread, ...quoting])].sort((one, other) => one - other).map(lineAt);
+  return { answers: session?.answers ?? [], texts, isCopied: true, loose };
 }

@@ -7,7 +7,6 @@ import { isElided } from '../../../properties/operations/index.ts';
 type Cells = readonly (string | null)[];
 
 /** The few names that the code asks for, again for every row. */
-const lowerCase = memoizedByValue((name: string) => name.toLowerCase());
 const namesIn = memoizedByValue((group: string) => group.toLowerCase().split('|'));
 
 /** An answer with rows. Its columns say what it is about, because the statement may have been left out. */
@@ -39,7 +38,7 @@ export class Row {
   /** The first of these columns that it has, as it stands. Releases differ in what they call some. */
   text(...names: readonly string[]): string | undefined {
     for (const name of names) {
-      const cell = this.#cells[this.sheet.places.get(lowerCase(name)) ?? -1];
+      const cell = this.#cells[this.sheet.places.get(namesIn(name)[0] ?? '') ?? -1];
       if (cell !== undefined && cell !== null && cell !== '') return cell;
     }
     return undefined;
@@ -57,20 +56,19 @@ export class Row {
   }
 
   id(...names: readonly string[]): number | undefined {
-    const id = this.whole(...names);
-    return id === undefined || id < 0 ? undefined : id;
+    return idIn(this.text(...names));
   }
 
-  flag(...names: readonly string[]): boolean | undefined {
-    return bool.decode(this.text(...names) ?? null)?.value;
+  flag(name: string): boolean | undefined {
+    return bool.decode(this.text(name) ?? null)?.value;
   }
 
   bytes(...names: readonly string[]): number | undefined {
-    const shown = this.text(...names);
-    if (shown === undefined) return undefined;
     // Older releases leave out the zero before the point, and the unit of nothing.
-    const cell = shown.replace(/^\./, '0.').replace(/^(0\.0+)$/, '$1 B');
-    return this.whole(...names) ?? bytes.decode(cell)?.value;
+    const cell = this.text(...names)
+      ?.replace(/^\./, '0.')
+      .replace(/^(0\.0+)$/, '$1 B');
+    return this.whole(...names) ?? bytes.decode(cell ?? null)?.value;
   }
 
   /** A percentage, as a part of 1. */
@@ -84,6 +82,10 @@ export class Row {
   }
 }
 
+export function idIn(text = ''): number | undefined {
+  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
 /** A time as a view shows it. */
 export function momentIn(cell: string | undefined): number | undefined {
   if (cell === undefined) return undefined;
@@ -94,13 +96,11 @@ export function momentIn(cell: string | undefined): number | undefined {
 
 /** The answers that have rows, or none. One whose rows were all left out tells nothing. */
 export function sheetsIn(answers: readonly SessionAnswer[], isCopied = false): readonly Sheet[] {
-  // Thousands of answers have the same few heads.
-  const placesIn = memoizedByValue((head: string) => placesOf(head.toLowerCase().split('\n')));
   return answers.flatMap(({ rows: cells, columns = [], line, sql, gap, count }) => {
     if (cells === undefined) return [];
-    const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
-    const places = placesIn(names.join('\n'));
-    const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
+    const names = columns.map((column) => (typeof column === 'string' ? column : column.name));
+    const places = placesOf(names.map((name) => name.toLowerCase()));
+    const isWhole = gap === undefined && places.size === names.length && !leavesOut(sql ?? '', cells.length);
     const isComplete = isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places))));
     const rows: Row[] = [];
     const path = procPathIn(sql ?? '')?.replace(/\/$/, '');
@@ -141,7 +141,10 @@ function takesFilter(places: Sheet['places']): boolean {
 
 function leavesOut(sql: string, rows: number): boolean {
   const [, limit = Infinity] = /\bLIMIT\s+(?:\d+\s*,\s*)?(\d+)/i.exec(sql) ?? [];
-  return /\b(?:WHERE|OFFSET|LIMIT\s+[1-9]\d*\s*,)/i.test(sql) || rows >= Number(limit);
+  return (
+    /\b(?:(?:WHERE|HAVING|JOIN|EXCEPT|GROUP|AS|OFFSET)\b|(?<!CONFIG\s+)LIKE\s|LIMIT\s+[1-9]\d*\s*,)/i.test(sql) ||
+    rows >= Number(limit)
+  );
 }
 
 /** Whether it has one column of each group. The names in a group are divided by bars. */

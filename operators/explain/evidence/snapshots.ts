@@ -1,11 +1,12 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { shownLengthMs } from '../../../model/snapshot/interval.ts';
 import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
+import { upMsOf } from './backends.ts';
 import type { Evidence } from './evidence.ts';
 import { has, lastWith, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
 
-/** What the views of snapshots tell. */
-export interface Snapshots {
+/** The evidence, and what the views of snapshots tell. */
+export interface Snapshots extends Evidence {
   /** The oldest first; undefined when they were not shown. */
   readonly jobs: readonly Row[] | undefined;
   readonly listed: readonly Row[] | undefined;
@@ -36,30 +37,31 @@ export const ZONES_MS = 20 * 3_600_000;
 const ofJobs = 'CREATED_TIME|FINISHED_TIME|ERROR_MESSAGE';
 
 /** Undefined when the text has nothing about snapshots. */
-export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[]): Snapshots | undefined {
-  const { sheets, config, settings } = evidence;
+export function snapshotsIn(evidence: Evidence): Snapshots | undefined {
+  const { answers, sheets, config, settings } = evidence;
   const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', ofJobs);
   const listed = rowsOf(sheets, 'cluster_snapshots', 'SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME');
   const status = rowsWith(sheets, 'Enabled', 'LastSnapshotTime|Interval').at(-1);
   const isOn = switchIn(answers, status);
   if (jobs === undefined && listed === undefined && isOn !== false && status === undefined) return undefined;
   const ownMs = latestIn([...(jobs ?? []), ...(listed ?? [])], 'CREATED_TIME', 'FINISHED_TIME') ?? -Infinity;
-  const clockMs = clockIn(evidence) ?? -Infinity;
+  const clockMs = clockIn(evidence);
   const shownMs = shownLengthMs(status?.text('Interval') ?? '');
   const isIntervalShown = shownMs !== undefined || settings.has(intervalName);
   const [last, before] = [-1, -2].map((nth) => jobs?.at(nth)?.moment('CREATED_TIME'));
   const seenMs = last === undefined || before === undefined || isIntervalShown ? 0 : last - before;
   return {
+    ...evidence,
     jobs,
     listed,
     status,
     isOn,
-    ...volumesIn(sheets, answers),
+    ...volumesIn(evidence),
     steadyMs: steadyMsIn(sheets),
     newest: listed === undefined ? jobs?.findLast((row) => row.text('STATE') === 'FINISHED') : listed.at(-1),
     nowMs: Math.max(ownMs, clockMs),
     hasClock: Number.isFinite(clockMs) && clockMs >= ownMs,
-    slackMs: Math.max(0, (clockIn(evidence, 0) ?? 0) - Math.max(ownMs, clockMs)),
+    slackMs: Math.max(0, Math.max(0, clockIn(evidence, 0)) - Math.max(ownMs, clockMs)),
     intervalMs: shownMs ?? Math.max(config.snapshotIntervalMs, seenMs),
     isIntervalShown,
   };
@@ -77,7 +79,7 @@ function switchAfter({ sql = '', error, ok }: SessionAnswer): boolean | undefine
   return wanted === undefined || ok !== true ? undefined : wanted.toUpperCase() === 'ON';
 }
 
-function volumesIn(sheets: readonly Sheet[], answers: readonly SessionAnswer[]) {
+function volumesIn({ sheets, answers }: Evidence) {
   const named = (wanted: readonly SessionAnswer[]) =>
     wanted.flatMap(({ sql = '' }) => /\bSNAPSHOT\s+ON\s+STORAGE\s+VOLUME\s+`?(\w+)/i.exec(sql)?.[1] ?? []).at(-1);
   const shown = rowsWith(sheets, 'StorageVolume|STORAGE_VOLUME').at(-1)?.word('StorageVolume', 'STORAGE_VOLUME');
@@ -89,9 +91,8 @@ function volumesIn(sheets: readonly Sheet[], answers: readonly SessionAnswer[]) 
 function steadyMsIn(sheets: readonly Sheet[]): number | undefined {
   const sheet = lastWith(sheets, 'Role', 'StartTime', 'LastHeartbeat');
   const rows = sheet?.isWhole === true ? sheet.rows.filter((row) => row.text('Role') !== 'OBSERVER') : [];
-  const isLegible = rows.every((row) => row.flag('Alive') === true && row.moment('StartTime') !== undefined);
-  const [nowMs, startMs] = [latestIn(rows, 'LastHeartbeat'), latestIn(rows, 'StartTime')];
-  return isLegible && nowMs !== undefined && startMs !== undefined ? nowMs - startMs : undefined;
+  const upMs = Math.min(...rows.map((row) => (row.flag('Alive') ? upMsOf(row) : Number.NaN)));
+  return Number.isFinite(upMs) ? upMs : undefined;
 }
 
 /** A client prints no columns where there is no row, so that only the statement tells whose answer that is. */
@@ -111,13 +112,10 @@ export function byAge(one: Row, other: Row): number {
   return own.map((key, nth) => key - Number(others[nth])).find(Boolean) ?? 0;
 }
 
-function clockIn({ sheets, config }: Evidence, zonesMs = ZONES_MS): number | undefined {
+function clockIn({ sheets, config }: Evidence, zonesMs = ZONES_MS): number {
   const clocks = sheets.flatMap(({ names, rows }) =>
     names.flatMap((name) => (/^(?:now|current_timestamp|localtime)/i.test(name) ? (latestIn(rows, name) ?? []) : [])),
   );
-  const heartbeatMs = latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat');
-  return (
-    clocks.at(-1) ??
-    (heartbeatMs === undefined ? undefined : heartbeatMs - (config.showsTimesIn === 'session' ? 0 : zonesMs))
-  );
+  const heartbeatMs = latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat') ?? -Infinity;
+  return clocks.at(-1) ?? heartbeatMs - (config.showsTimesIn === 'session' ? 0 : zonesMs);
 }

@@ -93,6 +93,7 @@ function worthOf({ isWhole, sheet }: SeenTablet): number {
 function tabletOf(id: number, home: Home, rows: readonly [Row, ...Row[]], hasAllRows: boolean): SeenTablet {
   const listed = rows.filter((row) => row.whole('BackendId') !== -1 && row.text('Status') !== 'MISSING');
   const replicas = listed.map(replicaIn).filter((replica) => replica !== undefined);
+  const holders = new Set(replicas.map(({ backendId }) => backendId));
   return {
     id,
     home,
@@ -100,14 +101,10 @@ function tabletOf(id: number, home: Home, rows: readonly [Row, ...Row[]], hasAll
     rows,
     replicas,
     missing: has(rows[0].sheet, 'Status') ? rows.length - listed.length : 0,
-    isWhole: hasAllRows && replicas.length === listed.length && rows.length <= MOST_REPLICAS && !hasTwins(replicas),
+    isWhole: hasAllRows && holders.size === listed.length && rows.length <= MOST_REPLICAS,
     // The column holds the visible version (statements.md#admin-show-replica-status).
     visibleVersion: listed[0]?.id('CommittedVersion'),
   };
-}
-
-function hasTwins(replicas: readonly SeenReplica[]): boolean {
-  return new Set(replicas.map(({ backendId }) => backendId)).size < replicas.length;
 }
 
 function replicaIn(row: Row): SeenReplica | undefined {
@@ -115,13 +112,12 @@ function replicaIn(row: Row): SeenReplica | undefined {
   const lastFailedVersion = row.whole('LastFailedVersion', 'LstFailedVersion');
   if (backendId === undefined || version === undefined || lastFailedVersion === undefined) return undefined;
   const bad = row.flag('IsBad') === true;
-  const shownState = row.text('State');
   return {
     row,
     backendId,
     version,
     lastFailedVersion,
-    state: replicaStates.find((state) => state === shownState) ?? 'NORMAL',
+    state: replicaStates.find((state) => state === row.text('State')) ?? 'NORMAL',
     bad,
     setBadForce: bad && row.flag('IsSetBadForce') === true,
     liveness: livenessIn(row, bad),

@@ -48,8 +48,7 @@ export function schedulerIn(sheets: readonly Sheet[], backends: Sheet | undefine
   });
   // One answer may have all three lists, and a history may begin with its newest task.
   const ended = tasks.filter((task) => !isOpen(task)).sort((one, other) => other.agoMs - one.agoMs);
-  const endedFirst = [...ended, ...tasks.filter(isOpen)];
-  const byTablet = [...grouped(endedFirst, ({ tabletId }) => tabletId)];
+  const byTablet = [...grouped([...ended, ...tasks.filter(isOpen)], ({ tabletId }) => tabletId)];
   return { tasks: new Map(byTablet.map(([id, own]) => [id, withoutUntried(own)])), lists };
 }
 
@@ -72,7 +71,7 @@ function listsIn(sheet: Sheet): readonly TaskList[] {
     return inOrder.filter((list) =>
       sheet.rows.some((row) => row.text('Item') === `${list}_tablets` && row.id('Number') === 0),
     );
-  return isList ? [...new Set(sheet.rows.map((row) => listOf(row.word('State') ?? '')))] : [];
+  return isList ? sheet.rows.map((row) => listOf(row.word('State') ?? '')) : [];
 }
 
 function listOf(state: string): TaskList {
@@ -112,4 +111,9 @@ export function says({ message }: SeenTask, reason: string): boolean {
 
 export function allTasks({ tasks }: Scheduler): readonly SeenTask[] {
   return [...tasks.values()].flat();
+}
+
+/** Whether a task has waited for six hours. Then no end of any work can be told. */
+export function isStalled(scheduler: Scheduler): boolean {
+  return allTasks(scheduler).some(({ state, ageMs }) => state === 'PENDING' && ageMs > 6 * 3_600_000);
 }

@@ -3,7 +3,7 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import { noFaults, turned } from '../../../model/replication/backendFaults.ts';
 import { newReplica } from '../../../model/replication/change.ts';
 import type { WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
-import { hasCaughtUp, newVersions } from '../../../model/replication/decisions/versions.ts';
+import { newVersions } from '../../../model/replication/decisions/versions.ts';
 import { type Draft, open, putTablet } from '../../../model/replication/draft.ts';
 import { type KnownBackend, type KnownReplica, knownCluster } from '../../../model/replication/recorded.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
@@ -52,7 +52,7 @@ export function caseReplica(seen: SeenReplica, visibleVersion: number): CaseRepl
   const { backendId, state, bad, setBadForce } = seen;
   const rank = (version: number) => Math.min(LATER, Math.max(VISIBLE, VISIBLE + version - visibleVersion));
   const lastFailedVersion = seen.lastFailedVersion > 0 ? rank(seen.lastFailedVersion) : -1;
-  const held = hasCaughtUp(newVersions(seen.version, -1, -1), visibleVersion) ? rank(seen.version) : BEHIND;
+  const held = seen.version >= visibleVersion ? rank(seen.version) : BEHIND;
   const version = lastFailedVersion > 0 ? Math.min(held, lastFailedVersion - 1) : held;
   return { backendId, version, lastFailedVersion, state, bad, setBadForce };
 }
@@ -101,13 +101,9 @@ const FIRST_ID = 2e15;
 /** The name of the one table that stands for those of the cluster. */
 export const TABLE = 'test.t1';
 
-/** A tablet that stands for those of the cluster. */
-export interface StandIn extends Pick<Tablet, 'rowBytes' | 'medium'> {
-  readonly replicas: readonly KnownReplica[];
-}
-
+/** Its tablets stand for those of the cluster. */
 interface StandInPartition extends Pick<Partition, 'replicationNum' | 'visibleVersion' | 'committedVersion'> {
-  readonly tablets: readonly StandIn[];
+  readonly tablets: readonly (Pick<Tablet, 'rowBytes' | 'medium'> & { readonly replicas: readonly KnownReplica[] })[];
 }
 
 /** A state of the model with these backends and partitions, of which the model's decisions can be asked. */
@@ -180,7 +176,6 @@ export function backendOf(seen: BackendState, medium: Medium): KnownBackend {
   const shown = disks.map((disk, nth) => ({ ...diskOf(id, nth, disk, disk.medium ?? medium), online: disk.isOnline }));
   return {
     id,
-    name: String(id),
     // Backends that the model adds must not share a host with these.
     host: `host ${host ?? id}`,
     running: alive,

@@ -1,6 +1,6 @@
 import { ALTERING } from '../../../model/replication/scheduler.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { memoized, memoizedByValue } from '../../../model/util/memo.ts';
+import { memoizedByValue } from '../../../model/util/memo.ts';
 import {
   type Evidence,
   type Home,
@@ -13,11 +13,13 @@ import {
   replicationNumOf,
   type SeenReplica,
   type SeenTablet,
+  type Snapshots,
   says,
+  snapshotsIn,
   versionOf,
 } from '../evidence/index.ts';
 import { type Cause, type Harm, harms } from '../problem.ts';
-import { distinct, idsOf } from '../words.ts';
+import { distinct } from '../words.ts';
 import { type BackendState, type Case, caseReplica, NOW_MS } from './cases.ts';
 import { type Forecast, forecastOf } from './forecast.ts';
 
@@ -32,6 +34,7 @@ export interface Examined extends Readings {
 
 /** The evidence, and what became of the tablets of which all replicas were shown. */
 export interface Known extends Evidence {
+  readonly snapshots: Snapshots | undefined;
   readonly unwell: readonly Examined[];
   readonly well: ReadonlySet<number>;
   /** Those of `well` that may lack a replica: neither their partition, their status nor the statistic tells. */
@@ -40,26 +43,33 @@ export interface Known extends Evidence {
 
 /** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
 export function examine(evidence: Evidence): Known {
-  const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
-  const outcomeOf = memoized((readings: Readings) => outcomeIn(readings.cases.map(forecast)));
+  const forecast = createForecasts(evidence);
+  // Many tablets have one home, which is looked up once.
+  const around = memoizedByValue((key: string) => surroundingsOf(evidence, JSON.parse(key)));
   const unwell: Examined[] = [];
   const [well, uncounted] = [new Set<number>(), new Set<number>()];
   const areAllHealthy = evidence.statistic.tablets !== undefined && evidence.statistic.unhealthy === 0;
   for (const tablet of evidence.tablets.values()) {
     if (!tablet.isWhole) continue;
-    const readings = readingsOf(tablet);
-    const { forecasts, cause, harm } = outcomeOf(readings);
-    if (forecasts.length === 0) well.add(tablet.id);
-    else unwell.push({ cases: readings.cases, gaps: readings.gaps, tablet, forecasts, cause, harm });
-    const isCounted = areAllHealthy || !readings.gaps.includes('replicationNum') || has(tablet.sheet, 'Status');
-    if (well.has(tablet.id) && !isCounted) uncounted.add(tablet.id);
+    const readings = readingsOf(evidence, tablet, around(JSON.stringify(tablet.home)));
+    // The first reading is the likeliest.
+    if (forecast(readings.cases[0]) !== undefined) {
+      unwell.push({ tablet, ...readings, ...outcomeIn(readings.cases.flatMap((each) => forecast(each) ?? [])) });
+      continue;
+    }
+    well.add(tablet.id);
+    if (!areAllHealthy && readings.gaps.replicationNum && !has(tablet.sheet, 'Status')) uncounted.add(tablet.id);
   }
-  return { ...evidence, unwell, well, uncounted };
+  return {
+    ...evidence,
+    snapshots: evidence.tabletId === undefined ? snapshotsIn(evidence) : undefined,
+    unwell,
+    well,
+    uncounted,
+  };
 }
 
-/** It has no forecast if the first reading, which is the likeliest, is well. */
-function outcomeIn(all: readonly (Forecast | undefined)[]): Pick<Examined, 'forecasts' | 'cause' | 'harm'> {
-  const forecasts = all[0] === undefined ? [] : all.filter((each) => each !== undefined);
+function outcomeIn(forecasts: readonly Forecast[]): Pick<Examined, 'forecasts' | 'cause' | 'harm'> {
   const [cause = 'undecided', ...others] = distinct(forecasts.map((each) => each.cause));
   const harm = harms.findLast((each) => forecasts.some((forecast) => forecast.harm === each)) ?? 'weakened';
   return { forecasts, cause: others.length > 0 ? 'undecided' : cause, harm };
@@ -72,10 +82,9 @@ function createForecasts({ config, backends }: Evidence): (given: Case) => Forec
     const isFilling = space !== undefined && space.freeBytes < space.totalBytes * (1.02 - config.diskLimit.share);
     return isFilling || disks.some(({ isOnline }) => !isOnline) || (onHost.get(host ?? id)?.length ?? 0) > 1;
   });
-  const apart = new Set(idsOf(special));
   const kindOf = ({ id, alive, decommissioned, downMs = NOW_MS, row }: BackendState) => {
     // Remedies name a dead or leaving backend. One that is not listed is known to the cases of its own tablets only.
-    const isNamed = apart.has(id) || (row === undefined && (!alive || decommissioned));
+    const isNamed = special.some((each) => each.id === id) || (row === undefined && (!alive || decommissioned));
     const silentMs = alive ? -1 : Math.min(downMs, config.backendDownToleranceMs + 1);
     return `${isNamed ? id : ''} ${silentMs} ${decommissioned}`;
   };
@@ -87,14 +96,12 @@ function createForecasts({ config, backends }: Evidence): (given: Case) => Forec
   };
 }
 
-function keyOf(given: Case, kindOf: (backend: BackendState) => string): string {
-  const { backends, replicas, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads } = given;
-  const places = replicas.map(({ backendId, version, lastFailedVersion, state, bad, setBadForce }) => {
+function keyOf({ backends, replicas, ...table }: Case, kindOf: (backend: BackendState) => string): string {
+  const places = replicas.map(({ backendId, ...replica }) => {
     const backend = backends.find(({ id }) => id === backendId);
-    const name = waitingLoads > 0 ? backendId : '';
-    return `${name} ${backend && kindOf(backend)} ${version} ${lastFailedVersion} ${state} ${bad} ${setBadForce}`;
+    return [table.waitingLoads > 0 && backendId, backend && kindOf(backend), Object.values(replica)];
   });
-  return [backends.length, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads, places].join();
+  return [backends.length, Object.values(table), places].join();
 }
 
 /** What the text leaves open about a tablet. */
@@ -103,35 +110,15 @@ export type Gap = 'replicationNum' | 'writeQuorum' | 'tableState';
 /** The cases that the rows of a tablet may stand for. A cause is named only if all of them have it. */
 interface Readings {
   readonly cases: readonly [Case, ...Case[]];
-  readonly gaps: readonly Gap[];
+  readonly gaps: Readonly<Record<Gap, boolean>>;
 }
 
-interface Surroundings extends Pick<Evidence['catalog'], 'partitions' | 'unpublished'> {
-  readonly writeQuorum: Case['writeQuorum'] | undefined;
-  readonly tableState: string | undefined;
-}
+type Surroundings = ReturnType<typeof surroundingsOf>;
 
-/** Where there are more kinds of tablets, as on many backends, few are alike. */
-const MOST_KEPT = 1_000;
-
-/** Finds the readings of tablets. Many have one home, which is looked up once. Tablets that are alike get the same object. */
-function createReadings(evidence: Evidence): (tablet: SeenTablet) => Readings {
-  const aroundKey = memoizedByValue((key: string) => surroundingsOf(evidence, JSON.parse(key)));
-  const around = memoized((home: Home) => aroundKey(JSON.stringify(home)));
-  const known = new Map<string, Readings>();
-  return (tablet) => {
-    const shown = shownOf(evidence, tablet, around(tablet.home));
-    const key = JSON.stringify(shown);
-    const readings = known.get(key) ?? readingsOf(evidence, shown);
-    if (known.size < MOST_KEPT) known.set(key, readings);
-    return readings;
-  };
-}
-
-function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
+function surroundingsOf({ catalog }: Evidence, home: Home) {
   const at = <T extends Placed>(all: readonly T[]): readonly T[] => all.filter((each) => mayBeSame(each.home, home));
-  const named = <T extends Placed>(all: readonly T[]): readonly T[] =>
-    at(all).filter((each) => isNamedIn(each.home, home));
+  const isNamed = (other: Home) => (home.table && other.table) || (home.tableId && other.tableId);
+  const named = <T extends Placed>(all: readonly T[]) => at(all).findLast((each) => isNamed(each.home));
   const partitions = at(catalog.partitions);
   // An error names no table. Partitions tell nothing of its tablet if it may be of a table whose own were not shown.
   const mayLieElsewhere = at([...catalog.tables, ...catalog.quorums]).some(
@@ -139,55 +126,29 @@ function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
   );
   return {
     partitions: mayLieElsewhere ? [] : partitions,
-    writeQuorum: named(catalog.quorums).at(-1)?.writeQuorum,
-    tableState: named(catalog.tables).at(-1)?.row.word('State'),
+    writeQuorum: named(catalog.quorums)?.writeQuorum,
+    tableState: named(catalog.tables)?.row.word('State'),
     unpublished: catalog.unpublished && at(catalog.unpublished),
   };
-}
-
-function isNamedIn(one: Home, other: Home): boolean {
-  return (['table', 'tableId'] as const).some((part) => one[part] !== undefined && other[part] !== undefined);
 }
 
 function agreed<T>(values: readonly T[]): T | undefined {
   return distinct(values).length === 1 ? values[0] : undefined;
 }
 
-/** All that the readings of a tablet depend on. */
-interface Shown {
-  readonly given: Omit<Case, 'backends' | 'replicationNum'>;
-  readonly numbers: readonly number[];
-  /** Its backends that the list lacks, if that may be cut. */
-  readonly unlisted: readonly Pick<SeenReplica, 'backendId' | 'liveness'>[];
-  readonly gaps: readonly Gap[];
-}
-
-function shownOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Shown {
-  const { backends, hasAllBackends } = evidence;
+function readingsOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Readings {
   // The model begins an unfinished clone anew.
   const seen = tablet.replicas.filter(({ state }) => state !== 'CLONE');
   const shownNum = agreed(around.partitions.map(replicationNumOf));
   const wanted = tablet.missing > 0 ? tablet.replicas.length + tablet.missing : shownNum;
-  const gaps: readonly (Gap | false)[] = [
-    wanted === undefined && 'replicationNum',
-    around.writeQuorum === undefined && 'writeQuorum',
-    around.tableState === undefined && 'tableState',
-  ];
-  const unlisted = hasAllBackends ? [] : seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
-  return {
-    given: caseOf(evidence, tablet, seen, around),
-    numbers: wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted],
-    unlisted: unlisted.map(({ backendId, liveness }) => ({ backendId, liveness })),
-    gaps: gaps.filter((gap) => gap !== false),
-  };
-}
-
-function readingsOf(evidence: Evidence, { given, numbers, unlisted, gaps }: Shown): Readings {
-  const clusters = clustersFor(evidence, unlisted);
-  const [first, ...others] = numbers
-    .map((wanted) => Math.min(wanted, MOST_REPLICAS))
-    .flatMap((replicationNum) => clusters.map((backends) => ({ backends, replicationNum, ...given })));
+  const given = caseOf(evidence, tablet, seen, around);
+  const [first, ...others] = (
+    wanted === undefined ? numbersFor(evidence, tablet, seen) : [Math.min(wanted, MOST_REPLICAS)]
+  ).flatMap((replicationNum) =>
+    clustersFor(evidence, seen).map((backends) => ({ backends, replicationNum, ...given })),
+  );
   if (first === undefined) throw new RangeError('every tablet has a reading');
+  const gaps = { replicationNum: !wanted, writeQuorum: !around.writeQuorum, tableState: !around.tableState };
   return { cases: [first, ...others], gaps };
 }
 
@@ -239,20 +200,18 @@ function numbersFor({ config, tasks }: Evidence, { id }: SeenTablet, seen: reado
 }
 
 /** Without the whole list of backends there may or may not be a spare one, and one that is shown as DEAD may be leaving or gone. */
-function clustersFor({ backends, hasAllBackends }: Evidence, unlisted: Shown['unlisted']): readonly Case['backends'][] {
+function clustersFor({ backends, hasAllBackends }: Evidence, seen: readonly SeenReplica[]): Case['backends'][] {
   if (hasAllBackends) return [backends];
+  const unlisted = seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
   const isOpen = unlisted.some(({ liveness }) => liveness === 'unavailable');
   const meanings: readonly Liveness[] = isOpen ? ['dead', 'leaving', 'dropped'] : ['dead'];
   return meanings.flatMap((meaning) => {
-    const holders = unlisted.flatMap(({ backendId, liveness }) =>
-      holder(backendId, liveness === 'unavailable' ? meaning : liveness),
-    );
+    const holders = unlisted.flatMap(({ backendId: id, liveness }) => {
+      const state = liveness === 'unavailable' ? meaning : liveness;
+      return state === 'dropped' ? [] : { id, alive: state !== 'dead', decommissioned: state === 'leaving' };
+    });
     return [[], spares].map((free) => [...backends, ...holders, ...free]);
   });
 }
 
 const spares: readonly BackendState[] = [-2, -3, -4].map((id) => ({ id, alive: true, decommissioned: false }));
-
-function holder(id: number, liveness: Liveness | undefined): readonly BackendState[] {
-  return liveness === 'dropped' ? [] : [{ id, alive: liveness !== 'dead', decommissioned: liveness === 'leaving' }];
-}

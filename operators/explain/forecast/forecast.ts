@@ -1,12 +1,12 @@
 import { suffers } from '../../../model/replication/backendFaults.ts';
-import { isDestination } from '../../../model/replication/choices/destinations.ts';
+import { isDestination, pathsFor } from '../../../model/replication/choices/destinations.ts';
 import { healthyReplicas } from '../../../model/replication/choices/sources.ts';
 import { backendById, tabletAt } from '../../../model/replication/draft.ts';
-import { diagnosisOf, homeOf } from '../../../model/replication/facts.ts';
+import { diagnosisOf } from '../../../model/replication/facts.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { type Backend, type Config, isAvailable, type State, type Tablet } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
-import { bytesToPlace, roomOf } from '../../../model/replication/usage.ts';
+import { bytesToPlace } from '../../../model/replication/usage.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { targetsOf } from '../../../model/writeQuorum/loads.ts';
 import type { Act, Cause, Harm } from '../problem.ts';
@@ -55,7 +55,7 @@ export function forecastOf(given: Case, config: Config): Forecast | undefined {
     const needsLoad = given.waitingLoads > 0 && wellAfterMs({ ...state, loads: [] }) === undefined;
     return { ...now, cause: 'repair-under-way', inMs, needsLoad, waitsWith: messageNow(state), cures: [] };
   }
-  const cures = curesOf(state);
+  const cures = helping(measuresFor(state), (taken) => wellAfterMs(after(state, taken, 0)) !== undefined);
   if (now.harm !== 'unreadable') return { ...now, cause: cures[0]?.[0]?.cause ?? 'undecided', cures };
   if (!comesBack(state)) return { ...now, cause: 'no-complete-replica', cures };
   const losesSource = !comesBack(after(state, [], ROUNDS * state.config.checkerIntervalMs));
@@ -137,15 +137,6 @@ function harmIn(state: State, { replicationNum, writeQuorum, waitingLoads }: Cas
     : 'weakened';
 }
 
-/** The measures that help alone. If none does, the fewest that help together. */
-function curesOf(state: State): Forecast['cures'] {
-  const measures = measuresFor(state).filter(({ commands }) => commands.length > 0);
-  const helps = (taken: readonly Measure[]) => wellAfterMs(after(state, taken, 0)) !== undefined;
-  const alone = measures.map((measure) => [measure]).filter(helps);
-  if (alone.length > 0) return alone;
-  return helps(measures) ? [fewest(measures, helps)] : [];
-}
-
 /** Those that take away one obstacle come first. More backends help against several. */
 function measuresFor(state: State): readonly Measure[] {
   const { backends, tables } = state;
@@ -161,7 +152,7 @@ function measuresFor(state: State): readonly Measure[] {
   const unlessShort = (cause: Cause): Cause => (hosts < wanted ? 'too-few-backends' : cause);
   const shortage = unlessShort(causeOfCrowding(state));
   const full = backends.filter((each) => lacksRoom(state, each));
-  return [
+  const measures: readonly Measure[] = [
     onEach('mend backends', 'load-not-published', stalling, ({ name }) => [
       { do: 'stallPublish', backend: name, on: false },
     ]),
@@ -171,6 +162,7 @@ function measuresFor(state: State): readonly Measure[] {
     onEach('cancel decommission', shortage, leaving, ({ name }) => [{ do: 'cancelDecommission', backend: name }]),
     { act: 'add backends', cause: shortage, backends: [], count: added.length, commands: added },
   ];
+  return measures.filter(({ commands }) => commands.length > 0);
 }
 
 /** Where a backend is free, one more replica helps for another reason: it completes the quorum of a load. */
@@ -196,12 +188,8 @@ function startBackends({ backends }: State): Measure {
 }
 
 function lacksRoom(state: State, backend: Backend): boolean {
-  const tablet = tabletIn(state);
-  const bytes = bytesToPlace(tablet, homeOf(state, tablet)?.partition ?? { visibleVersion: VISIBLE });
-  return (
-    isAvailable(backend) &&
-    !backend.disks.some((disk) => disk.online && referenceRules.fits(roomOf(state, disk), bytes))
-  );
+  const bytes = bytesToPlace(tabletIn(state), { visibleVersion: VISIBLE });
+  return isAvailable(backend) && pathsFor(opened(state), backend, bytes).length === 0;
 }
 
 function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
@@ -209,10 +197,14 @@ function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
     online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
   );
 }
-/** Those of `all` that are needed to help, given that all together do. Later ones are given up first. */
-export function fewest<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): readonly T[] {
-  return all.reduceRight((kept, one) => {
+
+/** Each that helps alone. If none does, the fewest that help together; later ones are given up first. */
+export function helping<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): readonly (readonly T[])[] {
+  const alone = all.map((one) => [one]).filter(helps);
+  if (alone.length > 0 || !helps(all)) return alone;
+  const fewest = all.reduceRight((kept, one) => {
     const others = kept.filter((other) => other !== one);
     return helps(others) ? others : kept;
   }, all);
+  return [fewest];
 }

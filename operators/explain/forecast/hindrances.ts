@@ -1,8 +1,9 @@
 import { profiles } from '../../../model/profile.ts';
+import { spreadOf } from '../../../model/util/lists.ts';
 import { advice, type Cause, type Step } from '../problem.ts';
 import { endingOfChanges, settingStep } from '../remedies.ts';
 import { distinct, gigabytesText, percentText } from '../words.ts';
-import { fewest } from './forecast.ts';
+import { helping } from './forecast.ts';
 import { type Layout, picksMoves, type Store } from './moves.ts';
 
 /** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
@@ -22,16 +23,6 @@ export const switchedOff: Hindrance = {
   remove: withConfig({ disableBalance: false }),
 };
 
-function noMoves({ name }: Layout['config']): Hindrance {
-  const { maxBalancingTablets } = profiles[name];
-  return {
-    cause: 'balance-off',
-    why: 'But tablet_sched_max_balancing_tablets allows no move.',
-    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', maxBalancingTablets),
-    remove: withConfig({ maxBalancingTablets }),
-  };
-}
-
 function withConfig(changed: Partial<Layout['config']>): Hindrance['remove'] {
   return (layout) => ({ ...layout, config: { ...layout.config, ...changed } });
 }
@@ -40,43 +31,35 @@ function withStores(change: (store: Store) => Partial<Store>): Hindrance['remove
   return (layout) => ({ ...layout, stores: layout.stores.map((store) => ({ ...store, ...change(store) })) });
 }
 
-interface Hindered {
-  /** The fewest without which it picks a move; none if it picks none even without all. */
-  readonly blocking: readonly Hindrance[];
-  /** Those, and what else it takes until all is even; undefined when nothing gets it so far. */
-  readonly all: readonly Hindrance[] | undefined;
-}
-
-/** @param getsEven whether the balancer ends the problem in a layout. */
-export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean): Hindered {
-  const without = (removed: readonly Hindrance[]): Layout =>
-    removed.reduce((changed, { remove }) => remove(changed), layout);
-  const known = candidates(layout, emptiest);
-  const blocking = enoughOf(known, (removed) => picksMoves(without(removed))) ?? [];
-  if (blocking.length === 0) return { blocking, all: undefined };
+/**
+ * The fewest hindrances without which the balancer picks a move, and the steps that it takes until all is even.
+ * @param getsEven whether the balancer ends the problem in a layout.
+ */
+export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean) {
+  const without = (removed: readonly Hindrance[]) => removed.reduce((changed, { remove }) => remove(changed), layout);
+  const known = [...switchesIn(layout), ...candidates(layout, emptiest)];
+  const [blocking] = helping(known, (removed) => picksMoves(without(removed)));
+  // The real tablets may differ from those that stand in for them, so a switch counts even if they would not move.
+  if (blocking === undefined) return { blocking: switchesIn(layout) };
   const files = otherFiles(layout.stores);
   // Moves elsewhere change where the replicas end up, so that the balancer is not counted on to make up for other files.
-  const sure = filesDiffer(layout.stores) ? [...blocking, files] : blocking;
+  const sure = spreadOf(layout.stores.map(shareOfFiles)) > 3 * FEW_FILES ? [...blocking, files] : blocking;
   const ends = (more: readonly Hindrance[]) => getsEven(without([...sure, ...more]));
   const others = [...known.filter((each) => each.step.act !== 'other'), files].filter((each) => !sure.includes(each));
-  const more = ends([]) ? [] : enoughOf(others, ends);
-  return { blocking, all: more === undefined ? undefined : [...sure, ...more] };
+  const [more] = ends([]) ? [[]] : helping(others, ends);
+  return { blocking, steps: more && [...sure, ...more].map(({ step }) => step) };
 }
 
 /** The settings with which the balancer moves nothing at all. */
-export function switchesIn(layout: Layout): readonly Hindrance[] {
-  const { disableBalance, maxBalancingTablets } = layout.config;
-  return [...(disableBalance ? [switchedOff] : []), ...(maxBalancingTablets > 0 ? [] : [noMoves(layout.config)])];
-}
-
-/** The first that helps alone, or else the fewest that help together. */
-function enoughOf(
-  all: readonly Hindrance[],
-  helps: (removed: readonly Hindrance[]) => boolean,
-): readonly Hindrance[] | undefined {
-  const alone = all.find((one) => helps([one]));
-  if (alone !== undefined) return [alone];
-  return helps(all) ? fewest(all, helps) : undefined;
+function switchesIn({ config }: Layout): readonly Hindrance[] {
+  const { maxBalancingTablets } = profiles[config.name];
+  const noMoves: Hindrance = {
+    cause: 'balance-off',
+    why: 'But tablet_sched_max_balancing_tablets allows no move.',
+    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', maxBalancingTablets),
+    remove: withConfig({ maxBalancingTablets }),
+  };
+  return [...(config.disableBalance ? [switchedOff] : []), ...(config.maxBalancingTablets > 0 ? [] : [noMoves])];
 }
 
 /** Every file system has a few. */
@@ -84,11 +67,6 @@ const FEW_FILES = 0.02;
 
 function shareOfFiles({ totalBytes, freeBytes, dataBytes }: Store): number {
   return (totalBytes - freeBytes - dataBytes) / totalBytes;
-}
-
-function filesDiffer(stores: readonly Store[]): boolean {
-  const shares = stores.map(shareOfFiles);
-  return Math.max(...shares) - Math.min(...shares) > 3 * FEW_FILES;
 }
 
 /** Trash and logs make a disk fuller, and no balancer moves them. */
@@ -120,8 +98,6 @@ function candidates({ config, altered }: Layout, emptiest: number): readonly Hin
       ? 'one load score lies above their average and one below it, each by'
       : 'the use of disks differs by';
   return [
-    switchedOff,
-    noMoves(config),
     {
       cause: 'schema-change',
       why: 'But it leaves out tables that are being altered, and there is no other.',

@@ -12,14 +12,15 @@ import {
   type Row,
   type Sheet,
   type Space,
+  stays,
 } from '../evidence/index.ts';
-import { backendOf, clusterOf, diskOf, emptySpace, opened, type StandIn } from './cases.ts';
+import { clusterOf, diskOf, emptySpace, opened } from './cases.ts';
 
 /** A disk, or all disks of a backend that have one medium. */
 export interface Store extends Space {
   readonly row: Row;
   readonly backendId: number;
-  readonly path: string | undefined;
+  readonly path?: string;
   readonly medium: Medium | undefined;
   readonly replicas: number;
 }
@@ -37,7 +38,8 @@ export interface Layout {
 
 /** The stores of the backends that are alive and stay, each from the most telling view: disks, load statistics, or the list of backends. */
 export function storesIn({ backends, sheets, disks }: Evidence): readonly Store[] {
-  const lists = [...new Map(sheets.filter(isLoadList).map((sheet) => [sheet.path, sheet])).values()];
+  const ofLoad = sheets.filter((sheet) => has(sheet, 'BeId', 'UsedCapacity', 'Capacity', 'ReplicaNum'));
+  const lists = [...new Map(ofLoad.map((sheet) => [sheet.path, sheet])).values()];
   const loads = grouped(
     lists.flatMap(({ rows }) => rows.flatMap(loadStore)),
     ({ backendId }) => backendId,
@@ -53,22 +55,15 @@ export function storesIn({ backends, sheets, disks }: Evidence): readonly Store[
   const media = lists.flatMap((sheet) => (sheet.isWhole ? (mediumOf(sheet) ?? []) : []));
   const medium = media.length === 1 ? mediums.find((each) => each !== media[0]) : undefined;
   return backends.flatMap((backend): readonly Store[] => {
-    const { id, alive, decommissioned, row, space, replicas, disks: own } = backend;
+    const { id, row, space, replicas, disks: own } = backend;
     const hasNoDisk =
       own.length > 0
         ? !shown.has(id)
         : !loads.has(id) && lists.some(({ rows }) => rows.some((each) => each.id('BeId') === id));
-    if (!alive || decommissioned || hasNoDisk || isDiskless(backend)) return [];
-    const whole =
-      replicas === undefined
-        ? []
-        : [{ ...(space ?? emptySpace), row, backendId: id, path: undefined, medium, replicas }];
-    return ofDisks(id) ?? loads.get(id) ?? whole;
+    if (!stays(backend) || hasNoDisk || isDiskless(backend)) return [];
+    const whole = { ...(space ?? emptySpace), row, backendId: id, medium };
+    return ofDisks(id) ?? loads.get(id) ?? (replicas === undefined ? [] : [{ ...whole, replicas }]);
   });
-}
-
-function isLoadList(sheet: Sheet): boolean {
-  return has(sheet, 'BeId', 'UsedCapacity', 'Capacity', 'ReplicaNum');
 }
 
 function mediumOf({ path }: Sheet): Medium | undefined {
@@ -81,7 +76,7 @@ function loadStore(row: Row): readonly Store[] {
   if (backendId === undefined || dataBytes === undefined || totalBytes <= 0 || row.flag('Available') === false)
     return [];
   const space = { totalBytes, dataBytes, freeBytes: totalBytes - dataBytes };
-  return [{ ...space, row, backendId, path: undefined, medium: mediumOf(row.sheet), replicas }];
+  return [{ ...space, row, backendId, medium: mediumOf(row.sheet), replicas }];
 }
 
 /** The fullest store has at most so many stand-ins, and the others fewer in proportion. */
@@ -98,9 +93,8 @@ interface Piece {
 /** Whether the model's balancer picks a move in this layout. */
 export function picksMoves(layout: Layout): boolean {
   const stores = sampleOf(layout.stores);
-  const config = { ...layout.config, maxBalancingTablets: Math.min(1, layout.config.maxBalancingTablets) };
   const pieces = piecesOf(stores, layout.partitions);
-  return moved({ ...layout, config, stores }, pieces) !== pieces;
+  return moved({ ...layout, stores }, pieces) !== pieces;
 }
 
 /** The balancer has done what it can after so many rounds, each with all the moves that it picks. */
@@ -125,27 +119,23 @@ export function balanced(layout: Layout): readonly Store[] {
   }
   return stores.map((store, nth) => {
     const own = pieces.filter(({ at }) => at === nth);
-    const sum = (part: 'bytes' | 'replicas') => own.reduce((all, piece) => all + piece[part], 0);
-    const freeBytes = store.freeBytes + store.dataBytes - sum('bytes');
-    return { ...store, dataBytes: sum('bytes'), freeBytes, replicas: Math.round(sum('replicas')) };
+    return { ...withData(store, sumOf(own, 'bytes')), replicas: Math.round(sumOf(own, 'replicas')) };
   });
 }
 
 /** The pieces after one round of moves; the same list when the balancer picks none. */
 function moved({ config, stores, altered }: Layout, pieces: readonly Piece[]): readonly Piece[] {
   const backends = [...grouped(stores, ({ backendId }) => backendId)].map(([id, own]) => ({
-    ...backendOf({ id, alive: true, decommissioned: false }, 'HDD'),
+    id,
     // What replicas take comes with their stand-ins.
-    disks: own.map((store) => {
-      const space = { ...store, freeBytes: store.freeBytes + store.dataBytes };
-      return diskOf(id, stores.indexOf(store), space, store.medium ?? 'HDD');
-    }),
+    disks: own.map((store) => diskOf(id, stores.indexOf(store), withData(store, 0), store.medium ?? 'HDD')),
   }));
+  const replicas = stores.map(({ backendId }, at) => ({ backendId, pathHash: `${backendId}:${at}`, version: 2 }));
   const places = new Map<Piece | undefined, number>();
   for (const [medium, own] of grouped(pieces, ({ at }) => stores[at]?.medium ?? 'HDD')) {
     const groups = [...grouped(own, ({ partition }) => partition).values()];
     const partitions = groups.map((members) => ({
-      tablets: members.map((piece) => standInOf(piece, stores, medium)),
+      tablets: members.map(({ at, bytes }) => ({ replicas: replicas.slice(at, at + 1), medium, rowBytes: bytes })),
       replicationNum: 1,
       visibleVersion: 2,
       committedVersion: 2,
@@ -164,8 +154,9 @@ const MOST_STORES = 48;
 /** Of a large cluster, stores at even distances from the emptiest to the fullest. */
 function sampleOf(stores: readonly Store[]): readonly Store[] {
   if (stores.length <= MOST_STORES) return stores;
-  const shareOf = ({ dataBytes, totalBytes }: Store) => dataBytes / totalBytes;
-  const sorted = stores.toSorted((one, other) => shareOf(one) - shareOf(other) || one.replicas - other.replicas);
+  const sorted = stores.toSorted(
+    (one, other) => dataShareOf([one]) - dataShareOf([other]) || one.replicas - other.replicas,
+  );
   const distance = (sorted.length - 1) / (MOST_STORES - 1);
   return Array.from({ length: MOST_STORES }, (_, nth) => sorted[Math.round(nth * distance)] ?? []).flat();
 }
@@ -183,7 +174,14 @@ function piecesOf(stores: readonly Store[], partitions: number): readonly Piece[
   return pieces.map((piece, nth) => ({ ...piece, partition: nth % Math.max(1, Math.ceil(partitions / scale)) }));
 }
 
-function standInOf({ at, bytes }: Piece, stores: readonly Store[], medium: Medium): StandIn {
-  const backendId = stores[at]?.backendId ?? 0;
-  return { replicas: [{ backendId, pathHash: `${backendId}:${at}`, version: 2 }], medium, rowBytes: bytes };
+export function withData(store: Store, dataBytes: number): Store {
+  return { ...store, dataBytes, freeBytes: store.freeBytes + store.dataBytes - dataBytes };
+}
+
+export function dataShareOf(stores: readonly Store[]): number {
+  return sumOf(stores, 'dataBytes') / sumOf(stores, 'totalBytes');
+}
+
+export function sumOf<Part extends string>(all: readonly Record<Part, number>[], part: Part): number {
+  return all.reduce((sum, each) => sum + each[part], 0);
 }

@@ -1,4 +1,5 @@
-import { type Evidence, has, mayBeSame, type SeenTablet, type Sheet, type Snapshots } from '../evidence/index.ts';
+import { has, mayBeSame, type SeenTablet, type Sheet } from '../evidence/index.ts';
+import type { Known } from '../forecast/examine.ts';
 import type { Cause, Problem, Question, Quote } from '../problem.ts';
 import { flawOf } from '../problems/tabletWords.ts';
 import * as ask from '../questions.ts';
@@ -18,23 +19,24 @@ const overturned: readonly (readonly [keyof ReturnType<typeof listsOf>, readonly
 ];
 
 /** A problem whose answers may be outdated or cut keeps its words under that condition, loses its cause, and asks for them again. */
-export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem): Problem {
+export function grounded(evidence: Known, problem: Problem): Problem {
   const behind = (sheet: Sheet) => ask.behind(evidence, sheet, problem.tablets);
   const { cause, harm, quotes } = problem;
-  const lists = listsOf(evidence, snapshots, problem);
+  const tablets = problem.tablets?.flatMap((id) => evidence.tablets.get(id) ?? []) ?? [];
+  const lists = listsOf(evidence, tablets, sheetsOf(quotes));
   const used = [...lists.backends, ...(cause === 'no-room' ? lists.disks : []), ...lists.replicas, ...sheetsOf(quotes)];
   const old = used.find((sheet) => evidence.outdated.has(sheet));
   if (old !== undefined && harm !== 'unrestorable') {
     const why = 'The text shows that the cluster has changed since one of these answers.';
     return conditional(problem, 'If the older answers still hold', why, behind(old).map(ask.anew));
   }
-  const unsure = tabletsOf(evidence, problem).find((tablet) => mayBeReadable(evidence, cause, tablet));
+  const unsure = tablets.find((tablet) => mayBeReadable(evidence, cause, tablet));
   if (unsure !== undefined) {
     const why = 'The text does not show the visible version.';
     const questions = ask.partition(evidence, unsure.id);
     return conditional(problem, 'If the newest version is the visible one', why, questions);
   }
-  if (cause === 'snapshots-off' && snapshots?.isOn === false) return problem;
+  if (cause === 'snapshots-off' && evidence.snapshots?.isOn === false) return problem;
   const cut = overturned
     .flatMap(([list, causes]) => (causes.includes(cause) ? lists[list] : []))
     .find(({ isComplete, sql = '' }) => !isComplete && !(cause === 'snapshot-jobs-fail' && newestJobs.test(sql)));
@@ -47,7 +49,7 @@ export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, p
 const newestJobs = /_jobs\s+ORDER\s+BY\s+(?:created_time|job_id)\s+DESC\s+LIMIT\s+\d+$/i;
 
 /** A replica that is only behind another one can be read while the newer version is not visible. */
-function mayBeReadable(evidence: Evidence, cause: Cause, { visibleVersion, home, replicas }: SeenTablet): boolean {
+function mayBeReadable(evidence: Known, cause: Cause, { visibleVersion, home, replicas }: SeenTablet): boolean {
   if ((cause !== 'no-complete-replica' && cause !== 'source-on-dead-backend') || visibleVersion !== undefined)
     return false;
   const harmless = ['leaving', undefined, ...(cause === 'no-complete-replica' ? ['dead'] : [])];
@@ -69,17 +71,16 @@ function conditional(problem: Problem, condition: string, why: string, questions
   };
 }
 
-function tabletsOf({ tablets }: Evidence, problem: Problem): readonly SeenTablet[] {
-  return problem.tablets?.flatMap((id) => tablets.get(id) ?? []) ?? [];
-}
-
-function listsOf(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem) {
-  const loads = sheetsOf(problem.quotes).filter((sheet) => has(sheet, 'BeId'));
+function listsOf(
+  { backends, disks, lists, snapshots }: Known,
+  tablets: readonly SeenTablet[],
+  quoted: readonly Sheet[],
+) {
   return {
-    backends: [...sheetsOf(evidence.backends.slice(0, 1)), ...loads],
-    disks: sheetsOf(evidence.disks),
-    replicas: tabletsOf(evidence, problem).map(({ sheet }) => sheet),
-    tasks: [evidence.lists.get('running') ?? []].flat(),
+    backends: [...sheetsOf(backends.slice(0, 1)), ...quoted.filter((sheet) => has(sheet, 'BeId'))],
+    disks: sheetsOf(disks),
+    replicas: tablets.map(({ sheet }) => sheet),
+    tasks: [lists.get('running') ?? []].flat(),
     snapshots: [snapshots?.jobs, snapshots?.listed].flatMap((rows) => rows?.[0]?.sheet ?? []),
   };
 }

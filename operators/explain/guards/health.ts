@@ -4,14 +4,12 @@ import { linesIn } from '../../pasted/lines.ts';
 import {
   chatter,
   computeNodesIn,
-  type Evidence,
   has,
   intervalName,
   isIdleError,
   lastWith,
   type Snapshots,
   sharesData,
-  type Told,
 } from '../evidence/index.ts';
 import type { Known } from '../forecast/examine.ts';
 import { type Doubt, doubt, type Problem, type Quote } from '../problem.ts';
@@ -22,15 +20,16 @@ import { type Sign, signsIn } from './normalRows.ts';
 /* What makes the verdict unknown although no problem was found: a missing answer, or a sign of trouble. */
 
 /** What the text would have to show too: the nodes and all tablets or the snapshots, as they are now. */
-export function unseenIn(evidence: Known, snapshots: Snapshots | undefined, told: Told): readonly Doubt[] {
-  const ofCluster = snapshots ? unseenSnapshots(evidence, snapshots) : unseenStatistic(evidence, told);
-  const unseen = told.tabletId === undefined ? ofCluster : unseenTablet(evidence, told.tabletId);
-  return [unseen ?? unseenNodes(evidence, snapshots) ?? outdatedAnswer(evidence, told) ?? []].flat();
+export function unseenIn(evidence: Known): readonly Doubt[] {
+  const { snapshots, tabletId } = evidence;
+  const ofCluster = snapshots ? unseenSnapshots(snapshots) : unseenStatistic(evidence);
+  const unseen = tabletId === undefined ? ofCluster : unseenTablet(evidence, tabletId);
+  return [unseen ?? unseenNodes(evidence) ?? outdatedAnswer(evidence) ?? []].flat();
 }
 
 /** The rows with a sign of trouble, and the lines in which a person may tell of it. Lines are not repeated, because they may hold a password. */
-export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
-  const { tabletId } = told;
+export function unjudgedIn(known: Known): readonly Doubt[] {
+  const { tabletId } = known;
   const isOfOthers = ({ row }: Quote) =>
     tabletId !== undefined &&
     (has(row.sheet, 'UnhealthyTabletNum|UnhealthyTablets') || (row.id('TabletId') ?? tabletId) !== tabletId);
@@ -38,13 +37,14 @@ export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
   const errors = new Set(known.messages.map(({ line }) => line));
   const sheets = known.sheets.filter((sheet) => !has(sheet, 'MinReadableVersion') || !errors.has(sheet.line));
   const quotes = sheets.flatMap((sheet) => signsIn(sheet, known)).filter((quote) => !isOfOthers(quote));
-  const lines = unvouchedLines(told).filter((line) => !errors.has(line));
+  const lines = unvouchedLines(known).filter((line) => !errors.has(line));
   const text = `The kit did not judge the text at ${plural(lines.length, 'line')} ${listed(lines)}. If it does not matter, take it out.`;
   return [...aboutRows(known, quotes), ...(lines.length === 0 ? [] : [doubt(text)])];
 }
 
 /** The rows about frontends, compute nodes, colocate groups, consistency and tables that are not normal. No problem tells of these. */
 export function unjudgedBeside(known: Known, problems: readonly Problem[]): readonly Doubt[] {
+  if (known.tabletId !== undefined) return [];
   const latest = ['Role', 'ComputeNodeId', 'IsStable', 'InconsistentTabletNum'].flatMap(
     (name) => lastWith(known.sheets, name) ?? [],
   );
@@ -70,18 +70,20 @@ function unseenTablet(evidence: Known, id: number): Doubt | undefined {
   return doubt(`The replicas of tablet ${id} were not shown.`, ...ask.replicas(evidence, [id]));
 }
 
-function unseenStatistic(evidence: Evidence, { loose = [] }: Told): Doubt | undefined {
-  const hint = loose.some(({ text }) => /\|.*\|/.test(text)) ? ' Rows are read only below their column names.' : '';
+function unseenStatistic(evidence: Known): Doubt | undefined {
+  const hint = evidence.loose?.some(({ text }) => /\|.*\|/.test(text))
+    ? ' Rows are read only below their column names.'
+    : '';
   const text = `The text does not show whether all tablets are healthy.${hint}`;
   return evidence.statistic.tablets === undefined ? doubt(text, ...ask.unseenOverviews(evidence)) : undefined;
 }
 
-function unseenSnapshots({ config }: Evidence, seen: Snapshots): Doubt | undefined {
+function unseenSnapshots(seen: Snapshots): Doubt | undefined {
   if (seen.jobs?.[0]?.sheet.isComplete !== true)
     return doubt('The text does not show all snapshot jobs, so later ones may have failed.', ask.inFull(ask.jobs));
   if (!seen.hasClock) return doubt('The text does not tell how old the newest snapshot is.', ask.anew(ask.clock));
   // Between two jobs there may have been a long outage, and not an interval.
-  const intervalMs = seen.isIntervalShown ? seen.intervalMs : config.snapshotIntervalMs;
+  const intervalMs = seen.isIntervalShown ? seen.intervalMs : seen.config.snapshotIntervalMs;
   const ageMs = seen.nowMs - (seen.newest?.moment('CREATED_TIME') ?? -Infinity);
   const text = `The text shows no snapshot of the last two intervals of ${durationText(intervalMs)}.`;
   const questions = seen.isIntervalShown ? [] : [ask.settings(intervalName, 'the interval')];
@@ -89,8 +91,7 @@ function unseenSnapshots({ config }: Evidence, seen: Snapshots): Doubt | undefin
 }
 
 /** Compute nodes stand in for backends only with shared data. */
-function unseenNodes(evidence: Evidence, snapshots: Snapshots | undefined): Doubt | undefined {
-  const { sheets, backends, hasAllBackends } = evidence;
+function unseenNodes({ sheets, backends, hasAllBackends, snapshots }: Known): Doubt | undefined {
   const nodes = computeNodesIn(sheets);
   const isShared = snapshots !== undefined || sharesData(nodes.map((row) => ({ row })));
   if (hasAllBackends || (isShared && backends.length === 0 && nodes[0]?.sheet.isWhole === true)) return undefined;
@@ -98,12 +99,13 @@ function unseenNodes(evidence: Evidence, snapshots: Snapshots | undefined): Doub
   return doubt('The text does not show that all nodes are alive.', ...(isShared ? lists.reverse() : lists));
 }
 
-function outdatedAnswer(evidence: Evidence, { tabletId = -1 }: Told): Doubt | undefined {
-  const { backends, statistic, tablets, outdated } = evidence;
-  const sheets = [backends[0]?.row, statistic.rows[0], tablets.get(tabletId)].flatMap((each) => each?.sheet ?? []);
-  const old = sheets.find((sheet) => outdated.has(sheet));
+function outdatedAnswer(known: Known): Doubt | undefined {
+  const { backends, statistic, tablets, outdated, tabletId = -1 } = known;
+  const old = [backends[0]?.row, statistic.rows[0], tablets.get(tabletId)].find(
+    (each) => each && outdated.has(each.sheet),
+  )?.sheet;
   const text = `The text shows that the cluster has changed since the answer at line ${old?.line}.`;
-  return old && doubt(text, ...ask.behind(evidence, old, [tabletId]).map(ask.anew));
+  return old && doubt(text, ...ask.behind(known, old, [tabletId]).map(ask.anew));
 }
 
 /** The prompt of a shell with the call of a client, or the prompt of a client. */
@@ -133,7 +135,7 @@ function wordsIn(text: string): readonly string[] {
  * The numbers of the lines that nothing vouches for. The reader of pastes passes over remarks behind a row, a count or a statement. So a
  * line that it has read counts only if each of its words has arrived in an answer.
  */
-function unvouchedLines({ answers, loose = [], texts = [], isCopied = false }: Told): readonly number[] {
+function unvouchedLines({ answers, loose = [], texts = [], isCopied }: Known): readonly number[] {
   const parts = (texts.length === 0 ? [] : answers).flatMap(({ sql, columns = [], rows = [], error }) => [
     sql,
     ...columns,

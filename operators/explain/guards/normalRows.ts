@@ -13,11 +13,13 @@ import {
   type Placed,
   placed,
   type Row,
+  replicationNumOf,
   rowsWith,
   type Sheet,
   sharesData,
   tabletOfPath,
   UNNAMED,
+  upMsOf,
   versionOf,
   ZONES_MS,
 } from '../evidence/index.ts';
@@ -34,6 +36,7 @@ import { normalIn } from './normalCells.ts';
 type Test = readonly [passes: Passes, sign: string, shown: string];
 type Passes = (row: Row, known: Known) => boolean;
 
+const whole: Test = [({ sheet }) => sheet.isWhole, 'the list is filtered or cut', ''];
 const room: Test = [hasRoom, 'less than a tenth of the space is free', 'AvailCapacity|TotalCapacity'];
 
 const ofNodes: readonly Test[] = [
@@ -42,6 +45,7 @@ const ofNodes: readonly Test[] = [
   [ifCopied(isSteady), 'a node has just started, or its disks have changed', 'LastStartTime|StartTime|TotalCapacity'],
   [hasReported, 'a tablet report is late, or is shown in another time zone', 'LastHeartbeat|Status'],
   [ifCopied(holdsData), 'a backend has no data, or data without tablets', 'TabletNum|DataUsedCapacity'],
+  whole,
 ];
 
 const ofReplicas: readonly Test[] = [
@@ -53,6 +57,7 @@ const ofReplicas: readonly Test[] = [
 const ofSnapshots: readonly Test[] = [
   [ifCopied(isOfNewestJob), 'a snapshot is not that of the newest job', 'SNAPSHOT_NAME'],
   [isOnListedVolume, 'the volume of a snapshot is not listed', 'STORAGE_VOLUME'],
+  whole,
 ];
 
 const ofStates = 'State|STATE|Status|TransactionStatus|ErrMsg|ERROR_MESSAGE|DETAIL_INFO';
@@ -62,7 +67,7 @@ const altered = `a table is being altered or restored, so ${meanings.altering.ad
 const views: Readonly<Record<string, readonly Test[]>> = {
   'Alive,BackendId|ComputeNodeId|Role': ofNodes,
   'RootPath,State,AvailCapacity,TotalCapacity': [room],
-  UnhealthyTabletNum: [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum']],
+  UnhealthyTabletNum: [[ifCopied(addsUp), 'the counts do not add up', 'TabletNum|ReplicaNum|CloningTabletNum'], whole],
   'UnhealthyTablets|DetailCmd|IsStable|Storage Volume|Enabled|Balanced|current_version()': [],
   'Graph|CapCoeff': [[ifCopied(isOfListedBackend), 'a backend is not in the list of backends', 'ReplicaNum']],
   'TabletId,State,Type|ErrMsg|DestBe|OrigPrio': [[isHarmlessTask, 'a task has not succeeded', ofStates]],
@@ -74,7 +79,7 @@ const views: Readonly<Record<string, readonly Test[]>> = {
   'Key,Value': [[ifCopied(isHarmlessSetting), 'a setting holds work back or endangers data', 'Key']],
   'AvailSlots,TotalSlots': [[ifCopied(hasAllSlots), 'clone slots are taken', 'AvailSlots']],
   'Item,Number': [[countsNoWork, 'the scheduler has tasks or hints', 'Number']],
-  'SNAPSHOT_NAME|CREATED_TIME,STATE': [[isHarmlessJob, 'a job has not succeeded', ofStates]],
+  'SNAPSHOT_NAME|CREATED_TIME,STATE': [[isHarmlessJob, 'a job has not succeeded', ofStates], whole],
   'SNAPSHOT_NAME,SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME': ofSnapshots,
   'now()|current_timestamp()': [[fitsHeartbeats, 'no time zone explains the age of the heartbeats', 'now()']],
 };
@@ -93,14 +98,6 @@ function ifCopied(test: Passes): Passes {
   return (row, known) => !known.isCopied || test(row, known);
 }
 
-/** The lists on which the verdict rests must be shown as they are: without a filter, a limit or an expression. */
-function mayHideRows(sheet: Sheet): boolean {
-  const plain = /^(?:SHOW (?:\w+|COMPUTE NODES|PROC ?\S+)|SELECT [\w`*, ]+ FROM \S+(?: ORDER BY \w+(?: \w+SC)?)?)$/i;
-  const { names, places, isWhole, sql } = sheet;
-  const isPlain = isWhole && names.length === places.size && (!sql || plain.test(sql.replace(/\s+/g, ' ')));
-  return !isPlain && has(sheet, 'Alive|UnhealthyTabletNum|SNAPSHOT_NAME|CREATED_TIME');
-}
-
 const secret = /^value$|secret|passw|pwd|token|credential|.key$|params|properties/i;
 
 /** A row that may show trouble, and what about it does. */
@@ -115,10 +112,8 @@ export function signsIn(sheet: Sheet, known: Known): readonly Sign[] {
     const normal = judged?.test(name) ? undefined : normalIn(name);
     return normal ? [[shows(name, normal), `${name} has an unusual value`, name]] : [];
   });
-  const isWhole = !mayHideRows(sheet);
-  const tests: readonly Test[] = [...ofCells, ...ofRows, [() => isWhole, 'the list is filtered or cut', '']];
   return sheet.rows.flatMap((row) => {
-    const failed = tests.filter(([passes]) => !passes(row, known));
+    const failed = [...ofCells, ...ofRows].filter(([passes]) => !passes(row, known));
     if (failed[0] === undefined) return [];
     const odd = failed.flatMap(([, , shown]) => shown.split('|'));
     const shown = sheet.names.filter((name, nth) => nth === 0 || odd.includes(name) || judged?.test(name));
@@ -160,7 +155,7 @@ function keepsUp(row: Row): boolean {
 
 /** Whether a node has started within the last five minutes. */
 export function isNew(row: Row): boolean {
-  return Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime')) < REPORTED_MS;
+  return upMsOf(row) < REPORTED_MS;
 }
 
 /** A node that has just started beside older ones may have crashed. So may one that differs between two lists. */
@@ -237,9 +232,10 @@ const partitionsIn = memoized(({ sheets }: Known) => {
 /** Loads between two statements look the same as replicas that have all missed them, and an old count of rows as rows that are lost. */
 function fitsPartitions(row: Row, known: Known): boolean {
   const byVersion = partitionsIn(known)(known.tablets.get(tabletIdOf(row))?.home ?? {});
-  const mayHold = ({ row: partition }: Placed): boolean =>
-    (partition.id('RowCount', 'ROW_COUNT') ?? Infinity) >= (row.id('RowCount') ?? 0) &&
-    (partition.id('ReplicationNum', 'REPLICATION_NUM') ?? twinsOf(row).length) === twinsOf(row).length;
+  const { length } = twinsOf(row);
+  const mayHold = (partition: Placed): boolean =>
+    (partition.row.id('RowCount', 'ROW_COUNT') ?? Infinity) >= (row.id('RowCount') ?? 0) &&
+    (replicationNumOf(partition) ?? length) === length;
   return byVersion.size === 0 || (byVersion.get(row.id('Version') ?? Number.NaN) ?? []).some(mayHold);
 }
 

@@ -1,4 +1,3 @@
-import { referenceRules } from '../../../model/replication/rules.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import {
@@ -8,7 +7,6 @@ import {
   heardAtMs,
   heldBy,
   isOpen,
-  meanings,
   type Row,
   replicationNumOf,
   type SeenBackend,
@@ -16,10 +14,20 @@ import {
   sharesData,
   ZONES_MS,
 } from '../evidence/index.ts';
-import { asking, endedBy, type Problem, provided, quotesOf, type Reason, type Remedy, stuck } from '../problem.ts';
+import {
+  asking,
+  endedBy,
+  type Problem,
+  passing,
+  provided,
+  quotesOf,
+  type Reason,
+  type Remedy,
+  stuck,
+} from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, keeping, revival, settingStep } from '../remedies.ts';
-import { causedBy } from '../rules.ts';
+import { causedBy, leaves } from '../rules.ts';
 import { backendsText, backendsThat, durationText, idsOf } from '../words.ts';
 import { hasColocation } from './beyond.ts';
 import { objectionIn } from './heartbeats.ts';
@@ -35,8 +43,8 @@ export function backendProblems(evidence: Evidence, told: readonly Problem[]): r
   const empty = others.filter(({ decommissioned, replicas }) => decommissioned && replicas === 0);
   const leaving = others.filter(({ decommissioned, replicas }) => decommissioned && replicas !== 0);
   const shortage = evidence.tablets.size === 0 ? shortageProblem(evidence, [...dead, ...leaving]) : undefined;
-  const byObjection = grouped(dead, ({ row }) => objectionIn(row.text('ErrMsg'))?.what ?? '');
-  const each = [...byObjection].map(([objection, same]) => deadProblem(evidence, same, objection));
+  const byObjection = grouped(dead, ({ row }) => objectionIn(row) ?? '');
+  const each = [...byObjection.values()].map((same) => deadProblem(evidence, same));
   if (leaving.length > 0) each.push(leavingProblem(evidence, leaving, told));
   return [...(shortage ? [shortage] : each), ...(empty.length > 0 ? [emptiedProblem(evidence, empty)] : [])];
 }
@@ -66,16 +74,20 @@ export function shortageRemedies(evidence: Evidence, wanted: number): readonly R
 /** Without any replica: a partition asks for more than there are hosts, or the tablets of a database have more on average. */
 function shortageProblem(evidence: Evidence, failing: readonly SeenBackend[]): Problem | undefined {
   const asking = evidence.catalog.partitions.map((each) => ({ row: each.row, wanted: replicationNumOf(each) ?? 0 }));
-  const having = evidence.statistic.rows.map((row) => ({ row, wanted: replicasEach(row) }));
+  // Rounded down, so that some surplus replicas do not count.
+  const average = (row: Row) => Math.floor((row.id('ReplicaNum') ?? 0) / (row.id('TabletNum') || Infinity));
+  const having = evidence.statistic.rows.map((row) => ({ row, wanted: average(row) }));
   const short = [...asking, ...having].find(({ wanted }) => wanted > hostsLeft(evidence));
   if (short === undefined || failing.length === 0 || !evidence.hasAllBackends) return undefined;
   const shown = shownBy(failing);
   return {
     ...shown,
-    what: shortageText(evidence, {
-      replicas: counted(short.wanted, 'replica'),
-      flaws: `${backendsThat(shown.backends, 'is')} dead`,
-    }),
+    what: shortageText(
+      evidence,
+      'tablets',
+      counted(short.wanted, 'replica'),
+      `${backendsThat(shown.backends, 'is')} dead; `,
+    ),
     quotes: [...shown.quotes, ...quotesOf([short.row], 'PartitionName|ReplicationNum|DbName|TabletNum|ReplicaNum')],
     ...causedBy('too-few-backends'),
     ...endedBy(...shortageRemedies(evidence, short.wanted)),
@@ -85,20 +97,14 @@ function shortageProblem(evidence: Evidence, failing: readonly SeenBackend[]): P
   };
 }
 
-/** Rounded down, so that some surplus replicas do not count. */
-function replicasEach(row: Row): number {
-  const [tablets = 0, replicas = 0] = [row.id('TabletNum'), row.id('ReplicaNum')];
-  return tablets === 0 ? 0 : Math.floor(replicas / tablets);
-}
-
-function deadProblem(evidence: Evidence, dead: readonly SeenBackend[], objection: string): Problem {
+function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem {
   const shown = shownBy(dead);
-  const running = `${dead.length > 1 ? 'each of the ' : ''}${backendsText(shown.backends)} runs, but ${objection}`;
+  const objection = objectionIn(dead[0]?.row);
+  const each = `${dead.length > 1 ? 'each of the ' : ''}${backendsText(shown.backends)}`;
   const downMs = dead[0]?.downMs;
   const since = downMs === undefined || dead.length > 1 ? '' : `, and has been silent for ${durationText(downMs)}`;
   const toleranceMs = evidence.config.backendDownToleranceMs;
   const when = toleranceMs === 0 ? 'They' : `After ${durationText(toleranceMs)} of silence they`;
-  const holdsSome = dead.some(({ replicas }) => replicas !== 0);
   return {
     ...shown,
     cause: 'backend-dead',
@@ -109,12 +115,16 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[], objection
     clauses: ['R08'],
     outlook: { ...stuck, text: 'The frontend does not start a backend, and keeps a dead one on its list.' },
     remedies: [[revival(evidence, shown.backends)]],
-    questions: holdsSome && evidence.tablets.size === 0 ? ask.unhealthy(evidence) : [],
-    ...(objection && { cause: 'heartbeat-refused', what: running, why: meanings.heartbeat.why, outlook: stuck }),
+    questions:
+      dead.some(({ replicas }) => replicas !== 0) && evidence.tablets.size === 0 ? ask.unhealthy(evidence) : [],
+    ...(objection && {
+      cause: 'heartbeat-refused',
+      what: objection.what.replace('a backend', each),
+      why: objection.why,
+      outlook: stuck,
+    }),
   };
 }
-
-const leaves = 'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
 
 function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
   const shown = shownBy(leaving);
@@ -129,9 +139,9 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
   if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy || mayBeOthers)
     return { ...base, ...asking(...questions) };
-  if (!areAllElsewhere(evidence)) {
+  const isAbove = Number(statistic.rows[0]?.sheet.line) < Number(leaving[0]?.row.sheet.line);
+  if (isAbove || !areAllElsewhere(evidence)) {
     const why = `${leaves} The statistic calls no tablet unhealthy, but nothing shows that it is newer than the decommission.`;
-    const isAbove = (statistic.rows[0]?.sheet.line ?? 0) < (leaving[0]?.row.sheet.line ?? 0);
     return { ...base, why, ...asking(...(isAbove ? [ask.anew(ask.statistic)] : []), ...questions, ask.colocation) };
   }
   return { ...base, ...ofLeftovers(evidence, shown.backends) };
@@ -146,14 +156,11 @@ function ofLeftovers(evidence: Evidence, ids: readonly number[]): Reason {
       'check with SHOW TABLET that no table has them, and restart the leader FE, which builds its index of tablets anew';
     return { cause: 'outside-model', why, ...endedBy([{ act: 'restart leader', text }]) };
   }
+  const text = `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped. Any that stay longer have leaked.`;
   return {
     cause: 'recycle-bin',
     why: `${leaves} No tablet of any database is unhealthy, so these belong to dropped tables or partitions in the recycle bin.`,
-    outlook: {
-      ends: 'by itself',
-      inMs,
-      text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped. Any that stay longer have leaked.`,
-    },
+    outlook: passing(text, inMs),
     provisos: [
       ...provided('no surplus replica waits for its removal', ask.unseenTasks(evidence, 'pending')),
       ...provided('none of them belongs to a colocate group', [ask.colocation]),
@@ -172,11 +179,10 @@ function stayedMsIn({ messages, backends }: Evidence, ids: readonly number[]): n
   return first && last ? Math.max(last.atMs, (heardAtMs(backends) ?? 0) - ZONES_MS) - first.atMs : 0;
 }
 
-/** Whether the statistic is the later answer, and the backends that stay have as many replicas as it counts. */
+/** Whether the statistic is current, and the backends that stay have as many replicas as it counts. */
 function areAllElsewhere({ backends, statistic, outdated }: Evidence): boolean {
-  const [list, sheet] = [backends[0]?.row.sheet, statistic.rows[0]?.sheet];
   const held = heldBy(backends.filter(({ decommissioned }) => !decommissioned));
-  return sheet !== undefined && !outdated.has(sheet) && sheet.line > (list?.line ?? 0) && held >= statistic.replicas;
+  return held >= statistic.replicas && !statistic.rows.some(({ sheet }) => outdated.has(sheet));
 }
 
 /** A backend leaves only when every one of its tablets is repaired. So it rests on all that those repairs rest on, and on the unseen ones. */
@@ -187,26 +193,32 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
   const { tablets, unhealthy } = evidence.statistic;
   const hasAll = tablets !== undefined && told.flatMap((each) => each.tablets ?? []).length >= unhealthy;
   const provisos = [
-    ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
+    ...told.flatMap((each) => each.provisos ?? []),
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : ask.unhealthy(evidence)),
-    ...ask.ifSet(evidence, dropping, true),
+    ...ifDropping(evidence),
     // A load that is open shows in no view until a task waits for it.
-    ...(told.some((each) => each.provisos?.some((proviso) => loadsEnd.includes(proviso))) ? [] : loadsEnd),
+    ...loadsEnd,
   ];
-  return { outlook: { ends: 'by itself', text }, provisos };
+  return { outlook: passing(text), provisos };
 }
 
 const dropping = 'drop_backend_after_decommission';
 
+const ifDropping = ({ settings }: Evidence) =>
+  provided(`${dropping} is true`, settings.has(dropping) ? [] : [ask.settings(dropping, 'whether that is so')]);
+
 function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
   const shown = shownBy(empty);
   const what = `${backendsThat(shown.backends, 'is')} decommissioned and empty, but still listed`;
-  const remedies = [[settingStep('let the frontend take it off the list', dropping, true)]];
   const why = `An empty backend is dropped after its decommission only while ${dropping} is true.`;
   const base = { ...shown, harm: 'uneven', what, why, clauses: ['R11'] } as const;
-  if (!referenceRules.leaves(0, evidence.config.dropsDecommissioned))
-    return { ...base, cause: 'backend-kept', outlook: stuck, remedies };
+  if (!evidence.config.dropsDecommissioned)
+    return {
+      ...base,
+      cause: 'backend-kept',
+      ...endedBy([settingStep('let the frontend take it off the list', dropping, true)]),
+    };
   const inMs = evidence.config.statisticsIntervalMs;
-  const outlook = { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` } as const;
-  return { ...base, cause: 'decommission-under-way', outlook, provisos: ask.ifSet(evidence, dropping, true) };
+  const outlook = passing(`It ends by itself, in about ${durationText(inMs)}.`, inMs);
+  return { ...base, cause: 'decommission-under-way', outlook, provisos: ifDropping(evidence) };
 }

@@ -1,4 +1,3 @@
-import { referenceRules } from '../../../model/replication/rules.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import {
@@ -8,28 +7,33 @@ import {
   has,
   heardAtMs,
   isOpen,
+  isStalled,
   lastWith,
   type Row,
   rowsWith,
   type SeenTask,
   sharesData,
+  upMsOf,
 } from '../evidence/index.ts';
 import { emptySpace } from '../forecast/cases.ts';
+import { type Hindrance, hindrancesIn, otherFiles, switchedOff, switchName } from '../forecast/hindrances.ts';
 import {
-  type Hindrance,
-  hindrancesIn,
-  otherFiles,
-  switchedOff,
-  switchesIn,
-  switchName,
-} from '../forecast/hindrances.ts';
-import { balanced, type Layout, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
+  balanced,
+  dataShareOf,
+  type Layout,
+  picksMoves,
+  type Store,
+  storesIn,
+  sumOf,
+  withData,
+} from '../forecast/moves.ts';
 import {
   advice,
   asking,
   backendsTold,
   endedBy,
   type Problem,
+  passing,
   provided,
   type Question,
   quotesOf,
@@ -79,21 +83,17 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
     uneven.cluttered === undefined
       ? { cause: 'nothing-can-move', why, ...endedBy([makeRoom]) }
       : hindered([clutter], [clutter.step, makeRoom]);
-  if (between === 'backends' && holdsAll(evidence, uneven))
+  if (between === 'backends' && replicasOn(uneven) >= (evidence.statistic.tablets || Infinity))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
-  const { blocking, all } = hindrancesIn(layout, backendId, (changed) => getsEven(evidence, between, changed));
+  const { blocking, steps } = hindrancesIn(layout, backendId, (changed) => getsEven(evidence, between, changed));
   const [first, ...others] = blocking;
-  if (first === undefined) {
-    // The real tablets may differ from those that stand in for them, and moves to other backends change the disks too.
-    const off = switchesIn(layout);
-    if (off[0] !== undefined) return hindered([off[0]], [...off.map(({ step }) => step), makeRoom]);
+  if (first === undefined)
     return immovable(
       between === 'disks' && config.balanceBy === 'loadScore'
         ? 'According to the documentation it moves nothing between the disks of one backend.'
         : 'But no replica can be moved so that the difference gets smaller.',
     );
-  }
   // Backends of two media are meant to differ.
   if (first.cause === 'other-medium' && replicasOn(uneven) > 0) return undefined;
   const isByThresholds =
@@ -101,7 +101,7 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
     first.cause !== 'other-medium' &&
     !evidence.settings.has('tablet_sched_balance_load_score_threshold');
   return {
-    ...hindered([first, ...others], all?.map(({ step }) => step) ?? [...blocking.map(({ step }) => step), makeRoom]),
+    ...hindered([first, ...others], steps ?? [...blocking.map(({ step }) => step), makeRoom]),
     provisos: isByThresholds ? provided('the settings of the balancer are the usual ones', [settings]) : [],
   };
 }
@@ -115,20 +115,21 @@ const makeRoom = advice('where a difference stays, enlarge the fuller disks befo
 
 /** The tables, if the statistic counts no other than those that are being altered. */
 function allAltered({ catalog, statistic }: Evidence): readonly Home[] {
-  const latest = new Map(catalog.tables.map((table) => [table.home.tableId ?? table.home.table, table]));
-  const altered = [...latest.values()].filter(({ row }) => (row.word('State') ?? 'NORMAL') !== 'NORMAL');
+  const latest = new Map(catalog.tables.map(({ home }) => [home.tableId ?? home.table, home]));
+  const altered = [...latest.values()].filter(({ tableState = 'NORMAL' }) => tableState !== 'NORMAL');
   const count = statistic.rows.reduce((sum, row) => sum + (row.id('TableNum') ?? Infinity), 0);
   const named = (id: number | undefined) => statistic.rows.find((row) => row.id('DbId') === id)?.word('DbName');
   return statistic.tablets === undefined || altered.length < count
     ? []
-    : altered.map(({ home }) => ({ ...home, database: home.database ?? named(home.databaseId) }));
+    : altered.map((home) => ({ ...home, database: home.database ?? named(home.databaseId) }));
 }
 
 function underWay(evidence: Evidence, open: number): Reason {
+  if (isStalled(evidence)) return { why: 'A task has waited for hours.', ...asking(ask.slots) };
   const text = `${byPace(evidence, Math.max(1, open)).text} Then the next moves are picked.`;
   const why = `It is at work${open === 0 ? ': moves have just finished' : `, with ${counted(open, 'move')} waiting or running`}.`;
   const provisos = provided('the moves succeed', ask.unseenTasks(evidence, 'history'));
-  return { cause: 'balance-under-way', why, outlook: { ends: 'by itself', text }, provisos };
+  return { cause: 'balance-under-way', why, outlook: passing(text), provisos };
 }
 
 /** The model picks moves, and the text shows none. */
@@ -139,11 +140,7 @@ function wouldMove(evidence: Evidence, uneven: Unevenness): Reason {
   const why = `${would}, but no move is listed. It leaves out colocate tables, tables that are being altered, tablets that are unhealthy or too large, and partitions whose few tablets cannot be spread more evenly.`;
   if (!isNew(evidence, uneven.backendId)) return { why, ...asking(ask.colocation) };
   const text = `It ends by itself. The first moves are picked within ${durationText(evidence.config.statisticsIntervalMs)}.`;
-  return {
-    cause: 'balance-under-way',
-    why: 'The backend has only just started.',
-    outlook: { ends: 'by itself', text },
-  };
+  return { cause: 'balance-under-way', why: 'The backend has only just started.', outlook: passing(text) };
 }
 
 /** Moves that wait, run or have just succeeded. Those between disks begin only when there is none between backends to make. */
@@ -164,10 +161,6 @@ function replicasOn({ stores, backendId }: Unevenness): number {
   return stores.reduce((sum, store) => sum + (store.backendId === backendId ? store.replicas : 0), 0);
 }
 
-function holdsAll({ statistic: { tablets = 0 } }: Evidence, uneven: Unevenness): boolean {
-  return tablets > 0 && replicasOn(uneven) >= tablets;
-}
-
 /** One, if nothing tells, or only one table is meant. */
 function partitionsIn({ statistic: { rows } }: Evidence, { stores }: Unevenness): number {
   if (rows.length === 0 || stores.some(({ row }) => has(row.sheet, 'Percent|Graph'))) return 1;
@@ -179,10 +172,7 @@ function unseenSwitch(evidence: Evidence): readonly Question[] {
 }
 
 function openQuestions(evidence: Evidence, { stores, backendId, between }: Unevenness): readonly Question[] {
-  const statistic = evidence.statistic.tablets === undefined && between === 'backends' ? [ask.statistic] : [];
-  const unknown = stores
-    .filter(({ medium, path }) => medium === undefined && path === undefined)
-    .map((store) => store.backendId);
+  const unknown = stores.flatMap((store) => ((store.medium ?? store.path) === undefined ? store.backendId : []));
   const other = unknown.find((id) => id !== backendId);
   const isOtherKnown = stores.some((store) => store.backendId !== backendId && store.medium !== undefined);
   return [
@@ -192,15 +182,13 @@ function openQuestions(evidence: Evidence, { stores, backendId, between }: Uneve
     ...(unknown.includes(backendId) ? [ask.disks(backendId)] : []),
     ...(other === undefined || isOtherKnown ? [] : [ask.disks(other)]),
     ...ask.unseenTasks(evidence, 'history'),
-    ...statistic,
+    ...(evidence.statistic.tablets === undefined && between === 'backends' ? [ask.statistic] : []),
   ];
 }
 
 /** It has started so lately that the balancer may not have seen it. */
-function isNew({ backends, config }: Evidence, id: number): boolean {
-  const startedMs = backends.find((backend) => backend.id === id)?.row.moment('LastStartTime');
-  const nowMs = heardAtMs(backends);
-  return startedMs !== undefined && nowMs !== undefined && nowMs - startedMs <= 2 * config.statisticsIntervalMs;
+function isNew({ backends, config }: Evidence, backendId: number): boolean {
+  return backends.some(({ id, row }) => id === backendId && upMsOf(row) <= 2 * config.statisticsIntervalMs);
 }
 
 /** The cells in which later releases say, as JSON, whether something is balanced. */
@@ -252,15 +240,15 @@ interface Unevenness {
 function unevennessIn(evidence: Evidence): readonly Unevenness[] {
   const stores = storesIn(evidence);
   const acrossBackends = [...betweenBackends(stores), ...ofTable(evidence, stores)];
-  const withinOne = [...grouped(stores, ({ backendId, medium }) => `${backendId} ${medium}`).values()].flatMap(
-    betweenDisks,
+  const withinOne = [...grouped(stores, ({ backendId, medium }) => `${backendId} ${medium}`).values()].flatMap((same) =>
+    byUse('disks', same),
   );
   return [...acrossBackends.slice(0, 1), ...[...withinOne, ...bySums(evidence, stores)].slice(0, 1)];
 }
 
 /** Whether nothing would be said of these stores: those of the cluster, or the disks of one backend. */
 function isEven(between: Unevenness['between'], stores: readonly Store[]): boolean {
-  return (between === 'disks' ? betweenDisks(stores) : betweenBackends(stores)).length === 0;
+  return (between === 'disks' ? byUse(between, stores) : betweenBackends(stores)).length === 0;
 }
 
 /**
@@ -270,23 +258,16 @@ function isEven(between: Unevenness['between'], stores: readonly Store[]): boole
 function getsEven(evidence: Evidence, between: Unevenness['between'], layout: Layout): boolean {
   if (between === 'backends') return isEven(between, balanced(layout));
   const kept = Math.min(1, dataShareOf(storesIn(evidence)) / dataShareOf(layout.stores) || 1);
-  const drained = layout.stores.map((store) => {
-    const dataBytes = kept * store.dataBytes;
-    return { ...store, dataBytes, freeBytes: store.freeBytes + store.dataBytes - dataBytes };
-  });
+  const drained = layout.stores.map((store) => withData(store, kept * store.dataBytes));
   const withoutCounts = { ...layout, partitions: Infinity };
   return [layout, withoutCounts, { ...withoutCounts, stores: drained }].every((each) =>
     isEven(between, balanced(each)),
   );
 }
 
-function dataShareOf(stores: readonly Store[]): number {
-  return sumOf(stores, 'dataBytes') / sumOf(stores, 'totalBytes');
-}
-
 function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
   const media = [...grouped(stores, ({ medium }) => medium ?? 'HDD').values()];
-  return [...byCount(stores, ''), ...media.flatMap((same) => byUse(same, stores))];
+  return [...byCount(stores, ''), ...media.flatMap((same) => byUse('backends', summed(same), stores))];
 }
 
 /** Shares that differ by less are even, whatever is configured: a high threshold is a reason for unevenness, not a denial of it. */
@@ -295,10 +276,6 @@ const SPREAD = 0.1;
 function extremes(members: readonly Store[], amountOf: (store: Store) => number): readonly (Store | undefined)[] {
   const sorted = members.toSorted((one, other) => amountOf(one) - amountOf(other));
   return [sorted[0], sorted.at(-1)];
-}
-
-function sumOf(stores: readonly Store[], part: 'totalBytes' | 'freeBytes' | 'dataBytes' | 'replicas'): number {
-  return stores.reduce((all, store) => all + store[part], 0);
 }
 
 function summed(stores: readonly Store[]): readonly Store[] {
@@ -322,28 +299,10 @@ function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
   if (least === undefined || most === undefined || most.replicas - least.replicas < 2) return [];
   const average = sumOf(backends, 'replicas') / backends.length;
   const isAsFull = least.dataBytes > 0 && shareOf(least) >= shareOf(most);
-  if (referenceRules.classifyLoad(least.replicas, average, 0.5) !== 'LOW' || isAsFull) return [];
+  if (least.replicas >= average / 2 || isAsFull) return [];
   const few = least.replicas === 0 ? `has no replica${of}` : `has only ${least.replicas} replicas${of}`;
   const what = `backend ${least.backendId} ${few}, while backend ${most.backendId} has ${most.replicas}`;
   return [{ between: 'backends', what, rows: [least.row, most.row], stores, backendId: least.backendId }];
-}
-
-function spreadOf(stores: readonly Store[], toldBy: (least: Store, most: Store) => Omit<Unevenness, 'rows'>) {
-  const [least, most] = extremes(stores, shareOf);
-  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
-  const isCluttered = dataShareOf([most]) - dataShareOf([least]) <= SPREAD / 2;
-  return [{ ...toldBy(least, most), rows: [most.row, least.row], cluttered: isCluttered ? most.backendId : undefined }];
-}
-
-function fullText(store: Store): string {
-  return percentText(shareOf(store));
-}
-
-function byUse(same: readonly Store[], stores: readonly Store[]): readonly Unevenness[] {
-  return spreadOf(summed(same), (least, most) => {
-    const what = `backend ${most.backendId} is ${fullText(most)} full, and backend ${least.backendId} only ${fullText(least)}`;
-    return { between: 'backends', what, stores, backendId: least.backendId };
-  });
 }
 
 /** ADMIN SHOW REPLICA DISTRIBUTION lists every backend, also those that can take nothing. */
@@ -353,17 +312,23 @@ function ofTable({ sheets, backends }: Evidence, stores: readonly Store[]): read
     const [backendId, replicas] = [row.id('BackendId'), row.id('ReplicaNum')];
     const store = stores.find((each) => each.backendId === backendId);
     if (backendId === undefined || replicas === undefined || (backends.length > 0 && store === undefined)) return [];
-    return [{ ...emptySpace, row, backendId, replicas, path: undefined, medium: store?.medium }];
+    return [{ ...emptySpace, row, backendId, replicas, medium: store?.medium }];
   });
   return byCount(counts, ' of the table');
 }
 
-function betweenDisks(stores: readonly Store[]): readonly Unevenness[] {
-  return spreadOf(stores, (least, most) => {
-    const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
-    const what = `${on}the disk ${most.path} is ${fullText(most)} full, and ${least.path} only ${fullText(least)}`;
-    return { between: 'disks', what, stores, backendId: most.backendId };
-  });
+/** The fullest and the emptiest of these backends or disks, if they differ. */
+function byUse(between: Unevenness['between'], same: readonly Store[], stores = same): readonly Unevenness[] {
+  const [least, most] = extremes(same, shareOf);
+  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
+  const cluttered = dataShareOf([most]) - dataShareOf([least]) <= SPREAD / 2 ? most.backendId : undefined;
+  const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
+  const [fuller, emptier, { backendId }] =
+    between === 'disks'
+      ? [`${on}the disk ${most.path}`, least.path, most]
+      : [`backend ${most.backendId}`, `backend ${least.backendId}`, least];
+  const what = `${fuller} is ${percentText(shareOf(most))} full, and ${emptier} only ${percentText(shareOf(least))}`;
+  return [{ between, what, rows: [most.row, least.row], stores, backendId, cluttered }];
 }
 
 function bySums({ backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {

@@ -1,4 +1,5 @@
 import { allTasks, type Evidence, mayBeSame, type Row, rowsWith } from '../evidence/index.ts';
+import { homeOf } from '../questions.ts';
 
 /* What the text shows, and the model has no rules for. No cause is named for it. */
 
@@ -28,20 +29,21 @@ export function hasLabels({ backends }: Evidence): boolean {
 
 /** Tells the tablets that are known to belong to such a group: by their task, or by the id or the definition of their table. */
 export function colocatedIn(evidence: Evidence): (tabletId: number) => boolean {
-  const { tasks, tablets, catalog } = evidence;
+  const { tasks, catalog } = evidence;
   const tableIds = new Set(groupsIn(evidence).flatMap((row) => row.text('TableIds')?.match(/\d+/g)?.map(Number) ?? []));
   const tables = [
     ...catalog.quorums
       .filter(({ row }) => row.text('Create Table')?.includes('"colocate_with"'))
       .map(({ home }) => home),
     ...[...catalog.homes.values()].filter(({ tableId = -1 }) => tableIds.has(tableId)),
-  ].map(({ database, table }) => ({ database, table }));
+  ];
   return (id) => {
-    const home = catalog.homes.get(id) ?? tablets.get(id)?.home ?? {};
+    const home = homeOf(evidence, id);
     return (
       tasks.get(id)?.at(-1)?.status.startsWith('COLOCATE') === true ||
       tableIds.has(home.tableId ?? -1) ||
-      (home.table !== undefined && tables.some((each) => each.table === home.table && mayBeSame(each, home)))
+      (home.table !== undefined &&
+        tables.some((each) => each.table === home.table && mayBeSame({ database: each.database }, home)))
     );
   };
 }

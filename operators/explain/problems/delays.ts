@@ -1,7 +1,7 @@
 import { profiles } from '../../../model/profile.ts';
 import { configOf } from '../../../model/replication/config.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { type Evidence, isOpen, type Row, rowsWith, type SeenTask, settingOf } from '../evidence/index.ts';
+import { type Evidence, isOpen, isStalled, type Row, rowsWith, type SeenTask, settingOf } from '../evidence/index.ts';
 import { advice, advised, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
 import { settingStep } from '../remedies.ts';
 import { backendsText, distinct, listed, tabletsText } from '../words.ts';
@@ -47,7 +47,7 @@ export function withRepeats(evidence: Evidence, problems: readonly Problem[]): r
   );
   const repeated = tabletsTold(repeats);
   const isHit = ({ tablets = [], outlook }: Problem) =>
-    outlook.ends === 'by itself' && tablets.some((id) => repeated.has(id));
+    outlook.ends === 'by itself' && (isStalled(evidence) || tablets.some((id) => repeated.has(id)));
   return [...repeats, ...problems.map((each) => (isHit(each) ? { ...each, outlook: untold } : each))];
 }
 

@@ -25,7 +25,7 @@ type Limit = Config['diskLimit'];
 interface Filled {
   readonly row: Row;
   readonly backend: SeenBackend | undefined;
-  readonly path: string | undefined;
+  readonly path?: string;
   readonly share: number;
   /** At most. */
   readonly totalBytes: number;
@@ -57,7 +57,10 @@ function fullProblems(evidence: Evidence, known: ReadonlySet<number>): readonly 
     const isBlamed = ({ backend, share }: Filled) => share >= hard.share && blamed.includes(backend?.id ?? -1);
     const refusing = filled.filter((disk) => isBeyond(disk, hard) || isBlamed(disk));
     if (refusing.length > 0) return [fullProblem(refusing, hard, 'loads')];
-    if (errors.length > 0 && filled.length === 0) return [saidFullProblem(blamed, hard)];
+    const what = `the cluster says that a disk${ofBackends(blamed)} is above the limit for loads`;
+    const questions = blamed.length === 0 ? [ask.backends] : blamed.map(ask.disks);
+    if (errors.length > 0 && filled.length === 0)
+      return [{ ...fullProblem([], hard, 'loads', blamed), what, questions }];
   }
   const closed = filled.filter((disk) => isBeyond(disk, soft) && !known.has(disk.backend?.id ?? -1));
   return closed.length === 0 ? [] : [fullProblem(closed, soft, 'new replicas')];
@@ -87,7 +90,7 @@ function filledIn({ disks, backends }: Evidence): readonly Filled[] {
     const isShown = shown.some((disk) => disk.backend === backend && disk.share > (share ?? 0) - 0.01);
     return share === undefined || !alive || isShown || hasNewerDisks(backend)
       ? []
-      : [{ row, backend, path: undefined, share, totalBytes }];
+      : [{ row, backend, share, totalBytes }];
   });
   // Nothing is written to a dead backend, whatever room it has.
   return [...shown.filter(({ backend }) => backend?.alive !== false), ...fullest];
@@ -101,8 +104,12 @@ function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {
   return share >= limit.share && roomWithin(limit, (1 - share) * totalBytes, totalBytes) <= 0;
 }
 
-function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 'new replicas'): Problem {
-  const backends = ownersOf(disks);
+function fullProblem(
+  disks: readonly Filled[],
+  limit: Limit,
+  stopped: 'loads' | 'new replicas',
+  backends = ownersOf(disks),
+): Problem {
   const beyond =
     limit.reserveBytes === 0
       ? 'has no room'
@@ -121,22 +128,10 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
   };
 }
 
-function saidFullProblem(backends: readonly number[], limit: Limit): Problem {
-  return {
-    ...fullProblem([], limit, 'loads'),
-    what: `the cluster says that a disk${ofBackends(backends)} is above the limit for loads`,
-    remedies: [[roomOn(backends)]],
-    questions: backends.length === 0 ? [ask.backends] : backends.map(ask.disks),
-    backends,
-  };
-}
-
 function disksText(disks: readonly Filled[]): string {
   const [ids, paths] = [ownersOf(disks), distinct(disks.flatMap(({ path }) => path ?? []))];
-  const of =
-    ids.length === 0 ? '' : ` of ${ids.length > 1 && paths.length === 0 ? 'each of the ' : ''}${backendsText(ids)}`;
-  if (paths.length === 0) return `one disk${of} is`;
-  return `the ${plural(disks.length, 'disk')} ${listed(paths)}${of} ${agreeing(disks.length, 'is')}`;
+  if (paths.length === 0) return `one disk of ${ids.length > 1 ? 'each of the ' : ''}${backendsText(ids)} is`;
+  return `the ${plural(disks.length, 'disk')} ${listed(paths)}${ofBackends(ids)} ${agreeing(disks.length, 'is')}`;
 }
 
 function rangeText(shares: readonly number[]): string {
@@ -166,7 +161,7 @@ function disklessProblem(diskless: readonly SeenBackend[]): Problem {
 }
 
 function offlineProblem(disks: Evidence['disks']): Problem {
-  const backends = diskReturn(disks).backends ?? [];
+  const { backends = [] } = diskReturn(disks);
   return {
     cause: 'disk-offline',
     harm: 'weakened',

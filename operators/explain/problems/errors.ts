@@ -2,6 +2,7 @@ import { counted } from '../../../reports/text.ts';
 import {
   type Complaint,
   type Evidence,
+  lastWith,
   type Message,
   meanings,
   numbersIn,
@@ -9,13 +10,23 @@ import {
   type SeenTablet,
 } from '../evidence/index.ts';
 import type { Known } from '../forecast/examine.ts';
-import { advised, type Finding, type Problem, type Question, quotesOf, tabletsTold, uncertain } from '../problem.ts';
+import {
+  advised,
+  asking,
+  type Finding,
+  harms,
+  type Problem,
+  type Question,
+  quotesOf,
+  tabletsTold,
+  uncertain,
+} from '../problem.ts';
 import * as ask from '../questions.ts';
 import { mending } from '../remedies.ts';
 import { tabletRules, writable } from '../rules.ts';
 import { agreeing, backendsText, backendsThat, distinct, idsOf, soMany, tabletsText } from '../words.ts';
 import { hasLabels } from './beyond.ts';
-import { problemMeaning, refusalProblems } from './refusals.ts';
+import { refusalProblems } from './refusals.ts';
 import { replicaColumns } from './tablets.ts';
 import { flawOf, isUsable } from './tabletWords.ts';
 
@@ -36,7 +47,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
       what: `a load was refused, because ${backendsThat(backends, 'is')} alive but did not store its rows`,
       quotes: quotesOf(rows, 'BackendId|Alive|LastStartTime|MaxDiskUsedPct'),
       messages: refusals.map(({ text }) => text),
-      why: `${writable} Only the backend knows why it has failed.`,
+      why: writable,
       clauses: ['R02', 'R03'],
       outlook: uncertain('The next load shows whether the fault lasts.'),
       remedies: [[mending(backends)]],
@@ -67,22 +78,21 @@ export function withMessages({ messages, backends }: Evidence, problems: readonl
       if (followsFrom.includes(problem.cause)) return true;
       // An error that tells its own cause is a problem of its own.
       if (cause !== undefined || complaint === 'placement' || complaint === 'node not found') return false;
+      if (complaint === 'invisible' && harms.indexOf(problem.harm) > harms.indexOf(complaint)) return false;
       if (tabletId !== undefined) return tablets.has(tabletId);
       return complaint === problem.harm || text.split(/[^\w.-]+/).some((word) => names.includes(word));
     };
     const texts = [...messages.filter(isOwn).map(({ text }) => text), ...(problem.messages ?? [])];
-    return { ...problem, messages: distinct(texts).filter((text) => text !== '') };
+    return { ...problem, messages: distinct(texts).filter(Boolean) };
   });
 }
 
-/** Whether an answer shows that what an error complains of has passed. For a tablet it must stand below the error. */
-function isOver({ tablets, catalog, well, uncounted }: Known, message: Message): boolean {
-  const { complaint, tabletId = -1, line } = message;
-  if (complaint === 'invisible') return catalog.unpublished?.length === 0;
-  const isOfReplicas = complaint === 'unreadable' || complaint === 'unwritable';
-  return (
-    isOfReplicas && well.has(tabletId) && !uncounted.has(tabletId) && (tablets.get(tabletId)?.sheet.line ?? 0) > line
-  );
+/** Whether an answer below an error shows that what it complains of has passed. */
+function isOver({ tablets, sheets, catalog, well, uncounted }: Known, { complaint, tabletId = -1, line }: Message) {
+  if (complaint === 'invisible')
+    return catalog.unpublished?.length === 0 && Number(lastWith(sheets, 'NEXT_VERSION')?.line) > line;
+  const isWell = well.has(tabletId) && !uncounted.has(tabletId);
+  return failures.some((each) => each === complaint) && isWell && Number(tablets.get(tabletId)?.sheet.line) > line;
 }
 
 /** What the errors say that no problem accounts for. None is passed over, not even one that seems to be of the past. */
@@ -95,17 +105,14 @@ export function errorFindings(evidence: Known, problems: readonly Problem[]): re
   const questions = [...ask.unseenOverviews(evidence), ...ask.replicas(evidence, [unknown?.tabletId ?? []].flat())];
   // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
-    past &&
-      (past.complaint === 'invisible'
-        ? `The load in line ${past.line} was committed, and no version that is shown waits any more. Do not send it again.`
-        : `The other answers do not show what the error in line ${past.line} complains of. It may have passed. Quoted: "${past.text}"`),
+    past?.complaint === 'invisible'
+      ? `The load in line ${past.line} was committed, and no version that is shown waits any more. Do not send it again.`
+      : past &&
+        `The other answers do not show what the error in line ${past.line} complains of. It may have passed. Quoted: "${past.text}"`,
     unknown &&
       `The kit has no rule for the error in line ${unknown.line}. It can only tell whether backends and replicas are well.`,
   ];
-  return [
-    ...refusalProblems(evidence, present),
-    ...doubts.flatMap((text) => (text === undefined ? [] : [{ text, questions }])),
-  ];
+  return [...refusalProblems(evidence, present), ...doubts.flatMap((text) => (text ? { text, questions } : []))];
 }
 
 /** Only the error of a query shows from which version on a replica can be read. The views call such a replica sound. */
@@ -133,7 +140,7 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
 }
 
 /** The errors that tell of replicas, the worst first. */
-const failures: readonly Complaint[] = ['unreadable', 'unwritable'];
+const failures = ['unreadable', 'unwritable'] as const;
 
 /** Tablets that something calls unwell, and that no other problem accounts for. */
 export function unexplainedTablets(evidence: Known, told: readonly Problem[]): readonly Finding[] {
@@ -147,22 +154,23 @@ export function unexplainedTablets(evidence: Known, told: readonly Problem[]): r
   );
   const failingWith = (wanted: Complaint): readonly number[] =>
     distinct(errors.flatMap(({ complaint, tabletId }) => (complaint === wanted ? (tabletId ?? []) : [])));
-  const failing = failures.flatMap(failingWith);
-  const named = distinct([...failing, ...idsOf(flawed), ...statistic.unhealthyIds]).filter((id) => !explained.has(id));
+  const worst = failures.find((complaint) => failingWith(complaint).length > 0);
+  const named = distinct([...failures.flatMap(failingWith), ...idsOf(flawed), ...statistic.unhealthyIds]).filter(
+    (id) => !explained.has(id),
+  );
   const count = Math.max(named.length, statistic.unhealthy - explained.size);
   if (count <= 0) return [];
   const questions = questionsOf(evidence, named);
   const text = `${soMany(count, explained.size > 0 ? 'more tablet' : 'tablet', 'is')} unhealthy. The cause may be the same, but the replicas were not all shown.`;
-  if (told.length > 0 && failing.length === 0) return [{ text, questions }];
+  if (told.length > 0 && !worst) return [{ text, questions }];
   const rows = statistic.rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
   const unhealthy = `${count === named.length ? tabletsText(named) : counted(count, 'tablet')} ${agreeing(count, 'is')} unhealthy`;
-  const worst = failures.find((complaint) => failingWith(complaint).length > 0);
-  const words = worst
-    ? { ...meanings[worst], what: `${meanings[worst].what}, in ${tabletsText(failingWith(worst))}` }
-    : ({ harm: 'weakened', what: `${unhealthy}${lagText(flawed)}`, why: tabletRules.undecided.why } as const);
+  const harm = worst ?? 'weakened';
+  const what = worst ? `${meanings[worst].what}, in ${tabletsText(failingWith(worst))}` : unhealthy + lagText(flawed);
+  const rule = { ...tabletRules.undecided, ...(worst && { why: meanings[worst].why }) };
   const replicas = flawed.flatMap((tablet) => tablet.rows);
   const quotes = [...quotesOf(rows, 'DbName|TabletNum|UnhealthyTabletNum'), ...quotesOf(replicas, replicaColumns)];
-  return [{ ...problemMeaning(words), clauses: tabletRules.undecided.clauses, quotes, questions, tablets: named }];
+  return [{ ...rule, ...asking(...questions), harm, what, quotes, tablets: named }];
 }
 
 function lagText(flawed: readonly SeenTablet[]): string {

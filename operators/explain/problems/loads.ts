@@ -3,20 +3,22 @@ import {
   type Evidence,
   latestIn,
   mayBeSame,
-  meanings,
   type Row,
   rowsWith,
   tabletNamedIn,
   textsIn,
   type Unpublished,
 } from '../evidence/index.ts';
-import { advised, type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
+import { advised, asking, doubt, type Finding, type Problem, type Question, quotesOf } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { tabletRules } from '../rules.ts';
 import { agreeing, distinct, listed, plural, sentence, soMany } from '../words.ts';
 
 /** Publishing takes moments, or the five seconds that a slow backend is waited for. */
 const SLOW_MS = 60_000;
+
+const columns =
+  'TABLE_NAME|PARTITION_NAME|VISIBLE_VERSION|NEXT_VERSION|TransactionId|TxnId|TransactionStatus|TxnStatus|CommitTime|ExecuteStartTime';
 
 /** Loads that are committed and not visible, unless a problem with tablets has told why. */
 export function loadFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
@@ -29,11 +31,8 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   );
   const lasting = waiting.filter(({ isLasting }) => isLasting);
   const transactions = homes.length > 0 ? [] : lateTransactions(evidence);
-  // Where the versions were shown, they tell whether it still waits.
-  const isUntold = evidence.catalog.unpublished === undefined && homes.length === 0;
-  const timeouts = evidence.messages.filter(({ complaint }) => complaint === 'invisible' && isUntold);
-  const said = [...transactions.map((row) => row.text('ErrMsg') ?? ''), ...timeouts.map(({ text }) => text)];
-  const named = distinct(said.flatMap((text) => tabletNamedIn(text) ?? []));
+  const messages = textsIn(transactions, 'ErrMsg');
+  const named = distinct(messages.flatMap((text) => tabletNamedIn(text) ?? []));
   const questions = [
     ...ask.replicas(evidence, named),
     ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
@@ -41,13 +40,16 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   ];
   const isHidden = !evidence.isCopied && lasting.length === 0;
   const remedies = isHidden ? advised('ask again as a user who may see the table') : [];
-  if (lasting.length + said.length > 0)
-    return [{ ...lateProblem(lasting, transactions), remedies, tablets: named, questions }];
+  const what =
+    lasting.length > 0
+      ? partitionsText(lasting)
+      : `${soMany(transactions.length, 'load', 'is')} committed and not visible`;
+  const quotes = quotesOf([...lasting, ...transactions], columns);
+  const late = { ...tabletRules['load-not-published'], ...asking(...questions), what, quotes, messages, remedies };
+  if (quotes.length > 0) return [{ ...late, harm: 'invisible', tablets: named }];
   if (waiting.length === 0) return [];
   const again = ask.repeated(ask.versions, 'if you ask again after some seconds');
-  return [
-    { text: `${sentence(partitionsText(waiting))} On a busy cluster that lasts only a moment.`, questions: [again] },
-  ];
+  return [doubt(`${sentence(partitionsText(waiting))} On a busy cluster that lasts only a moment.`, again)];
 }
 
 function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Question[] {
@@ -67,27 +69,6 @@ function lateTransactions({ sheets, backends, isCopied }: Evidence): readonly Ro
 }
 
 function partitionsText(partitions: readonly Unpublished[]): string {
-  const names = partitions.map(({ home }) =>
-    [home.database, home.table, home.partition].filter((part) => part !== undefined).join('.'),
-  );
+  const names = partitions.map(({ home }) => [home.database, home.table, home.partition].filter(Boolean).join('.'));
   return `the ${plural(names.length, 'partition')} ${listed(names)} ${agreeing(names.length, 'has')} a committed version that is not visible`;
-}
-
-function lateProblem(partitions: readonly Unpublished[], transactions: readonly Row[]): Problem {
-  const loads =
-    transactions.length === 0
-      ? meanings.invisible.what
-      : `${soMany(transactions.length, 'load', 'is')} committed and not visible`;
-  return {
-    cause: 'undecided',
-    harm: 'invisible',
-    what: partitions.length > 0 ? partitionsText(partitions) : loads,
-    quotes: [
-      ...quotesOf(partitions, 'TABLE_NAME|PARTITION_NAME|VISIBLE_VERSION|NEXT_VERSION'),
-      ...quotesOf(transactions, 'TransactionId|TxnId|TransactionStatus|TxnStatus|CommitTime|ExecuteStartTime'),
-    ],
-    messages: textsIn(transactions, 'ErrMsg'),
-    ...tabletRules['load-not-published'],
-    outlook: untold,
-  };
 }

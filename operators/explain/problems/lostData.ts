@@ -9,6 +9,7 @@ import {
   type SeenBackend,
   type SeenTablet,
   tableOf,
+  upMsOf,
 } from '../evidence/index.ts';
 import { advice, type Problem, type Remedy, type Step, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
@@ -60,10 +61,9 @@ function ifEmptied({ sheets }: Evidence, { id, row, alive, space }: SeenBackend)
   const first = rowsWith(sheets, 'BackendId', 'TotalCapacity').find((each) => each.id('BackendId') === id) ?? row;
   const held = (each: Row) =>
     `${each.text('DataUsedCapacity') ?? 'its data'} on disks of ${each.text('TotalCapacity')}`;
-  const upMs = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime'));
   const hasShrunk = Number(space?.totalBytes) < Number(first.bytes('TotalCapacity'));
   const signs = [
-    upMs < 86_400_000 && `started ${durationText(upMs)} ago`,
+    upMsOf(row) < 86_400_000 && `started ${durationText(upMsOf(row))} ago`,
     hasShrunk && `had ${held(first)}`,
     (hasShrunk || space?.dataBytes === 0) && `now has ${held(row)}`,
   ].filter((sign) => sign !== false);

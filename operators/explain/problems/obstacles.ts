@@ -46,7 +46,7 @@ const reasons = [
 export const needless = /^tablet is healthy|does not exist|is dropped/;
 
 /** What stands in the way of a tablet by its tasks; undefined when they are all of the past. */
-export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[]): Obstacle | undefined {
+export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[], isColocated: boolean): Obstacle | undefined {
   const task = tasks.at(-1);
   if (task === undefined || !isPresent(evidence, task)) return undefined;
   const failed = tasks
@@ -57,6 +57,7 @@ export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[]): Obst
   if (task.status === 'LOCATION_MISMATCH' && task.state !== 'RUNNING' && last === undefined)
     return { kind: 'location', task, failed };
   const reason = task.state === 'RUNNING' || task === last ? 'none' : reasonOf(task);
+  if (reason === 'destination' && isColocated) return { kind: 'other', task, failed };
   if (last === undefined || (reason !== 'none' && reason !== 'slots')) return { kind: reason, task, failed };
   return { kind: hasTimedOut(last) ? 'timeouts' : 'failures', task: last, failed };
 }
@@ -65,10 +66,7 @@ export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[]): Obst
 function isPresent({ statistic, catalog, config }: Evidence, task: SeenTask): boolean {
   if (isOpen(task)) return true;
   const isOver =
-    task.state === 'FINISHED' ||
-    task.state === 'EXPIRED' ||
-    needless.test(task.message) ||
-    catalog.gone.has(task.tabletId);
+    ['FINISHED', 'EXPIRED'].includes(task.state) || needless.test(task.message) || catalog.gone.has(task.tabletId);
   const areAllNamed = statistic.tablets !== undefined && statistic.unhealthyIds.size >= statistic.unhealthy;
   const isWell = areAllNamed && !statistic.unhealthyIds.has(task.tabletId) && !task.isMove;
   const nextWithinMs =
@@ -83,9 +81,9 @@ export function reasonOf(task: SeenTask): ObstacleKind {
 
 /** A clone with a backend that is dead by now has failed for that reason, and the next one goes elsewhere. */
 function hasFailed({ backends }: Evidence, task: SeenTask): boolean {
-  const ends = [task.row.id('SrcBe'), task.destination];
-  if (isOpen(task) || backends.some(({ id, alive }) => !alive && ends.includes(id))) return false;
-  return hasTimedOut(task) || ((task.row.id('FailedRunning') ?? 0) > 0 && !needless.test(task.message));
+  if (isOpen(task) || backends.some(({ id, alive }) => !alive && [task.row.id('SrcBe'), task.destination].includes(id)))
+    return false;
+  return hasTimedOut(task) || (Number(task.row.id('FailedRunning')) > 0 && !needless.test(task.message));
 }
 
 /** Releases say CANCELLED and nothing else (scheduler.md#task-states). Times are shown in whole seconds. */

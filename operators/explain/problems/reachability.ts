@@ -4,10 +4,12 @@ import {
   has,
   isDiskless,
   momentIn,
+  numbersIn,
   type Row,
   type SeenBackend,
   type Sheet,
   sharesData,
+  upMsOf,
   ZONES_MS,
 } from '../evidence/index.ts';
 import { advised, type Problem, quotesOf, uncertain, untold } from '../problem.ts';
@@ -28,7 +30,7 @@ export const blocklisted = {
 export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
   const rows =
     sheets.findLast((sheet) => has(sheet, 'AddBlackListType') || /\bBLACKLIST$/i.test(sheet.sql ?? ''))?.rows ?? [];
-  const backends = rows.flatMap((row) => row.id('BackendId', 'ComputeNodeId') ?? []);
+  const backends = numbersIn(rows, 'BackendId', 'ComputeNodeId');
   const what = `${backendsThat(backends, 'is')} on the blocklist`;
   const quotes = quotesOf(rows, 'BackendId|ComputeNodeId|AddBlackListType|LostConnectionTime');
   return backends.length === 0 ? [] : [{ ...blocklisted, what, quotes, backends }];
@@ -39,24 +41,38 @@ export const REPORTED_MS = 300_000;
 const LATE_MS = 3 * REPORTED_MS;
 
 /** Living backends whose reports do not arrive. */
-export function reportProblems({ backends }: Evidence): readonly Problem[] {
+export function reportProblems({ backends: all }: Evidence): readonly Problem[] {
   const silentMs = ({ row }: SeenBackend) => silentMsOf(row, zoneMsOf(row.sheet));
-  const silent = backends.filter((backend) => backend.alive && silentMs(backend) > LATE_MS);
+  const silent = all.filter((backend) => backend.alive && silentMs(backend) > LATE_MS);
   // A new leader knows the disks from the journal, and has had no report yet.
   const mayBeNew = silent.every((backend) => reportLagMs(backend.row) === undefined && !isDiskless(backend));
-  return mayBeNew || sharesData(backends) ? [] : [silentProblem(silent, Math.min(...silent.map(silentMs)))];
+  const backends = idsOf(silent);
+  const have = `${backendsThat(backends, 'is')} alive, but ${agreeing(backends.length, 'has')} not reported`;
+  const text =
+    'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log';
+  const problem: Problem = {
+    cause: 'reports-missing',
+    harm: 'weakened',
+    what: `${have} for ${durationText(Math.min(...silent.map(silentMs)))}: reports do not reach the leader, or it does not get to them`,
+    quotes: quotesOf(silent, 'BackendId|LastStartTime|LastHeartbeat|TotalCapacity|Status'),
+    why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
+    clauses: ['R08'],
+    outlook: untold,
+    remedies: [[{ act: 'other', backends, text }]],
+    backends,
+  };
+  return mayBeNew || sharesData(all) ? [] : [problem];
 }
 
 function reportLagMs(row: Row): number | undefined {
   const [, reported] = /lastSuccessReportTabletsTime\W{1,6}(\d[\d :-]{18})/.exec(row.text('Status') ?? '') ?? [];
-  const [heardMs, reportedMs] = [row.moment('LastHeartbeat'), momentIn(reported)];
-  return heardMs === undefined || reportedMs === undefined ? undefined : heardMs - reportedMs;
+  const lagMs = Number(row.moment('LastHeartbeat')) - Number(momentIn(reported));
+  return Number.isNaN(lagMs) ? undefined : lagMs;
 }
 
 /** Since the last report of a backend, or since its start if there was none. */
 export function silentMsOf(row: Row, zoneMs: number): number {
-  const [heardMs = 0, startedMs = heardMs] = [row.moment('LastHeartbeat'), row.moment('LastStartTime')];
-  return row.text('Status')?.includes('N/A') ? heardMs - startedMs : (reportLagMs(row) ?? zoneMs) - zoneMs;
+  return row.text('Status')?.includes('N/A') ? upMsOf(row) || 0 : (reportLagMs(row) ?? zoneMs) - zoneMs;
 }
 
 /** The time of a report is in the zone of the cluster, that of a heartbeat in the zone of the session. */
@@ -66,21 +82,3 @@ export const zoneMsOf = memoized(({ rows }: Sheet): number => {
   const offsetMs = Math.round(leastMs / 1_800_000) * 1_800_000;
   return Math.abs(offsetMs) <= ZONES_MS && Math.abs(leastMs - offsetMs) < 180_000 ? offsetMs : 0;
 });
-
-function silentProblem(silent: readonly SeenBackend[], forMs: number): Problem {
-  const backends = idsOf(silent);
-  const have = `${backendsThat(backends, 'is')} alive, but ${agreeing(backends.length, 'has')} not reported`;
-  const text =
-    'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log';
-  return {
-    cause: 'reports-missing',
-    harm: 'weakened',
-    what: `${have} for ${durationText(forMs)}: reports do not reach the leader, or it does not get to them`,
-    quotes: quotesOf(silent, 'BackendId|LastStartTime|LastHeartbeat|TotalCapacity|Status'),
-    why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
-    clauses: ['R08'],
-    outlook: untold,
-    remedies: [[{ act: 'other', backends, text }]],
-    backends,
-  };
-}

@@ -11,11 +11,10 @@ import {
   type Message,
   meanings,
 } from '../evidence/index.ts';
-import { advised, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
+import { advised, endedBy, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, revival, roomOn } from '../remedies.ts';
 import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
-import { objectionIn } from './heartbeats.ts';
 import { blocklisted } from './reachability.ts';
 import { hostsLeft } from './tabletWords.ts';
 
@@ -34,9 +33,17 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
 }
 
 /** A problem that no row shows. */
-export function problemMeaning({ cause = 'undecided', harm, what, why, advice }: Omit<Meaning, 'says'>): Problem {
-  const isLasting = cause !== 'undecided' && cause !== 'outside-model' && cause !== 'schema-change';
-  return { cause, harm, what, why, outlook: isLasting ? stuck : untold, remedies: advice ? advised(advice) : [] };
+export function problemMeaning({ cause = 'undecided', harm, what, why, clauses = [], advice }: Meaning): Problem {
+  const isLasting = !['undecided', 'outside-model', 'schema-change'].includes(cause);
+  return {
+    cause,
+    harm,
+    what,
+    why,
+    clauses,
+    outlook: isLasting ? stuck : untold,
+    remedies: advice ? advised(advice) : [],
+  };
 }
 
 function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readonly number[]): readonly Question[] {
@@ -65,15 +72,6 @@ const details: Partial<Record<Complaint, Detail>> = {
   },
   'no backend': withoutBackends,
   'no space': withoutBackends,
-  'too few stay': (_evidence, { text }) => {
-    const [, table, wanted] = /the table (\S{1,200}) requires (\d{1,4})/.exec(text) ?? [];
-    const what = `a decommission was refused: the table ${table} needs ${wanted} replicas, and fewer backends would stay`;
-    return table === undefined ? {} : { what };
-  },
-  heartbeat: (_evidence, { text }) => {
-    const objection = objectionIn(text);
-    return objection ? { what: `a backend runs, but ${objection.what}`, remedies: advised(objection.advice) } : {};
-  },
 };
 
 function withoutBackends(evidence: Evidence): Partial<Problem> {
@@ -95,7 +93,7 @@ function idsAfter(words: RegExp, text: string): readonly number[] | undefined {
   return ids === undefined ? undefined : (ids.match(/\d+/g) ?? []).map(Number);
 }
 
-function placementDetail(evidence: Evidence, { text }: Message, problem: Problem): Partial<Problem> {
+function placementDetail(evidence: Evidence, { text }: Message): Partial<Problem> {
   if (evidence.hasNoBackend && computeNodesIn(evidence.sheets).length > 0)
     return { cause: 'too-few-backends', outlook: stuck, ...withoutBackends(evidence) };
   const usable = idsAfter(/(?:alive backend is|available backends)/, text);
@@ -103,8 +101,7 @@ function placementDetail(evidence: Evidence, { text }: Message, problem: Problem
   const questions = ask.unseenBackends(evidence);
   if (full.length > 0) {
     const what = `a table or partition was refused: no disk that ${backendsThat(full, 'has')} reported has room`;
-    const remedies = [[roomOn(full)]];
-    return { cause: 'no-room', what, outlook: stuck, remedies, backends: full, questions };
+    return { cause: 'no-room', what, ...endedBy([roomOn(full)]), backends: full, questions };
   }
   const [, told] = /(?:need: |to find |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
   const [, counting] = /available backend num is (\d{1,4})/.exec(text) ?? [];
@@ -112,10 +109,7 @@ function placementDetail(evidence: Evidence, { text }: Message, problem: Problem
   const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
   // Some releases give the default in place of the number that was asked for, and list backends whose disks are full.
   const isCounted = hosts === 0 || (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
-  if (told === undefined ? !isCounted || !Number.isFinite(hosts) : Number(told) <= hosts)
-    return Number.isFinite(alive)
-      ? { why: `${problem.why} The message counts ${counted(alive, 'living backend')}.` }
-      : {};
+  if (told === undefined ? !isCounted : Number(told) <= hosts) return {};
   const wanted = Number(told ?? Math.max(hosts + 1, evidence.config.defaultReplicationNum));
   const left = counted(hosts, hosts < alive ? 'host' : 'backend');
   const what = `a table or partition was refused: it asks for ${told ? counted(wanted, 'replica') : 'more replicas'}, and ${left} could take one`;

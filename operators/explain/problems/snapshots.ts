@@ -1,7 +1,7 @@
 import { quoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { referenceJobRules } from '../../../model/snapshot/jobRules.ts';
 import { counted } from '../../../reports/text.ts';
-import { type Evidence, intervalName, lastWith, type Row, type Snapshots, textsIn } from '../evidence/index.ts';
+import { intervalName, lastWith, type Row, type Snapshots, textsIn } from '../evidence/index.ts';
 import {
   advice,
   advised,
@@ -10,6 +10,7 @@ import {
   type Outlook,
   type Problem,
   type Proviso,
+  passing,
   provided,
   type Question,
   quotesOf,
@@ -25,10 +26,10 @@ const jobColumns = 'JOB_ID|SNAPSHOT_NAME|CREATED_TIME|STATE';
 /** A checkpoint and its upload take minutes at most. */
 const HANGS_MS = 1_800_000;
 
-export function snapshotProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
-  if (seen.isOn === false) return [offProblem(evidence, seen)];
+export function snapshotProblems(seen: Snapshots): readonly Problem[] {
+  if (seen.isOn === false) return [offProblem(seen)];
   const { refusedVolume, volume, newest } = seen;
-  const problems = jobProblems(evidence, seen);
+  const problems = jobProblems(seen);
   if (refusedVolume === undefined || (volume ?? newest) === undefined) return problems;
   const what = `switching snapshots on for the volume ${refusedVolume} was refused, so they still go only to ${volume ?? 'the first one'}`;
   const why =
@@ -36,25 +37,24 @@ export function snapshotProblems(evidence: Evidence, seen: Snapshots): readonly 
   return [...problems, { ...schedule, cause: 'statement-refused', what, why, outlook: stuck }];
 }
 
-function jobProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
+function jobProblems(seen: Snapshots): readonly Problem[] {
   const { jobs = [] } = seen;
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
   const ranMs = ageOf(seen, running) ?? 0;
-  const mayBeLeft = failed.length > 0 && mayBeLeftAtOff(evidence, seen) && isOverdue(evidence, seen, ranMs);
-  if (running !== undefined && (ranMs > HANGS_MS || mayBeLeft)) return unendedProblems(evidence, seen, running, failed);
+  const mayBeLeft = failed.length > 0 && mayBeLeftAtOff(seen) && isOverdue(seen, ranMs);
+  if (running !== undefined && (ranMs > HANGS_MS || mayBeLeft)) return unendedProblems(seen, running, failed);
   // Failures say nothing of today once no job starts any more.
-  const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
-  if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
-  if (failed.length > 0 && !haveStopped) return [unlessStopped(evidence, seen, failingProblem(seen, failed))];
-  const messages = textsIn(failed, 'ERROR_MESSAGE');
-  const late = running === undefined ? lateProblems(evidence, seen) : [];
-  return late.map((each) => ({ ...each, messages }));
+  const haveStopped = running === undefined && isOverdue(seen, ageOf(seen, jobs.at(-1)));
+  if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
+  if (failed.length > 0 && !haveStopped) return [unlessStopped(seen, failingProblem(seen, failed))];
+  const late = running === undefined ? lateProblems(seen) : [];
+  return late.map((each) => ({ ...each, messages: textsIn(failed, 'ERROR_MESSAGE') }));
 }
 
 /** Failures may be long past, and snapshots switched off since. Where something points to that, the time decides. */
-function unlessStopped(evidence: Evidence, seen: Snapshots, failing: Problem): Problem {
-  const isLate = seen.slackMs > 0 && isOverdue(evidence, seen, (ageOf(seen, seen.jobs?.at(-1)) ?? 0) + seen.slackMs);
+function unlessStopped(seen: Snapshots, failing: Problem): Problem {
+  const isLate = seen.slackMs > 0 && isOverdue(seen, (ageOf(seen, seen.jobs?.at(-1)) ?? 0) + seen.slackMs);
   if (isLate || (!seen.hasClock && wereTakenAway(seen))) return { ...failing, ...asking(ask.clock, ask.schedule) };
   return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [ask.clock]) };
 }
@@ -66,7 +66,7 @@ export function isUnfinished(job: Row): boolean {
 
 function failedAtEnd(jobs: readonly Row[]): readonly Row[] {
   const ended = jobs.filter((job) => !isUnfinished(job));
-  return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== referenceJobRules.stateOfFailed()) + 1);
+  return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== 'ERROR') + 1);
 }
 
 function leftText(seen: Snapshots): string {
@@ -106,16 +106,16 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
 }
 
 /** In some releases a job that was under way at OFF stays as it is (snapshots.md#off-during-a-job). A snapshot shows that they are on. */
-function mayBeLeftAtOff({ config }: Evidence, { isOn, newest }: Snapshots): boolean {
+function mayBeLeftAtOff({ config, isOn, newest }: Snapshots): boolean {
   return config.jobAtOff === 'losesVolume' && isOn !== true && newest === undefined;
 }
 
-function unendedProblems(evidence: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
+function unendedProblems(seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
   const hanging = hangingProblem(seen, job);
-  if (!mayBeLeftAtOff(evidence, seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
-  if (wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
+  if (!mayBeLeftAtOff(seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
+  if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
   const why = `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`;
-  const remedies = [[switchOn(evidence, seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]];
+  const remedies = [[switchOn(seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]];
   const [messages, questions] = [textsIn(failed, 'ERROR_MESSAGE'), [ask.snapshots, ask.schedule]];
   return [{ ...hanging, cause: 'undecided', messages, why, remedies, questions }];
 }
@@ -136,7 +136,7 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
 }
 
 /** Without a volume the statement means the built-in one, which most clusters do not have. */
-function switchOn({ sheets }: Evidence, { volume }: Snapshots, more = ''): Step {
+function switchOn({ sheets, volume }: Snapshots, more = ''): Step {
   const all = lastWith(sheets, 'Storage Volume')?.rows.map((row) => row.word('Storage Volume'));
   const name = all?.length === 1 ? all[0] : (all?.includes(volume) ?? true) ? volume : undefined;
   return {
@@ -152,14 +152,14 @@ const schedule = {
   clauses: ['S02', 'S03'],
 } as const;
 
-function offProblem(evidence: Evidence, seen: Snapshots): Problem {
+function offProblem(seen: Snapshots): Problem {
   const what = `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`;
   return {
     ...schedule,
     cause: 'snapshots-off',
     what,
     quotes: quotesOf(seen.status?.flag('Enabled') === false ? [seen.status] : [], 'Enabled'),
-    ...endedBy([switchOn(evidence, seen)]),
+    ...endedBy([switchOn(seen)]),
   };
 }
 
@@ -169,10 +169,10 @@ function wereTakenAway({ jobs = [], isOn, newest }: Snapshots): boolean {
   return isOn === undefined && newest === undefined && jobs.some(hasFinished);
 }
 
-function takenAwayProblem(evidence: Evidence, seen: Snapshots): Problem {
+function takenAwayProblem(seen: Snapshots): Problem {
   const last = seen.jobs?.slice(-1) ?? [];
   return {
-    ...offProblem(evidence, seen),
+    ...offProblem(seen),
     what: `automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}`,
     quotes: quotesOf(last, jobColumns),
     provisos: provided('nobody has just switched them on again', [ask.schedule]),
@@ -184,11 +184,10 @@ function openQuestions({ jobs, isOn }: Snapshots): readonly Question[] {
 }
 
 /** Whether the model would long have started another job, so much time after one. */
-function isOverdue({ config }: Evidence, { intervalMs }: Snapshots, afterMs: number | undefined): boolean {
+function isOverdue({ config, intervalMs }: Snapshots, afterMs: number | undefined): boolean {
   const facts = { onSinceMs: 0, leaderSinceMs: 0, lastStartedMs: 0, lastStartedHereMs: 0, lastFailed: false };
   // A new leader waits a whole interval before its first job, and the job takes a while.
-  const dueMs = referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
-  return referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs: afterMs ?? 0, dueMs });
+  return (afterMs ?? 0) >= referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
 }
 
 function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
@@ -196,36 +195,35 @@ function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
   return ms === undefined ? undefined : nowMs - ms;
 }
 
-function lateProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
-  const { status, newest } = seen;
-  const ageMs = ageOf(seen, newest ?? status);
-  if (ageMs === undefined && newest === undefined) return seen.listed ? [noneProblem(evidence, seen)] : [];
-  return ageMs !== undefined && isOverdue(evidence, seen, ageMs) ? [lateProblem(seen, ageMs)] : [];
+function lateProblems(seen: Snapshots): readonly Problem[] {
+  const ageMs = ageOf(seen, seen.newest ?? seen.status);
+  if (ageMs === undefined) return seen.listed?.length === 0 ? [noneProblem(seen)] : [];
+  return isOverdue(seen, ageMs) ? [lateProblem(seen, ageMs)] : [];
 }
 
-function noneProblem(evidence: Evidence, seen: Snapshots): Problem {
+function noneProblem(seen: Snapshots): Problem {
   const { jobs, isOn, steadyMs, intervalMs } = seen;
   const none = { ...schedule, what: leftText(seen) };
   if (jobs !== undefined && isOn === true)
-    return { ...none, cause: 'snapshot-overdue', outlook: firstJobOutlook(evidence, seen) };
-  if (jobs === undefined || steadyMs === undefined || !isOverdue(evidence, seen, steadyMs)) {
+    return { ...none, cause: 'snapshot-overdue', outlook: firstJobOutlook(seen) };
+  if (jobs === undefined || steadyMs === undefined || !isOverdue(seen, steadyMs)) {
     const why = `${schedule.why} A new leader may wait for an interval or two before its first job.`;
     const questions = [...openQuestions(seen), ask.frontends];
-    return { ...none, why, ...asking(...questions), remedies: [[switchOn(evidence, seen, IF_OFF)]] };
+    return { ...none, why, ...asking(...questions), remedies: [[switchOn(seen, IF_OFF)]] };
   }
   return {
-    ...offProblem(evidence, seen),
+    ...offProblem(seen),
     why: `${schedule.why} The leader has been up for ${durationText(steadyMs)}, and has started no job in the last ${durationText(3 * intervalMs)}.`,
     provisos: [...provided('nobody has just switched them on', [ask.schedule]), ...ofInterval(seen)],
   };
 }
 
 /** Releases count the interval anew under each leader (snapshots.md#first-job). */
-function firstJobOutlook({ config }: Evidence, { intervalMs }: Snapshots): Outlook {
+function firstJobOutlook({ config, intervalMs }: Snapshots): Outlook {
   const inMs = config.firstJobAfter === 'firstRound' ? 2 * intervalMs : intervalMs;
   const text = `Snapshots are on, so the next job starts within ${durationText(inMs)}`;
   return config.firstJobAfter === 'on'
-    ? { ends: 'by itself', inMs, text: `${text}.` }
+    ? passing(`${text}.`, inMs)
     : uncertain(`${text}, unless the leader FE restarts or changes before that.`);
 }
 

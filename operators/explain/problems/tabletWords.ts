@@ -33,7 +33,7 @@ export function whatOf(evidence: Evidence, group: Group, full: readonly number[]
       return `${tablets} cannot be read or repaired: ${flaws}`;
     case 'too-few-backends': {
       const wanted = Math.max(...distinct(group.map(({ cases }) => cases[0].replicationNum)));
-      return shortageText(evidence, { ids, replicas: counted(wanted, 'replica'), harm, flaws });
+      return shortageText(evidence, tablets, counted(wanted, 'replica'), `${flaws}; `, harm);
     }
     case 'no-room':
       return `${tablets} cannot be repaired${harm}: ${flaws}; no working disk of ${backendsText(full)} has room for a new one`;
@@ -54,21 +54,13 @@ function unpublishedText(group: Group): string | undefined {
   return ids.length === 0 ? undefined : `${backendsThat(ids, 'has')} not published it`;
 }
 
-interface Shortage {
-  readonly ids?: readonly number[];
-  readonly replicas: string;
-  readonly harm?: string;
-  readonly flaws?: string;
-}
-
-export function shortageText(evidence: Evidence, { ids = [], replicas, harm = '', flaws }: Shortage): string {
+export function shortageText(evidence: Evidence, tablets: string, replicas: string, flaws = '', harm = ''): string {
   const leaving = idsOf(evidence.backends.filter((each) => each.decommissioned && each.replicas !== 0));
   const hosts = hostsLeft(evidence);
   const left = counted(hosts, hosts < evidence.backends.filter(stays).length ? 'host' : 'backend');
-  const tablets = ids.length === 0 ? 'tablets' : tabletsText(ids);
   if (leaving.length > 0)
     return `${backendsText(leaving)} cannot leave: ${left} ${agreeing(hosts, 'stays')} for ${replicas}, so the tasks find no destination${harm}`;
-  return `${tablets} cannot be repaired${harm}: ${flaws === undefined ? '' : `${flaws}; `}only ${left} ${agreeing(hosts, 'is')} left for ${replicas}`;
+  return `${tablets} cannot be repaired${harm}: ${flaws}only ${left} ${agreeing(hosts, 'is')} left for ${replicas}`;
 }
 
 /** On how many hosts replicas can be put. */
@@ -92,14 +84,9 @@ function flawsText(evidence: Evidence, group: Group): string {
   );
   const texts = [...flaws].map(([flaw, same]) => flawText(flaw, distinct(idsOf(same)), group));
   const surplus = group.map(({ cases: [{ replicas, replicationNum }] }) => replicas.length - replicationNum);
-  const counts = [
-    surplus.some((more) => more < 0) && 'a replica is missing',
-    texts.length === 0 && surplus.some((more) => more > 0) && 'there is a replica too many',
-  ];
-  return (
-    [...texts, ...counts.filter((text) => text !== false)].join('; ') ||
-    `the checker says ${group[0].forecasts[0]?.status}`
-  );
+  if (texts.length === 0 && surplus.some((more) => more > 0)) texts.push('there is a replica too many');
+  if (surplus.some((more) => more < 0)) texts.push('a replica is missing');
+  return texts.join('; ') || `the checker says ${group[0].forecasts[0]?.status}`;
 }
 
 function flawText(flaw: Flaw, ids: readonly number[], group: Group): string {

@@ -11,6 +11,7 @@ import {
   type Outlook,
   type Problem,
   type Proviso,
+  passing,
   provided,
   type Question,
   quotesOf,
@@ -84,7 +85,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[],
     harm,
     what: whatOf(evidence, group, cures.flat().find(({ act }) => act === 'free disks')?.backends ?? []),
     quotes: quotesFor(named, group, tasks),
-    messages: [...tasks.map(({ message }) => message), ...named.flatMap(({ row }) => row.text('ErrMsg') ?? [])],
+    messages: [...tasks.map(({ message }) => message), ...named.map(({ row }) => row.text('ErrMsg') ?? '')],
     ...rule,
     why: `${rule.why}${others}`,
     outlook: outlookOf(evidence, group),
@@ -132,10 +133,9 @@ function forLaterLoads(group: Group): readonly Step[] {
 }
 
 function failingHolders(group: Group): readonly number[] {
-  return group.flatMap(({ cases: [{ backends, replicas }] }) => {
-    const holders = backends.filter(({ id }) => replicas.some(({ backendId }) => backendId === id));
-    return idsOf(holders.filter((each) => !stays(each)));
-  });
+  return group.flatMap(({ cases: [{ backends, replicas }] }) =>
+    idsOf(backends.filter((each) => !stays(each) && replicas.some(({ backendId }) => backendId === each.id))),
+  );
 }
 
 function quotesFor(backends: Evidence['backends'], [{ tablet, cause }]: Group, tasks: readonly SeenTask[]) {
@@ -174,11 +174,10 @@ function outlookOf({ config }: Evidence, group: Group): Outlook {
     const text = `${stuck.text} Do not wait: once a backend has been silent for ${durationText(config.backendDownToleranceMs)}, the rules may remove its replica to make room, even the only complete one.`;
     return { ...stuck, text };
   }
-  if (times.every((ms) => ms === undefined)) return stuck;
-  if (times.includes(undefined)) return untold;
+  if (times.includes(undefined)) return times.length === 1 ? stuck : untold;
   const inMs = Math.max(...times.map((ms = 0) => ms));
   const copying = `Copying adds to that: each disk takes ${config.slotsPerPath} clones at a time.`;
-  return { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}. ${copying}` };
+  return passing(`It ends by itself, in about ${durationText(inMs)}. ${copying}`, inMs);
 }
 
 function questionsOf(evidence: Evidence, group: Group): readonly Question[] {
@@ -192,7 +191,7 @@ function questionsOf(evidence: Evidence, group: Group): readonly Question[] {
 /** The questions that would close a gap, if one of the tablets has it. */
 function about(evidence: Evidence, group: Group, gap: Gap): readonly Question[] {
   const questions = { replicationNum: ask.partition, writeQuorum: ask.quorum, tableState: ask.tableState };
-  const lacking = group.find(({ gaps }) => gaps.includes(gap));
+  const lacking = group.find(({ gaps }) => gaps[gap]);
   return lacking === undefined ? [] : questions[gap](evidence, lacking.tablet.id);
 }
 
@@ -234,6 +233,8 @@ function unseenDisks({ backends, config }: Evidence): readonly Question[] {
 /** Longer than any delay before a repair. */
 const LONG_MS = 3_600_000;
 
+const colocated = { why: `The table belongs to one of the colocate groups. ${ofColocation}` };
+
 const waitsForLoad = {
   cause: 'waits-for-loads',
   why: 'A clone copies only what is visible. These replicas have missed a load that is committed and not visible yet.',
@@ -242,22 +243,20 @@ const waitsForLoad = {
 
 /** The tablets for which the forecast of the model holds, and the problems of those for which the text speaks against it. */
 export function sortedOut(evidence: Evidence, unwell: readonly Examined[], isColocated: (id: number) => boolean) {
-  // What cannot be read cannot be repaired by any checker.
-  const colocated = unwell.filter(({ tablet, harm }) => harm !== 'unreadable' && isColocated(tablet.id));
   const waitedMs = createWaits(evidence);
-  const overdue = unwell.filter((each) => waitedMs(each) > LONG_MS && !isColocated(each.tablet.id));
-  const elsewhere = new Set([...colocated, ...overdue]);
-  const heldUp = unwell.filter((each) => !elsewhere.has(each) && each.forecasts.every(({ needsLoad }) => needsLoad));
-  const apart = new Set([...elsewhere, ...heldUp]);
-  const [first] = overdue;
-  return {
-    usual: unwell.filter((each) => !apart.has(each)),
-    problems: [
-      ...undecided(evidence, colocated, { why: `The table belongs to one of the colocate groups. ${ofColocation}` }),
-      ...(first === undefined ? [] : overdueProblems(evidence, overdue, first.tablet.id, waitedMs(first))),
-      ...undecided(evidence, heldUp, waitsForLoad),
-    ],
-  };
+  const groups = grouped(unwell, (each) => {
+    // What cannot be read cannot be repaired by any checker.
+    if (each.harm !== 'unreadable' && isColocated(each.tablet.id)) return colocated;
+    if (waitedMs(each) > LONG_MS) return 'overdue';
+    return each.forecasts.every(({ needsLoad }) => needsLoad) ? waitsForLoad : 'usual';
+  });
+  const problems = [...groups].flatMap(([reason, group]) => {
+    if (reason === 'usual') return [];
+    const told = reason === 'overdue' ? overdue(evidence, group[0].tablet.id, waitedMs(group[0])) : reason;
+    const withoutCause = group.map((each): Examined => ({ ...each, cause: 'undecided' }));
+    return tabletProblems(evidence, withoutCause, []).map((each) => ({ ...each, remedies: [], ...asking(), ...told }));
+  });
+  return { usual: groups.get('usual') ?? [], problems };
 }
 
 /** For how long a repair that the model would make has been due. It is 0 while the scheduler is at work, and since a backend has started. */
@@ -265,8 +264,7 @@ function createWaits(evidence: Evidence): (examined: Examined) => number {
   const { backends, config } = evidence;
   const nowMs = heardAtMs(backends);
   if (nowMs === undefined || allTasks(evidence).some((task) => isOpen(task) || task.agoMs < LONG_MS)) return () => 0;
-  const rows = backends.map(({ row }) => row);
-  const steadyMs = nowMs - (latestIn(rows, 'LastStartTime') ?? -Infinity);
+  const steadyMs = nowMs - (latestIn(backends[0]?.row.sheet.rows ?? [], 'LastStartTime') ?? -Infinity);
   const downMs = new Map(backends.map(({ id, alive, downMs = 0 }) => [id, alive ? 0 : downMs]));
   return ({ cause, tablet }) => {
     if (cause !== 'repair-under-way') return 0;
@@ -278,18 +276,13 @@ function createWaits(evidence: Evidence): (examined: Examined) => number {
   };
 }
 
-function overdueProblems(evidence: Evidence, overdue: readonly Examined[], id: number, ms: number): readonly Problem[] {
-  const why = `By the rules the repair has been due for ${durationText(ms)}, and nothing that the text shows stands in its way. So something else does.`;
+function overdue(evidence: Evidence, id: number, ms: number): Partial<Problem> {
+  const why = `By the rules the repair has been due for ${durationText(ms)}, and nothing that the text shows stands in its way.`;
   const questions = [
     ...ask.unseenTasks(evidence, 'history', 'pending', 'running'),
     ...ask.partition(evidence, id),
     ...ask.tableState(evidence, id),
     ask.colocation,
   ];
-  return undecided(evidence, overdue, { why, questions });
-}
-
-function undecided(evidence: Evidence, examined: readonly Examined[], reason: Partial<Problem>): readonly Problem[] {
-  const withoutCause = examined.map((each): Examined => ({ ...each, cause: 'undecided' }));
-  return tabletProblems(evidence, withoutCause, []).map((each) => ({ ...each, remedies: [], ...asking(), ...reason }));
+  return { why, questions };
 }

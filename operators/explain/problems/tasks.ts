@@ -1,15 +1,15 @@
-import { pathsFor } from '../../../model/replication/choices/destinations.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import { isAvailable } from '../../../model/replication/state.ts';
-import { grouped } from '../../../model/util/lists.ts';
+import { roomWithin } from '../../../model/replication/usage.ts';
+import { grouped, surplus } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import { allTasks, type Evidence, lastWith, meanings, stays } from '../evidence/index.ts';
-import { backendOf, clusterOf, opened } from '../forecast/cases.ts';
+import { backendOf } from '../forecast/cases.ts';
 import {
   asking,
   endedBy,
   type Outlook,
   type Problem,
+  passing,
   provided,
   type Question,
   type Quote,
@@ -20,7 +20,7 @@ import {
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
-import { causedBy, readable, tabletRules } from '../rules.ts';
+import { causedBy, placeable, readable, tabletRules } from '../rules.ts';
 import { agreeing, backendsText, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
 import { ifLoadsEnd, loadsEnd, type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
@@ -111,9 +111,7 @@ const FILLING = 0.8;
 function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   const questions = questionsOf(evidence, ids);
   const finds = `the repair of ${tabletsText(ids)} finds no backend that can take a new replica`;
-  const why =
-    'A new replica needs a backend that is alive, is not leaving, has room, and has no replica of the tablet on its host.';
-  const open = { what: finds, why, clauses: ['R01', 'R08'], questions } as const;
+  const open = { what: finds, why: placeable, clauses: ['R01', 'R08'], questions } as const;
   if (!evidence.hasAllBackends || ids.some((id) => evidence.tablets.get(id)?.isWhole === true)) return open;
   const decided = { ...open, outlook: stuck, questions: [] };
   const full = allIfFull(evidence);
@@ -130,7 +128,7 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   const wanted = hostsLeft(evidence) + 1;
   return {
     ...decided,
-    what: shortageText(evidence, { ids, replicas: `at least ${wanted} replicas` }),
+    what: shortageText(evidence, tabletsText(ids), `at least ${wanted} replicas`),
     ...causedBy('too-few-backends'),
     remedies: shortageRemedies(evidence, wanted),
     provisos: provided('each backend that stays has a replica of these tablets already', questions),
@@ -138,24 +136,32 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   };
 }
 
-/** The backends that are alive and stay, if the model finds room on none of them. */
+/** The backends that are alive and stay, if none of them has room. */
 function allIfFull({ config, backends }: Evidence): readonly number[] {
-  const known = backends.map((backend) => backendOf(backend, 'HDD'));
-  const draft = opened(clusterOf(config, known, []));
-  const available = draft.state.backends.filter(isAvailable);
-  return available.some((backend) => pathsFor(draft, backend, 1).length > 0) ? [] : idsOf(available);
+  const disks = backends.filter(stays).flatMap((backend) => backendOf(backend, 'HDD').disks ?? []);
+  const hasRoom = disks.some(
+    ({ online, totalBytes, usedBytes }) =>
+      online && roomWithin(config.diskLimit, totalBytes - usedBytes, totalBytes) > 0,
+  );
+  return hasRoom ? [] : idsOf(backends.filter(stays));
 }
 
 function sourceProblem(evidence: Evidence, ids: readonly number[]): Said {
   const what = `no replica of ${tabletsText(ids)} can be copied from, and so none can be read`;
-  const why = `${readable} The replicas show whether one can come back.`;
-  return { harm: 'unreadable', what, why, clauses: ['R10'], outlook: stuck, questions: questionsOf(evidence, ids) };
+  return {
+    harm: 'unreadable',
+    what,
+    why: readable,
+    clauses: ['R10'],
+    outlook: stuck,
+    questions: questionsOf(evidence, ids),
+  };
 }
 
 function locationProblem(_evidence: Evidence, ids: readonly number[], obstacles: Obstacles): Said {
   const what = `the replicas of ${tabletsText(ids)} do not lie where the location labels of the table ask for`;
   const isStuck = obstacles.some(({ task }) => reasonOf(task) === 'destination');
-  return { ...problemMeaning(meanings.location), what, clauses: [], outlook: isStuck ? stuck : untold };
+  return { ...problemMeaning(meanings.location), what, outlook: isStuck ? stuck : untold };
 }
 
 function alteringProblem(evidence: Evidence, ids: readonly number[]): Said {
@@ -220,7 +226,7 @@ function overdueProblem(_evidence: Evidence, ids: readonly number[], obstacles: 
     cause: 'clone-overdue',
     quotes: quoting(obstacles, 'TabletId|State|SrcBe|DestBe|Timeout|LstSched|LstVisit'),
     what: `the clone of tablet ${tabletId} has run for ${durationText(ranMs)} with a timeout of ${durationText(timeoutMs)}${more}`,
-    why: 'A clone that has not reported within its timeout is given up, so that the tablet can get a new task. This scheduler has not done that, which breaks the property SC-9. Meanwhile the task keeps its slots, and the tablet gets no other.',
+    why: 'A clone that has not reported within its timeout is given up. This scheduler has not done that, which breaks the property SC-9. Meanwhile the task keeps its slots, and the tablet gets no other.',
     clauses: ['R28'],
     ...endedBy([forgetTasks], [restartLeader]),
   };
@@ -234,18 +240,22 @@ function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: O
   const failed = obstacles.flatMap((obstacle) => obstacle.failed);
   const timesOut = obstacles[0].kind === 'timeouts';
   const ends = failed.map(({ row, destination }) => (timesOut ? [destination] : [row.id('SrcBe'), destination]));
-  const [backends, others] = suspectsOf(ends);
+  const involved = distinct(ends.flat()).filter((id) => id !== undefined);
+  // The suspects had a part in every clone. If there is none, all are.
+  const common = involved.filter((id) => ends.every((own) => own.includes(id)));
+  const backends = common.length > 0 ? common : involved;
   const verb = `${agreeing(failed.length, 'has')} ${timesOut ? 'timed out' : 'failed'}`;
   const isLocal = failed.every(({ row, destination }) => row.id('SrcBe') === destination);
   const relation = isLocal ? 'between the disks of' : 'from or to';
   const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : relation} ${backendsText(backends)}`;
   const lead = areMoves(obstacles) ? 'balancing gets nowhere: ' : '';
   const what = `${lead}${counted(failed.length, areMoves(obstacles) ? 'move' : 'clone')} of ${tabletsText(ids)} ${verb}${where}`;
-  const why = `A backend copies the replica, and reports when it is done. If it ${timesOut ? 'has not reported within the timeout' : 'reports an error'}, the task is given up, and the checker makes a new one. Only the backend knows more.`;
+  const why = `A backend copies the replica, and reports when it is done. If it ${timesOut ? 'has not reported within the timeout' : 'reports an error'}, the task is given up, and the checker makes a new one.`;
   const base = { quotes, what, why, clauses: ['R10', 'R28'], backends } as const;
   const hasSuccess = allTasks(evidence).some(({ state, ranMs }) => state === 'FINISHED' && ranMs !== undefined);
   if (failed.length === obstacles.length && (failed.length < MANY || hasSuccess))
     return { ...base, ...asking(ask.repeated(ask.tasks('history'), 'if you ask again in some minutes')) };
+  const others = surplus(involved, backends);
   const text = `if clones go on failing, do the same at their other end, on ${backendsText(others)}`;
   const steps = [mending(backends), ...(others.length === 0 ? [] : [{ ...mending(others), text }])];
   return {
@@ -261,19 +271,11 @@ function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: O
 /** The timeout is raised to the least one and then cut to the greatest one, so that the greatest has the last word. */
 function moreTime({ config }: Evidence, timeoutMs = config.cloneTimeoutMinMs): Step {
   const longerMs = 4 * timeoutMs;
-  const text = 'if the copying is only slow, give it more time';
-  const stepFor = (bound: 'min' | 'max'): Step =>
-    settingStep(text, `tablet_sched_${bound}_clone_task_timeout_sec`, Math.ceil(longerMs / 1000));
-  const greatest = longerMs > config.cloneTimeoutMaxMs ? [stepFor('max')] : [];
-  const steps = timeoutMs < config.cloneTimeoutMaxMs ? [...greatest, stepFor('min')] : greatest;
-  return { ...stepFor('max'), statements: steps.flatMap(({ statements = [] }) => statements) };
-}
-
-/** The backends that had a part in every one of these clones; all that had any, if there is none. And the others. */
-function suspectsOf(ends: readonly (number | undefined)[][]): readonly [number[], number[]] {
-  const all = distinct(ends.flat()).filter((id) => id !== undefined);
-  const common = all.filter((id) => ends.every((own) => own.includes(id)));
-  return common.length > 0 ? [common, all.filter((id) => !common.includes(id))] : [all, []];
+  const bounds = (['max', 'min'] as const).filter((bound) =>
+    bound === 'max' ? longerMs > config.cloneTimeoutMaxMs : timeoutMs < config.cloneTimeoutMaxMs,
+  );
+  const names = bounds.map((bound) => `tablet_sched_${bound}_clone_task_timeout_sec` as const);
+  return settingStep('if the copying is only slow, give it more time', names, Math.ceil(longerMs / 1000));
 }
 
 function slotsProblem(evidence: Evidence, ids: readonly number[], obstacles: Obstacles): Said {
@@ -283,18 +285,21 @@ function slotsProblem(evidence: Evidence, ids: readonly number[], obstacles: Obs
   const running = allTasks(evidence).filter(({ state }) => state === 'RUNNING');
   const slots = lastWith(evidence.sheets, 'AvailSlots', 'TotalSlots')?.rows ?? [];
   const taken = slots.filter((row) => (row.whole('AvailSlots') ?? 1) <= 0);
-  const leaked = evidence.lists.get('running')?.isWhole === true && running.length === 0 ? taken : [];
+  const isIdle = evidence.lists.get('running')?.isWhole === true && running.length === 0;
   const base = { what: waiting, why: rule, clauses: ['R29', 'R30'] } as const;
-  if (leaked.length > 0) {
+  if (isIdle && taken.length > 0) {
     const quotes = [
-      ...quotesOf(leaked.slice(0, 3), 'BeId|PathHash|AvailSlots|TotalSlots'),
+      ...quotesOf(taken.slice(0, 3), 'BeId|PathHash|AvailSlots|TotalSlots'),
       ...quoting(obstacles, taskColumns),
     ];
-    const what = `${waiting}, and ${soMany(leaked.length, 'disk', 'has')} none free although no clone runs`;
+    const what = `${waiting}, and ${soMany(taken.length, 'disk', 'has')} none free although no clone runs`;
     const why = `${rule} Both slots must come back when the clone ends. These have not, which breaks the property SL-2.`;
     return { ...base, cause: 'slots-leaked', what, quotes, why, ...endedBy([restartLeader]) };
   }
-  if (running.length === 0) return { ...base, ...asking(...ask.unseenTasks(evidence, 'running'), ask.slots) };
+  // Slots that no listed clone holds may have leaked, or be shown at another moment.
+  const holders = running.flatMap(({ row, destination }) => [row.id('SrcBe'), destination]);
+  if (running.length === 0 || taken.some((row) => !holders.includes(row.id('BeId'))))
+    return { ...base, ...asking(...ask.unseenTasks(evidence, 'running'), ask.slots) };
   const more = referenceRules.clampSlots(2 * (slots[0]?.id('TotalSlots') ?? evidence.config.slotsPerPath));
   const text = 'allow more clones at a time, which puts more load on the disks';
   const remedies = [[settingStep(text, 'tablet_sched_slot_num_per_path', more)]];
@@ -309,9 +314,9 @@ export function byPace(evidence: Evidence, open: number): Outlook {
     ({ state, ranMs, agoMs }) => state === 'FINISHED' && ranMs !== undefined && agoMs < 3_600_000,
   );
   const spanMs = done.reduce((most, { agoMs, ranMs = 0 }) => Math.max(most, agoMs + ranMs), 0);
-  const unknown = 'It ends by itself, as fast as the backends copy. The text does not show that pace.';
-  if (done.length < 2 || spanMs === 0) return { ends: 'by itself', text: unknown };
+  if (done.length < 2 || spanMs === 0)
+    return passing('It ends by itself, as fast as the backends copy. The text does not show that pace.');
   const inMs = (open * spanMs) / done.length;
   const text = `It ends by itself. At the pace of the last ${done.length} clones, the tasks that are listed take about ${durationText(inMs)}.`;
-  return { ends: 'by itself', inMs, text };
+  return passing(text, inMs);
 }
