@@ -33,7 +33,7 @@ const serverDown = 1053;
 /** The item of the configuration that says how often snapshots are made. */
 export const intervalItem = 'automated_cluster_snapshot_interval_seconds';
 
-/** How often the bucket is listed until two listings around the statements agree. */
+/** How often the bucket or the snapshots are listed until two listings around other statements agree. */
 const mostBrackets = 5;
 
 /** Reads a cluster with shared data; what did not change since the look before is the same object. */
@@ -97,11 +97,22 @@ export class SharedReader {
     return { nowMs, sharedData: { ...sql.view, bucket }, sql };
   }
 
+  /** Both views of one moment. A job that finishes between the two statements would seem to have left no snapshot. */
+  async snapshotsAndJobs(wire: Wire): Promise<Pick<SharedDataView, 'snapshots' | 'jobs'>> {
+    const listed = () => this.#rows(wire, 'cluster_snapshots', this.#snapshots);
+    let before = await listed();
+    for (let nth = 1; ; nth += 1) {
+      const jobs = await this.#rows(wire, 'cluster_snapshot_jobs', this.#jobs);
+      const snapshots = this.#means.isInRealTime ? await listed() : before;
+      if (isDeepStrictEqual(before, snapshots) || nth === mostBrackets) return { snapshots, jobs };
+      before = snapshots;
+    }
+  }
+
   async #lookWhileUp(wire: Wire, nowMs: number): Promise<SqlLook> {
     const before = this.#last;
     const found = await this.#means.catalog(wire);
-    const snapshots = await this.#rows(wire, 'cluster_snapshots', this.#snapshots);
-    const jobs = await this.#rows(wire, 'cluster_snapshot_jobs', this.#jobs);
+    const { snapshots, jobs } = await this.snapshotsAndJobs(wire);
     const view = {
       isUp: true,
       clockMs: await this.#means.clockMs(wire),

@@ -6,6 +6,8 @@ import type { Locations } from './locations.ts';
 
 /** What a cluster with shared data shows in different ways, depending on what it is. */
 export interface SharedMeans {
+  /** Its jobs go on between two statements. */
+  readonly isInRealTime?: true;
   /** Milliseconds since the scenario's start. */
   nowMs(wire: Wire): Promise<number>;
   /** The wall clock of the FE, in milliseconds on the scale of the rows' times. */

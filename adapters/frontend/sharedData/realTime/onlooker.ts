@@ -25,6 +25,7 @@ export class Onlooker {
     const { locations, ground } = cluster;
     this.#cluster = cluster;
     this.reader = new SharedReader(locations, createBucketReader(ground.store.objects, locations), {
+      isInRealTime: true,
       nowMs: async () => this.#nowMs,
       clockMs: async () => Date.now() - EPOCH_MS,
       restoreState: async () => (await ground.leader.restoreState()) ?? 'finished',

@@ -62,6 +62,7 @@ export async function openLiveSharedSession(
     const others = site.capabilities.has('restore') ? await clusterObjectsReader(wire) : async () => noClusterObjects;
     const readBin = site.capabilities.has('recoverTable') ? recycleBinReader() : unseenRecycleBin;
     const reader = new SharedReader(locations, createBucketReader(bucket.store, locations), {
+      isInRealTime: true,
       nowMs: async () => site.clock() - startMs,
       clockMs: async () => site.clock() - EPOCH_MS,
       restoreState: async () => 'finished',
