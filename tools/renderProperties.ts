@@ -7,7 +7,7 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { coverageSection } from './renderCoverage.ts';
 
-const intro = `Any property can fail a run. For a certificate, each MUST also has to be exercised. A property that a target lacks the commands for is **unknown**, never a pass.
+const intro = `A property is a MUST unless it is marked as a SHOULD. Either can fail a run. For a certificate, each MUST also has to be exercised. A property that a target lacks the commands for is **unknown**, never a pass.
 
 Each property has a basis:
 
@@ -24,7 +24,7 @@ Elsewhere a MUST that is only a convention counts as a SHOULD. A basis in parent
 
 /** `docs/reference/properties.md`: the properties of each suite, then which of them speak for each clause. */
 export function renderProperties(): string {
-  const head = ['property', 'level', 'promise', 'basis'];
+  const head = ['property', 'promise', 'basis'];
   return page(
     'Properties',
     intro,
@@ -52,7 +52,11 @@ function row({ id, level, title, basis, basisOfKinds = {} }: Property): readonly
   const others = Object.values(basisOfKinds).filter(({ is }) => is !== basis?.is);
   const parts = new Map(others.map((each) => [each.is, basisCell(each)]));
   const inPart = parts.size === 0 ? '' : ` (${[...parts.values()].join(', ')})`;
-  return [id, level, markdown(title), (basis === undefined ? '' : basisCell(basis)) + inPart];
+  return [
+    level === 'must' ? id : `${id} (SHOULD)`,
+    markdown(title),
+    (basis === undefined ? '' : basisCell(basis)) + inPart,
+  ];
 }
 
 function basisCell({ is, source, sentences = [] }: Basis): string {
