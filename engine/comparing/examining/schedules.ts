@@ -21,6 +21,9 @@ export function schedulesFor(index: number, count: number): Schedule[] {
 /** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
 const RECURRING_SHARE = 1 / 3;
 
+/** What a build does under this share of the schedules is not left to chance. */
+const USUAL_SHARE = 3 / 4;
+
 /** With fewer schedules on both builds, the scenario is not shrunk yet. Shrinking may still take the chance out of it. */
 const ENOUGH_SAMPLES = 8;
 
@@ -81,10 +84,19 @@ function isUnanimous(marks: number, repeats: Repeats, { base, target }: Both<rea
   return repeats.length >= ENOUGH_SAMPLES && isSteady && base[0] !== target[0];
 }
 
-/** A few in common say nothing: under another order of daemons, neither build has decided yet. */
-function overlap({ base, target }: Both<readonly string[]>): boolean {
+/**
+ * Whether chance decides these totals, and gives both builds the same ones. A few in common say nothing, on either side: under another
+ * order of daemons, a build has not decided yet.
+ */
+export function overlap({ base, target }: Both<readonly string[]>): boolean {
   const common = target.filter((each) => base.includes(each));
-  return new Set(base).size > 1 && common.length >= RECURRING_SHARE * target.length;
+  const usual = usualOf(base);
+  const isReplaced = usual !== undefined && !target.includes(usual) && usualOf(target) !== undefined;
+  return new Set(base).size > 1 && !isReplaced && common.length >= RECURRING_SHARE * target.length;
+}
+
+function usualOf(totals: readonly string[]): string | undefined {
+  return totals.find((one) => totals.filter((other) => other === one).length >= USUAL_SHARE * totals.length);
 }
 
 function isSeldom(mark: Mark, repeats: Repeats): boolean {
