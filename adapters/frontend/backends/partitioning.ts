@@ -73,7 +73,7 @@ export async function withNewPartitions(
   const homeless = rowsOf(sink, values).filter((row) => partitionOf(sink, row) === undefined);
   const keys = [...new Set(homeless.map((row) => partitionKeyOf(sink, row)))].map((key) => [String(key)]);
   if (keys.length === 0) return sink;
-  const create = () => call(createPartition, { ...sink, keys });
+  const create = () => call(createPartition, { ...sink, keys, ...(sink.isDynamicOverwrite && { isTemporary: true }) });
   return extended(sink, retriedWhileBusy(surroundings.clock, (timeoutSeconds * 1000) / 2, create), []);
 }
 

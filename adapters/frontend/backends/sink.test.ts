@@ -84,6 +84,17 @@ test.each([
   expect(await withNewPartitions(life, sinkWith('ALL'), [[4]])).toEqual(sinkWith('ALL'));
 });
 
+test.each([true, false])(
+  'a load asks for temporary partitions if it is a dynamic overwrite: %s',
+  async (isDynamicOverwrite) => {
+    const call: Life['call'] = (_, request) => Promise.reject(new Error(JSON.stringify(request)));
+    const sink = { ...sinkWith('ALL'), isDynamicOverwrite, layout: { partitions: [], isAutomatic: true } };
+    const sent = await withNewPartitions({ ...threeMachines(), call }, sink, [[4]]).then(() => '', String);
+
+    expect(sent.includes('"isTemporary":true')).toBe(isDynamicOverwrite);
+  },
+);
+
 test.each([
   ['Unknown node_id: 3', { directory: { nodes: [{ id: 1 }, { id: 2 }] } }],
   ['Failed to find tablet 7 location info', { location: { tablets: [] } }],

@@ -79,7 +79,7 @@ export type NewPartitions = ValueOf<typeof newPartitionsType>;
 /** A load asks for the automatic partitions of these values. */
 export const createPartition = method(
   'createPartition',
-  struct({ ...writer, keys: needed(4, list(list(text))) }),
+  struct({ ...writer, keys: needed(4, list(list(text))), isTemporary: optional(5, bool) }),
   newPartitionsType,
 );
 

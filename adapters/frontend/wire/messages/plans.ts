@@ -96,6 +96,8 @@ const tableSinkType = struct({
   bucketBytes: optional(28, i64),
   /** In an object store, the tablets of a partition share the log of the transaction. */
   hasCombinedLog: optional(29, bool),
+  /** It replaces just the partitions that get a row, so those that it asks for are temporary ones. */
+  isDynamicOverwrite: optional(32, bool),
 });
 export type TableSink = ValueOf<typeof tableSinkType>;
 
