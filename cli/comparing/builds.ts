@@ -6,6 +6,7 @@ import { usableCores } from '../../adapters/cores.ts';
 import { logsOf } from '../../adapters/frontend/launching/logs.ts';
 import { type Side, withoutRealTime } from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
+import { tuneForShortRun } from '../compiling.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { onInterrupt } from '../interrupt.ts';
@@ -65,6 +66,7 @@ export class Builds {
 
   /** Starts two. Of two frontends, the base gets another thread if there is a core for it. */
   openBoth(base: TargetSpec, target: TargetSpec, env: Io['env']): Promise<[Adapter, Adapter]> {
+    if (isFrontend(target)) tuneForShortRun();
     if (usableCores() < 2 || ![base, target].every(fitsThread))
       return Promise.all([this.open(base, 'base'), this.open(target, 'target')]);
     const { terminal: _, ...wishes } = this.#wishesFor(base, 'base');

@@ -35,6 +35,17 @@ export function thriftFieldsIn(
   return new Walk(bytes, definitionOf).fieldsOf(struct);
 }
 
+const paths = new WeakMap<object, Map<string, string>>();
+
+/** A plan has thousands of fields, and a path that is joined anew must also be hashed anew. */
+function pathOf(parent: string, field: Definition[string]): string {
+  const known = paths.get(field)?.get(parent);
+  if (known !== undefined) return known;
+  const path = `${parent}.${field.name}`;
+  paths.set(field, (paths.get(field) ?? new Map<string, string>()).set(parent, path));
+  return path;
+}
+
 class Walk {
   readonly #cursor: Cursor;
   readonly #definitionOf: (struct: string) => Definition;
@@ -57,9 +68,9 @@ class Walk {
       const number = cursor.integer(2);
       const field = definition[number] ?? { name: String(number), type: '' };
       absent.delete(field);
-      this.#value(`${path}.${field.name}`, code, field.type);
+      this.#value(pathOf(path, field), code, field.type);
     }
-    for (const { name } of absent) this.#add(`${path}.${name}`, UNSET);
+    for (const field of absent) this.#add(pathOf(path, field), UNSET);
   }
 
   #value(path: string, code: number, struct: string): void {
@@ -87,6 +98,6 @@ class Walk {
   }
 
   #add(path: string, value: string): void {
-    this.#fields.set(path, (this.#fields.get(path) ?? new Set<string>()).add(value));
+    if (this.#fields.get(path)?.add(value) === undefined) this.#fields.set(path, new Set<string>().add(value));
   }
 }

@@ -75,12 +75,19 @@ export function timelineOf(trace: Trace, steps = trace.steps): Delta[] {
   return deltasOf(Array.from({ length: steps + 1 }, (_, step) => trace.at(step)));
 }
 
+/** By the looks of the base. Several checks of one run ask for it. */
+const lastCounted = new WeakMap<readonly Look[], { readonly other: readonly Look[]; readonly count: number }>();
+
 /** How many looks at the start of two traces are identical, even in ids and wording. */
 export function identicalLooks({ base, target }: Both<Trace>): number {
+  const known = lastCounted.get(base.looks);
+  if (known?.other === target.looks) return known.count;
   const place = base.looks.findIndex(
     (look, step) => !isDeepStrictEqual(news(base, step, look), news(target, step, target.looks[step])),
   );
-  return place < 0 ? base.looks.length : place;
+  const count = place < 0 ? base.looks.length : place;
+  lastCounted.set(base.looks, { other: target.looks, count });
+  return count;
 }
 
 /** What did not change is the same object as before, and need not be compared again. `indices` goes on growing after a look. */
