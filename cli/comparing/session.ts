@@ -28,6 +28,9 @@ import type { Progress } from './progress.ts';
  */
 const shares = { ending: 0.04, least: 0.3, replicas: 0.55 };
 
+/** The ending takes no longer after a long search. */
+const MOST_ENDING_MS = 4_000;
+
 /** What the command line asks for. */
 export interface Request
   extends Pick<
@@ -52,7 +55,7 @@ type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
 
 /** How long a search may take that must end so long after the command began. */
 export function timeLeft(endMs: number | undefined, { elapsedMs }: Progress): number | undefined {
-  return endMs && Math.max(shares.least * endMs, (1 - shares.ending) * endMs - elapsedMs);
+  return endMs && Math.max(shares.least * endMs, endMs - Math.min(MOST_ENDING_MS, shares.ending * endMs) - elapsedMs);
 }
 
 /** One run of `compare`. It starts two frontends once for each kind of cluster that their change concerns. */

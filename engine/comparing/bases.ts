@@ -7,10 +7,12 @@ import { untriedRemarks } from '../running/checker/pauses.ts';
 import { endAfter } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
+import { EVERY_STATEMENT } from '../scenarios/swarm/inspected/everyStatement.ts';
 import { shrinking } from '../shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
 import { distinct } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
+import type { Budget } from './examining/shrink.ts';
 import { Outcomes } from './outcomes/outcomes.ts';
 import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
 import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
@@ -55,17 +57,19 @@ export interface Sides {
   run(number: number, coverage?: ChangeCoverage): Promise<Run | 'incomparable' | undefined>;
 }
 
-/** @param endMs when shrinking must end */
-export function sidesOf(options: ComparisonOptions, endMs: number): Sides {
-  return 'mode' in options.base ? running(options.base, options, endMs) : recorded(options.base, options.target);
+type Time = Required<Pick<Budget, 'endMs' | 'leastMs'>>;
+
+/** @param time that of shrinking */
+export function sidesOf(options: ComparisonOptions, time: Time): Sides {
+  return 'mode' in options.base ? running(options.base, options, time) : recorded(options.base, options.target);
 }
 
-function running(adapter: Adapter, options: ComparisonOptions, endMs: number): Sides {
+function running(adapter: Adapter, options: ComparisonOptions, { endMs, leastMs }: Time): Sides {
   const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
   const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
   const pair = new Pair(base, target);
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
-  const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
+  const budget = { strategy, endMs, leastMs, executions: options.shrinkExecutions ?? executions };
   const first = replayedFirst(base, options);
   const remarks: string[] = [];
   const races = new RaceSearch(pair, seed, endMs, options.onExtra);
@@ -106,7 +110,8 @@ function runsOn(
     const drawn = paused ?? (await races.next()) ?? nextScenario(coverage);
     const scenario = expectAble(pair.target, drawn.scenario);
     const traces = await races.measure(scenario, coverage, (side, hits) => coverage?.add(side, drawn, hits));
-    races.earn(scenario);
+    // Races wait until all statements have shown where they lead.
+    if (drawn.source !== EVERY_STATEMENT) races.earn(scenario);
     if (drawn.source !== RACE_SOURCE) paused = pauses.after({ scenario, ...traces });
     return { ...drawn, number, scenario, ...traces };
   };

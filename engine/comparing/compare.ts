@@ -10,13 +10,17 @@ import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
-import { needsWorkloads, upgradePaceFor } from './scenarios/extras.ts';
+import { needsWorkloads, upgradePaceFor, upgradePointsIn } from './scenarios/extras.ts';
 import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 import { isAboutUpgrade } from './upgrades/upgrades.ts';
 
-/** The ends of the time limit that are kept for the last scenario's differences: for shrinking and checking, and for checking alone. */
-const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 0.06, mostMs: 10_000 } };
+/** The ends of the time limit that are kept for the last scenario: to shrink and check its differences, to check them, or just to run it. */
+const reserves = {
+  search: { share: 0.15, mostMs: 30_000 },
+  shrinking: { share: 0.06, mostMs: 10_000 },
+  alike: { share: 0.06, mostMs: 2_000 },
+};
 
 /** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
@@ -45,6 +49,8 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
 class Comparison {
   readonly #options: ComparisonOptions;
   readonly #endMs: number;
+  /** Builds that have never differed are searched until then, since they are unlikely to need the reserve. */
+  readonly #latestEndMs: number;
   readonly #sides: Sides;
   readonly #hasSharedData: boolean;
   #findings: Findings;
@@ -61,7 +67,10 @@ class Comparison {
     this.#options = options;
     this.#hasSharedData = options.target.topology?.sharedData !== undefined;
     this.#endMs = endOf(options, reserves.search);
-    this.#sides = sidesOf(options, endOf(options, reserves.shrinking));
+    // With shared data, one scenario can outlast the whole reserve.
+    this.#latestEndMs = this.#hasSharedData ? this.#endMs : endOf(options, reserves.alike);
+    const leastMs = msOf(options, reserves.search) - msOf(options, reserves.shrinking);
+    this.#sides = sidesOf(options, { endMs: endOf(options, reserves.shrinking), leastMs });
     this.#findings = new Findings(this.#sides.examiner, []);
   }
 
@@ -77,13 +86,18 @@ class Comparison {
     if (this.#coverage !== undefined)
       await this.#runUpgrades(upgradePaceFor(this.#coverage, this.#hasSharedData).first);
     if (this.#upgrades.done > 0 && this.#hasFoundEnough()) return;
-    for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs, sides.replayed)) {
+    for (const number of runNumbers(
+      { ...options, runs: options.runs ?? sides.runs },
+      this.#latestEndMs,
+      sides.replayed,
+    )) {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       if (run === 'incomparable') continue;
       await this.#examine(run);
       await this.#runExtras(number - (sides.replayed ?? 0), run);
       if (this.#hasFoundEnough()) return;
+      if (this.#findings.counts.freeChoices > 0 && isOver(this.#endMs)) break;
       await yieldNowAndThen();
     }
     await this.#runExtras(Number.POSITIVE_INFINITY);
@@ -110,7 +124,10 @@ class Comparison {
 
   /** Runs what the changed code calls for after so many scenarios of the search, whether the builds have differed or not. */
   async #runExtras(runs: number, last?: Run): Promise<void> {
-    if (this.#coverage === undefined || runs < AIMED_RUNS) return;
+    if (this.#coverage === undefined) return;
+    for (const steps of last === undefined ? [] : upgradePointsIn(last, this.#coverage))
+      if (this.#goesOn()) await this.#runUpgrades(this.#upgrades.done + 1, last, steps);
+    if (runs < AIMED_RUNS) return;
     if (needsWorkloads(this.#coverage)) await this.#runWorkloads();
     if (runs >= RUNS_BEFORE_LARGE && needsWorkloads(this.#coverage)) await this.#runLarge();
     if (last !== undefined && runs % upgradePaceFor(this.#coverage, this.#hasSharedData).every === 0 && this.#goesOn())
@@ -124,13 +141,13 @@ class Comparison {
     await outcomes.measureLarge(seed);
   }
 
-  async #runUpgrades(count: number, run?: Run): Promise<void> {
+  async #runUpgrades(count: number, run?: Run, steps?: number): Promise<void> {
     const [{ upgrades, seed }, tally] = [this.#sides, this.#upgrades];
     if (upgrades === undefined) return;
     tally.due = Number.isFinite(count) ? count : 0;
     for (; tally.done < count && this.#goesOn(); tally.done += 1) {
       this.#options.onExtra?.(`trying upgrade ${tally.done + 1}`);
-      await upgrades.try(upgrades.plan(seed, tally.done, run));
+      await upgrades.try(upgrades.plan(seed, tally.done, run, steps));
     }
   }
 
@@ -272,8 +289,12 @@ class Comparison {
   }
 }
 
-function endOf({ timeLimitMs }: ComparisonOptions, { share, mostMs }: typeof reserves.search): number {
-  return endAfter(timeLimitMs && timeLimitMs - Math.min(mostMs, share * timeLimitMs));
+function endOf(options: ComparisonOptions, reserve: typeof reserves.search): number {
+  return endAfter(options.timeLimitMs && options.timeLimitMs - msOf(options, reserve));
+}
+
+function msOf({ timeLimitMs = 0 }: ComparisonOptions, { share, mostMs }: typeof reserves.search): number {
+  return Math.min(mostMs, share * timeLimitMs);
 }
 
 function isViolation({ breaks }: Symptom): boolean {

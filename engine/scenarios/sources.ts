@@ -3,6 +3,7 @@
  * seed of its own, so its nth scenario is the same whatever the other sources draw, and whatever the shares are.
  */
 
+import { subjectsToCompare } from '../../model/grammar/grammar.ts';
 import type { CommandKind, Scenario } from '../../model/scenario.ts';
 import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
@@ -15,6 +16,7 @@ import { steppedFullVacuum, steppedGarbage, steppedRestore, steppedWalk } from '
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { combination, combinationCount } from './swarm/combinations.ts';
 import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
+import { EVERY_STATEMENT, everyStatement } from './swarm/inspected/everyStatement.ts';
 import { monitoredScenario } from './swarm/inspected/monitored.ts';
 import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
 import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
@@ -52,6 +54,8 @@ export interface Change {
   readonly topics: readonly Topic[];
   /** The steps of earlier runs that have reached a rare part of the change. */
   prefixes(): readonly Prefix[];
+  /** Whether there is a changed method that no run has entered. */
+  hasUnentered?(): boolean;
 }
 
 /** One way to make scenarios. */
@@ -131,15 +135,20 @@ function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): reado
 function ofComparison({ options, change }: Drawing): readonly Source[] {
   if (change === undefined) return [];
   const { aimed, corpus, topics } = change;
+  const sql = options.capabilities.has('statement');
+  const whileUnentered: Source['draw'] = (nth, random) =>
+    change.hasUnentered?.() === true ? everyStatement(nth, options, random) : undefined;
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
-    ['aimed',       true, early(3, 7, aimed.length),     (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
-    ['variation',   true, share(1, 2),                   (_, random) => variationAmong(change.prefixes(), topics, options, random)],
+    ['aimed',         true, early(3, 7, aimed.length),             (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
+    [EVERY_STATEMENT, sql,  share(1, 2, subjectsToCompare.length), whileUnentered],
+    ['variation',     true, share(1, 2),                           (_, random) => variationAmong(change.prefixes(), topics, options, random)],
     ...forInspection({ options, change }),
-    ['focused',     true, share(2, 3),                   (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
-    ['combination', true, share(1, 3, combinationCount), (nth, random) => combination(nth, options, random)],
-    ['corpus',      true, share(1, 2, corpus.length),    (nth) => corpus[nth]],
-    ['topic',       true, share(1, 2),                   (nth, random) => exploringSwarm(inTurn(topicsOf([]), nth), options, random)],
+    ['subject',       sql,  share(1, 8),                           (nth, random) => everyStatement(nth, options, random)],
+    ['focused',       true, share(2, 3),                           (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
+    ['combination',   true, share(1, 3, combinationCount),         (nth, random) => combination(nth, options, random)],
+    ['corpus',        true, share(1, 2, corpus.length),            (nth) => corpus[nth]],
+    ['topic',         true, share(1, 2),                           (nth, random) => exploringSwarm(inTurn(topicsOf([]), nth), options, random)],
   ]);
 }
 

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { isDerivable, patternOf, shorterStatements, statementPatterns, subjects } from './grammar.ts';
+import {
+  isDerivable,
+  patternOf,
+  shorterStatements,
+  statementPatterns,
+  subjects,
+  subjectsToCompare,
+} from './grammar.ts';
 import { names, values } from './names.ts';
 import { derived, derives, parsed } from './patterns.ts';
 
@@ -24,7 +31,8 @@ test.each(['{a|b', 'a]', '[a}', '<unknown>'])('%s is no pattern', (text) => {
 });
 
 test('no rule hides another', () => {
-  const all = [names, values, ...Object.values(subjects).map(({ rules = {} }) => rules)].flatMap(Object.keys);
+  const each = new Set([...Object.values(subjects), ...subjectsToCompare]);
+  const all = [names, values, ...[...each].map(({ rules = {} }) => rules)].flatMap(Object.keys);
   expect(all).toEqual([...new Set(all)]);
 });
 
@@ -33,8 +41,9 @@ test('whatever is drawn is derivable', () => {
 });
 
 test('every address is a simulated one', () => {
+  const backends = ['127.0.0.2:9010', '127.0.0.3:9011', '127.0.0.4:9012'];
   const addresses = samples.flatMap((sql) => sql.match(/(?<=:\/\/)[^/"]+|(?<=")[\w.]+:\d+(?=")/g) ?? []);
-  expect(new Set(addresses)).toEqual(new Set(['127.0.0.254:1', '127.0.0.1:1', 'tabletproof']));
+  expect(new Set(addresses)).toEqual(new Set(['127.0.0.254:1', '127.0.0.1:1', 'tabletproof', ...backends]));
 });
 
 test.each([

@@ -3,6 +3,7 @@ import { privileges, resourceGroups, users } from './access.ts';
 import { catalogs, loadJobs, tasks, volumes } from './external.ts';
 import { names, values } from './names.ts';
 import { derives, type Pattern, parsed, type Rules } from './patterns.ts';
+import { alterJobs, placement, tableKinds, writes } from './storage.ts';
 import type { Subject } from './subject.ts';
 import { columns, databases, partitions, properties, schemaChanges, tables } from './tables.ts';
 import { materializedViews, views } from './views.ts';
@@ -19,7 +20,12 @@ export const commonOpening = ['CREATE DATABASE g_db', 'CREATE TABLE g_db.a (<col
 /** It is of no subject, since a frontend takes it only while nothing lies on that volume. */
 export const DROP_BUILTIN_VOLUME = 'DROP STORAGE VOLUME builtin_storage_volume';
 
-const all: readonly Subject[] = Object.values(subjects);
+/** The first four are drawn only by a comparison, which needs no list of the bugs that they meet in unchanged builds. */
+const all: readonly Subject[] = [writes, alterJobs, tableKinds, placement, ...Object.values(subjects)];
+
+/** What a comparison of frontends with backends draws. */
+export const subjectsToCompare = all.filter(({ onlyWith }) => onlyWith !== 'sharedData');
+
 const rules: Rules = Object.assign({}, names, values, ...all.map((subject) => subject.rules));
 
 /** Every pattern of a whole statement. */

@@ -10,6 +10,8 @@ export interface Subject {
   readonly statements: readonly string[];
   /** The patterns of all subjects may use them. */
   readonly rules?: Rules;
+  /** So long the work that a statement starts may take. */
+  readonly seconds?: number;
   /** It is drawn for this kind of cluster alone. */
   readonly onlyWith?: 'sharedData' | 'backends';
 }

@@ -67,13 +67,21 @@ const LONGER_RECOVERY = 3;
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {
   readonly #pair: Pair;
-  readonly #budget: Budget;
+  readonly #given: Budget;
+  #endMs: number | undefined;
   /** The divergences that have stood all schedules. */
   readonly #changes = new Set<string>();
 
   constructor(pair: Pair, budget: Budget) {
     this.#pair = pair;
-    this.#budget = budget;
+    this.#given = budget;
+  }
+
+  /** It is first asked for when something has been found. */
+  get #budget(): Budget {
+    const { endMs, leastMs = 0 } = this.#given;
+    this.#endMs ??= Math.max(endMs, performance.now() + leastMs);
+    return { ...this.#given, endMs: this.#endMs };
   }
 
   async expectRepeatable(traces: Both<Trace>, start: Scenario): Promise<void> {

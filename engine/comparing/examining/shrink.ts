@@ -8,6 +8,8 @@ export interface Budget {
   readonly strategy: typeof shrinking;
   readonly executions: number;
   readonly endMs: number;
+  /** The first finding gets so long, also beyond that end. */
+  readonly leastMs?: number;
 }
 
 /** A scenario that is cut where it shows something. */

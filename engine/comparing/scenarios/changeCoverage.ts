@@ -1,6 +1,7 @@
 import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
 import { withUsersOfFields } from '../../scenarios/pauses/windows.ts';
+import { EVERY_STATEMENT } from '../../scenarios/swarm/inspected/everyStatement.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
@@ -45,7 +46,17 @@ export class ChangeCoverage implements Guide {
 
   /** Whether a source keeps missing the changed methods, which others reach. Of code without probes nobody knows that. */
   isAstray(source: string): boolean {
-    return this.otherFiles.length === 0 && this.#edits.target.isAstray(source);
+    return source !== EVERY_STATEMENT && this.otherFiles.length === 0 && this.#edits.target.isAstray(source);
+  }
+
+  /** Whether some changed method of the target may not have run yet. */
+  hasUnentered(): boolean {
+    return this.otherFiles.length > 0 || this.#edits.target.hasUnentered();
+  }
+
+  /** The last step in which the latest run has entered a method of the changed files for the first time. */
+  get noveltyAt(): number | undefined {
+    return this.#edits.target.noveltyAt;
   }
 
   /** The source files that differ. */

@@ -2,8 +2,11 @@ import { expect, test } from 'vitest';
 import type { ChangedMethod } from '../../../adapters/adapter.ts';
 import { readSeedCorpus } from '../../../adapters/frontend/virtualTime/seedCorpus.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { isDerivable, patternOf, subjectsToCompare } from '../../../model/grammar/grammar.ts';
+import { derives } from '../../../model/grammar/patterns.ts';
 import { profiles } from '../../../model/profile.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
+import { EVERY_STATEMENT } from '../../scenarios/swarm/inspected/everyStatement.ts';
 import { type Guide, guidedScenarios, runNumbers } from './draw.ts';
 import { seedsToward } from './seeds.ts';
 
@@ -58,4 +61,29 @@ test('variations repeat with the seed, and give no load a name twice', () => {
 
 test('what is replayed first takes no run from the search', () => {
   expect([...runNumbers({ runs: 2 }, Number.POSITIVE_INFINITY, 3)]).toEqual([1, 2, 3, 4, 5]);
+});
+
+function statementsFrom(source: string, guide: Partial<Guide>): string[] {
+  const capabilities = new Set([...options.capabilities, 'statement'] as const);
+  const whole = { changed: [], otherFiles: [], prefixes: () => [], ...guide };
+  const scenarios = guidedScenarios({ options: { ...options, capabilities } }, 1, corpus, whole);
+  return Array.from({ length: 2 * subjectsToCompare.length }, () => scenarios.next().value)
+    .flatMap((each) => (each.source === source ? each.scenario.commands : []))
+    .flatMap((each) => (each.do === 'statement' ? each.sql : []));
+}
+
+test('every statement is sent while a changed method has not been entered, and only then', () => {
+  const sent = statementsFrom(EVERY_STATEMENT, { hasUnentered: () => true });
+  const patterns = subjectsToCompare.flatMap(({ statements }) => statements).map(patternOf);
+  expect(patterns.filter((pattern) => !sent.some((sql) => derives(pattern, sql)))).toEqual([]);
+  expect(sent).toEqual(expect.arrayContaining(['r', 'l', 'u'].map((table) => `TRUNCATE TABLE g_db.${table}`)));
+  expect(statementsFrom(EVERY_STATEMENT, { hasUnentered: () => false })).toEqual([]);
+});
+
+test('a statement that has reached the change is sent in its other forms', () => {
+  const commands = [{ do: 'statement', sql: 'TRUNCATE TABLE g_db.r' }] as const;
+  const prefixes = drawn(1).map(({ scenario }) => ({ scenario: { ...scenario, commands }, length: 1, weight: 1 }));
+  const sent = statementsFrom('variation', { prefixes: () => prefixes });
+  expect(sent).toContain('TRUNCATE TABLE g_db.u');
+  expect(sent.filter((sql) => !isDerivable(sql))).toEqual([]);
 });

@@ -38,6 +38,8 @@ export interface Guide {
   prefixes(): readonly Prefix[];
   /** Whether the scenarios of a source keep missing it. */
   isAstray?(source: string): boolean;
+  /** Whether it has a method that no run has entered. */
+  hasUnentered?(): boolean;
 }
 
 /** The scenario of a run. */
@@ -125,6 +127,7 @@ function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undef
     aimed: seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options)),
     topics: topicsOf(codeOf(guide)),
     prefixes: () => guide?.prefixes() ?? [],
+    hasUnentered: () => guide?.hasUnentered?.() === true,
   };
 }
 

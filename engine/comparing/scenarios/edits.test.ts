@@ -64,3 +64,12 @@ test('the rethrow at the end of a finally block is no line that should have run'
   const edits = new Edits({ methods: [{ file: 'A.java', name: 'A.get', digest: 1, lines }], others: {} }, codeOf());
   expect(edits.coverage()).toMatchObject([{ neverRan: [1, 3] }]);
 });
+
+test('a method is new only to the first run that enters it', () => {
+  const edits = new Edits(codeOf(1, 2, 7), codeOf(1, 2, 3));
+  expect(edits.hasUnentered()).toBe(true);
+  edits.add({ scenario }, new Map([[0, 4]]));
+  expect([edits.noveltyAt, edits.hasUnentered()]).toEqual([4, false]);
+  edits.add({ scenario }, new Map([[0, 2]]));
+  expect(edits.noveltyAt).toBeUndefined();
+});

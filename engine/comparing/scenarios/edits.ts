@@ -33,6 +33,10 @@ interface Reach {
 /** The methods of one build that the other lacks or has otherwise, and the shortest ways to them. */
 export class Edits {
   readonly changed: readonly ChangedMethod[];
+  /** The last step in which the latest run has entered a method of the changed files that no run had entered. */
+  noveltyAt: number | undefined;
+  /** The first probes of the methods of those files that are still to be entered. */
+  readonly #unentered: Set<number>;
   /** The probes of the whole methods, which lead toward a line that has not run yet. */
   readonly #probes: readonly number[];
   readonly #reached = new Map<number, Reach>();
@@ -45,6 +49,10 @@ export class Edits {
 
   constructor(own: Code, other: Code) {
     this.changed = changedMethods(own, other);
+    const files = new Set(this.changed.map(({ method }) => method.file));
+    this.#unentered = new Set(
+      own.methods.flatMap(({ file, lines }) => (files.has(file) ? (lines[0]?.probe ?? []) : [])),
+    );
     this.#atStart = new Set(own.atStart);
     this.#probes = this.changed.flatMap(({ method }) => method.lines.flatMap(probesOf));
   }
@@ -56,7 +64,9 @@ export class Edits {
 
   /** Notes what a run has hit. Views are not compared after a pause, so a run with one does not count. */
   add({ scenario, source }: Drawn, hits: Hits): void {
+    this.noveltyAt = undefined;
     if (scenario.commands.some((command) => command.do === 'pause')) return;
+    this.#noteNovelty(hits);
     this.note(hits);
     this.#entries.set(source, [...(this.#entries.get(source) ?? []), this.#probes.some((probe) => hits.has(probe))]);
     const counted = source === 'variation' || source === 'aimed' ? 0 : 1;
@@ -70,7 +80,21 @@ export class Edits {
     }
   }
 
-  /** Notes what any run has hit, for the report alone. */
+  #noteNovelty(hits: Hits): void {
+    for (const probe of this.#unentered) {
+      const step = hits.get(probe);
+      if (step === undefined) continue;
+      this.#unentered.delete(probe);
+      this.noveltyAt = Math.max(step, this.noveltyAt ?? 0);
+    }
+  }
+
+  /** Whether one of the methods has not run. A declaration has no lines, so nobody knows that it has been used. */
+  hasUnentered(): boolean {
+    return this.changed.some(({ method }) => !method.lines.some(({ probe }) => this.#ran.has(probe)));
+  }
+
+  /** Notes what any run has hit, without keeping the way there. */
   note(hits: Hits): void {
     for (const probe of this.#probes) if (hits.has(probe)) this.#ran.add(probe);
   }

@@ -1,4 +1,6 @@
+import { EVERY_STATEMENT, stepsBeforeRemoval } from '../../scenarios/swarm/inspected/everyStatement.ts';
 import type { ChangeCoverage } from './changeCoverage.ts';
+import type { Drawn } from './draw.ts';
 
 /** The source files that decide where replicas go, and when. */
 const SCHEDULING = /\/clone\//;
@@ -17,11 +19,25 @@ export interface UpgradePace {
   readonly every: number;
 }
 
-/** Any edit can change what is journaled, and of a file without probes nothing is known. With shared data an upgrade costs far more. */
-export function upgradePaceFor({ changed, otherFiles }: ChangeCoverage, hasSharedData: boolean): UpgradePace {
-  if (otherFiles.length > 0 || changed.some(({ method }) => PERSISTING.test(`${method.file} ${method.name}`)))
-    return { first: hasSharedData ? 1 : 3, every: 8 };
-  return changed.length > 0
+/** Any edit can change what is journaled. With shared data an upgrade costs far more. */
+export function upgradePaceFor(coverage: ChangeCoverage, hasSharedData: boolean): UpgradePace {
+  if (concernsMetadata(coverage)) return { first: hasSharedData ? 1 : 3, every: 8 };
+  return coverage.changed.length > 0
     ? { first: hasSharedData ? 0 : 1, every: 30 }
     : { first: 0, every: Number.POSITIVE_INFINITY };
+}
+
+/**
+ * After how many steps of the latest run an upgrade is worth trying, beside those of the pace: where it has first used some part of a
+ * changed class, and where all objects of a subject exist.
+ */
+export function upgradePointsIn({ scenario, source }: Drawn, coverage: ChangeCoverage): readonly number[] {
+  if (!concernsMetadata(coverage) || scenario.topology.sharedData !== undefined) return [];
+  const whole = source === EVERY_STATEMENT ? (stepsBeforeRemoval(scenario) ?? scenario.commands.length) : undefined;
+  return [...new Set([coverage.noveltyAt, whole])].filter((steps) => steps !== undefined);
+}
+
+/** Of a file without probes nothing is known. */
+function concernsMetadata({ changed, otherFiles }: ChangeCoverage): boolean {
+  return otherFiles.length > 0 || changed.some(({ method }) => PERSISTING.test(`${method.file} ${method.name}`));
 }

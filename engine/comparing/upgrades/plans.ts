@@ -18,6 +18,7 @@ import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
+import { everyStatement } from '../../scenarios/swarm/inspected/everyStatement.ts';
 import { statementsWithSnapshot, statementsWithUpgrade } from '../../scenarios/swarm/inspected/statements.ts';
 import { overlapScenario } from '../../scenarios/swarm/overlaps/overlap.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
@@ -71,16 +72,21 @@ export function planFor({ base, target }: Pair, seed: number, nth: number): Plan
   };
 }
 
-/** A scenario of the search, in which the other build takes over once changed code has run. Undefined if none has, or that cannot be tried. */
+/**
+ * A scenario of the search, in which the other build takes over once changed code has run. Undefined if none has, or that cannot be tried.
+ * @param steps it takes over after just so many, whatever has run
+ */
 export function planFrom(
   pair: Pair,
   seed: number,
   { scenario, target: { reached = [] }, number }: Run,
+  steps?: number,
 ): Plan | undefined {
-  if (reached.length === 0 || isPaused(scenario) || hasNewSwitch(pair, scenario)) return undefined;
+  if ((steps === undefined && reached.length === 0) || isPaused(scenario) || hasNewSwitch(pair, scenario))
+    return undefined;
   const random = seededFor(seed, 'aimed upgrade', number);
   const first = Math.min(scenario.commands.length, Math.max(1, ...reached.map(({ step }) => step)));
-  const place = first + random.below(scenario.commands.length - first + 1);
+  const place = steps ?? first + random.below(scenario.commands.length - first + 1);
   const part = (from: number, to?: number) => scenario.commands.slice(from, to).filter((each) => !endsLeader(each));
   const rest =
     scenario.topology.sharedData === undefined ? [changeLeader, wait(2_000), ...part(place)] : [crashFrontend];
@@ -96,8 +102,9 @@ function sharedScenarioFor(nth: number, options: WalkOptions, random: Random): S
   return followedBy(statementsWithSnapshot(filledTable, options, random), [crashFrontend, ...ending]);
 }
 
-/** One in three has statements about all kinds of objects. The script comes once for the journal, and once for the image. */
+/** One in three has statements, about one kind of object or about all. The script comes once for the journal, and once for the image. */
 function scenarioFor(nth: number, options: WalkOptions, random: Random): Scenario {
+  if (nth % 6 === 4) return everyStatement(Math.floor(nth / 6), options, random);
   if (nth % 3 === 1) return statementsWithUpgrade(options, random);
   if (nth === 0 || nth === 3)
     return {

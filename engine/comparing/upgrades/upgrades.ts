@@ -53,8 +53,8 @@ export class Upgrades {
   }
 
   /** The nth plan of a seed, from 0. It is made of a run of the search, if one is given and has reached changed code. */
-  plan(seed: number, nth: number, run?: Run): Plan {
-    return (run && planFrom(this.#pair, seed, run)) ?? planFor(this.#pair, seed, nth);
+  plan(seed: number, nth: number, run?: Run, steps?: number): Plan {
+    return (run && planFrom(this.#pair, seed, run, steps)) ?? planFor(this.#pair, seed, nth);
   }
 
   /** Tries both directions. */

@@ -5,6 +5,7 @@ import type { Prefix } from '../edits.ts';
 import { oneByWeight, oneIn, oneOf, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
+import { statementVariation } from './inspected/everyStatement.ts';
 import { Cast } from './overlaps/cast.ts';
 import { events } from './overlaps/events.ts';
 import { commitsFor } from './settled.ts';
@@ -31,6 +32,9 @@ const [REPEATED_ONE_IN, REPEATED] = [4, 16];
 
 /** So many steps of another way a variation borrows, at most. */
 const BORROWED = 3;
+
+/** One in so many variations of a statement gets faults in place of other statements. */
+const FAULTS_ONE_IN = 3;
 
 /** A swarm scenario for comparing builds. No property needs to know what it should lead to, so it may do anything. */
 export function exploringSwarm(topic: Topic, options: WalkOptions, random: Random): Scenario {
@@ -160,12 +164,16 @@ export function variationAmong(
 ): Scenario | undefined {
   const short = prefixes.filter(({ length }) => length < options.length);
   if (short.length === 0) return undefined;
-  return variation(oneByWeight(random, short), oneOf(random, among), options, random, oneOf(random, short));
+  const prefix = oneByWeight(random, short);
+  const ofStatements = oneIn(random, FAULTS_ONE_IN)
+    ? undefined
+    : statementVariation(prefix.scenario, prefix.length, random);
+  return ofStatements ?? variation(prefix, oneOf(random, among), options, random, oneOf(random, short));
 }
 
 /** Later commands may need what it has made. */
 function isLasting(command: Command): boolean {
-  return /^(setConfig|createTable|addBackend|alterWriteQuorum|colocate|recreate)/.test(eventOf(command));
+  return /^(setConfig|createTable|addBackend|alterWriteQuorum|colocate|recreate|statement)/.test(eventOf(command));
 }
 
 function sequelOn(stage: Stage, topic: Topic): readonly Command[] {

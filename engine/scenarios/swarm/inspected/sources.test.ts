@@ -24,8 +24,9 @@ test.each<[string, Drawing, string[]]>([
   ['a comparison', { options, change }, ['overlap', 'monitored', 'data-loss', 'statements']],
   ['shared data', shared, ['statements', 'statements-restore']],
 ])('in %s each source has an early turn', (_, drawing, names) => {
-  const turns = Array.from({ length: 18 }, (_, nth) => turnOf(sourcesFor(drawing), nth + 1).source.name);
-  expect(turns).toEqual(expect.arrayContaining(names));
+  const turns = Array.from({ length: 36 }, (_, nth) => turnOf(sourcesFor(drawing), nth + 1).source.name);
+  // That source is passed over once the changed methods have run.
+  expect(turns.filter((name) => name !== 'every-statement').slice(0, 18)).toEqual(expect.arrayContaining(names));
 });
 
 test('every group is called while the model still judges', () => {
