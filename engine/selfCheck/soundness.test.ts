@@ -54,3 +54,9 @@ test('every variant has a name of its own', () => {
   const names = soundVariants.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
 });
+
+test('CK-16 allows for a mark that was taken back between two looks', { tags: 'long' }, async () => {
+  const group = soundVariants.filter(({ name }) => name === 'hint-spares-moves');
+  const result = await judgeGroup({ ...common, seed: 1, runs: 20, length: 150 }, group);
+  expect(result).toEqual({ names: ['hint-spares-moves'], accusations: [] });
+});

@@ -129,36 +129,39 @@ function diagnosesOf(step: Step, tablet: TabletView): readonly Diagnosis[] {
   const doubts = tablet.replicas.flatMap((row) => [
     ...(backends.some(({ id, alive }) => id === row.BackendId && !alive) ? [silence(row.BackendId)] : []),
     ...(Faults.mayLackMerged(step, tablet, row) && !Tablets.isComplete(row, tablet.visibleVersion) ? [lag(row)] : []),
+    // A task may take a mark back, be diagnosed anew and set the mark again, all between two looks (interpretation 10).
+    ...(row.State === 'DECOMMISSION' && step.isReal !== true ? [mark(row)] : []),
   ]);
   if (doubts.length > MOST_DOUBTS) return [];
-  return subsetsOf(doubts).flatMap((hopeless) =>
+  return subsetsOf(doubts).flatMap((assumed) =>
     (['backend', 'count'] as const).map((forceRedundantBy) =>
-      diagnose(factsOf(tablet, backends, hopeless), { forceRedundantBy, backendDownToleranceMs: 1 }),
+      diagnose(factsOf(tablet, backends, assumed), { forceRedundantBy, backendDownToleranceMs: 1 }),
     ),
   );
 }
 
 const silence = (backendId: string): string => `silence of ${backendId}`;
+const mark = ({ ReplicaId }: ReplicaStatusRow): string => `mark of ${ReplicaId}`;
 const lag = ({ ReplicaId }: ReplicaStatusRow): string => `lag of ${ReplicaId}`;
 
 function subsetsOf([first, ...others]: readonly string[]): readonly (readonly string[])[] {
   return first === undefined ? [[]] : subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
 }
 
-function factsOf(tablet: TabletView, shown: readonly BackendView[], hopeless: readonly string[]): TabletFacts {
+function factsOf(tablet: TabletView, shown: readonly BackendView[], assumed: readonly string[]): TabletFacts {
   const backends = shown.map(({ id, alive, decommissioned }): BackendFacts => {
-    const downMs = hopeless.includes(silence(id)) ? Number.POSITIVE_INFINITY : 0;
+    const downMs = assumed.includes(silence(id)) ? Number.POSITIVE_INFINITY : 0;
     return { id, host: id, alive, decommissioned, downMs };
   });
   const replicas = tablet.replicas.map(
     (row): ReplicaFacts => ({
       backend: backends.find(({ id }) => id === row.BackendId),
-      state: replicaStates.find((state) => state === row.State) ?? 'NORMAL',
+      state: replicaStates.find((state) => state === row.State && !assumed.includes(mark(row))) ?? 'NORMAL',
       bad: Tablets.isBad(row),
       version: row.Version,
       lastFailedVersion: row.LastFailedVersion,
       lastSuccessVersion: row.LastSuccessVersion,
-      tooFarBehind: hopeless.includes(lag(row)),
+      tooFarBehind: assumed.includes(lag(row)),
       needFurtherRepair: false,
       diskDecommissioned: false,
     }),
