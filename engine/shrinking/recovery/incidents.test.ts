@@ -67,6 +67,20 @@ test('a wrong copy is measured after a start from that copy', async () => {
   expect(await harmOf(afterOneSecond, 'JR-1')).toMatchObject({ level: 'latent', startedFrom: 'journal' });
 });
 
+test.each([
+  ['changeLeader', 'stuck'],
+  ['createTable', undefined],
+])('a frontend that exits at %s gives a wrong copy the harm %s', async (kind, level) => {
+  const exiting = inspectedAdapter(
+    () => [],
+    ({ command }) => {
+      if (command.do === kind) throw new GoneError('gone');
+      return undefined;
+    },
+  );
+  expect((await harmOf(exiting, 'JR-1'))?.level).toBe(level);
+});
+
 test('an answer that the restart has changed is quoted', async () => {
   expect(
     await harmOf(

@@ -13,7 +13,7 @@ import { interruption, runAsync, runSync } from '../../running/execute.ts';
 import { type Counterexample, type Finding, harmLevels, type LastingHarm } from '../../running/findings.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
 import type { Inquiry, Symptom } from './inquiry.ts';
-import { changedAnswers, restartAfter } from './restarts.ts';
+import { changedAnswers, exitsAtLastStep, restartAfter } from './restarts.ts';
 import { harmBySettling, recurrences } from './settled.ts';
 import { sharedDataInquiry } from './sharedData.ts';
 import { tabletInquiry } from './tablets.ts';
@@ -90,12 +90,13 @@ async function harmOfRestart(
   check: Check,
 ): Promise<LastingHarm | undefined> {
   const restart = await restartAfter(adapter, scenario, profile, check);
-  const harm = await harmOfRecovery(
-    adapter,
-    { ...scenario, commands: [...scenario.commands, ...restart.commands] },
-    profile,
-  );
+  const restarted = { ...scenario, commands: [...scenario.commands, ...restart.commands] };
   const startedFrom = restart.from;
+  if (restart.commands.length > 0 && (await exitsAtLastStep(adapter, restarted, profile))) {
+    const symptoms = [`a frontend that starts from the ${startedFrom} exits`];
+    return { level: 'stuck', waitedSeconds: 0, startedFrom, symptoms };
+  }
+  const harm = await harmOfRecovery(adapter, restarted, profile);
   if (harm !== undefined && harm.level !== 'healed') return { ...harm, startedFrom };
   // A wrong answer that has passed, as that of a cache does, is told with the time at which it was given.
   for (const [level, ms] of [

@@ -1,9 +1,10 @@
-import { type Adapter, type Check, startsFromImage } from '../../../adapters/adapter.ts';
+import { type Adapter, type Check, GoneError, startsFromImage, TargetError } from '../../../adapters/adapter.ts';
 import { changeLeader, crashFrontend, restartFrontend, wait } from '../../../model/commands/script.ts';
 import { questionsAbout } from '../../../model/grammar/questions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { executeScenario } from '../../running/execute.ts';
+import { newJudge } from '../../running/checker/judge.ts';
+import { executeScenario, runAsync } from '../../running/execute.ts';
 import type { LastingHarm, TraceStep } from '../../running/findings.ts';
 
 /** So much of a differing answer is quoted. */
@@ -27,6 +28,19 @@ export async function restartAfter(
   const { trace } = await executeScenario(adapter, scenario, [], profile);
   const isDue = startsFromImage(trace.at(-1)?.nowMs ?? 0) === (check === 'image');
   return { from: check === 'image' ? 'image' : 'journal', commands: [...(isDue ? [] : [wait(1_000)]), changeLeader] };
+}
+
+/** Whether the process of the frontend ends at the last command of a scenario. */
+export async function exitsAtLastStep(adapter: Adapter, scenario: Scenario, profile: Profile): Promise<boolean> {
+  if (adapter.mode === 'sync') return false;
+  const played: Command[] = [];
+  try {
+    await runAsync(adapter, scenario, newJudge([], profile), (command) => void played.push(command));
+    return false;
+  } catch (error) {
+    if (!(error instanceof TargetError)) throw error;
+    return error instanceof GoneError && played.length === scenario.commands.length - 1;
+  }
 }
 
 /** Asks about the objects of its statements after a wait, with and without the restart, and tells the answers that differ. */
