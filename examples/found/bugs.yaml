@@ -346,10 +346,11 @@
 
 - title: The journal cannot be replayed after `TRUNCATE` has overtaken a new sub-partition
   needs: random bucketing, and `TRUNCATE` while a load adds a sub-partition
+  fixedIn: '2025-12'
   unconfirmed: needs a suspended thread
   cause: threads.md#a-sub-partition-of-a-truncated-table
   fixtures:
-    - { name: JR-1-sub-partition-of-a-truncated-table }
+    - { name: JR-1-sub-partition-of-a-truncated-table, harm: stuck }
 
 - title: Followers assign other backends to a new colocate group, if a replica is being removed or a partition was added
   alsoSeenOn: [3.4.3, 3.5.2, 2026-04]
@@ -668,6 +669,7 @@
   cause: clones.md#slots-freed-twice
   fixtures:
     - { name: SL-2-slots-freed-twice }
+    - { name: SL-2-slots-freed-by-many-moves }
 
 - title: A disk that comes back has all slots free, although its clones still run
   cause: clones.md#disks-that-come-back
