@@ -157,7 +157,8 @@ function fixedBugsFor({ adapter }: OpenTarget, options: JudgeOptions): readonly 
   );
 }
 
-function withRemarks(result: CampaignResult, remarks: readonly string[]): CampaignResult {
+/** The result with these remarks in place of its own, if there are any. */
+export function withRemarks(result: CampaignResult, remarks: readonly string[]): CampaignResult {
   return remarks.length === 0 ? result : { ...result, remarks };
 }
 

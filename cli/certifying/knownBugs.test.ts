@@ -38,10 +38,15 @@ function hasBug({ deviations }: Listing): boolean | undefined {
 }
 
 test.each([
-  ['its fixture passes', targetWith(upon('heal', symptom)), false],
-  ['its fixture fails too', targetWith(() => [symptom]), true],
-  ['other settings may hide it from its fixture', targetWith(upon('heal', symptom), true), true],
-])('a search meets the symptom of a listed bug, and %s', async (_, target, staysListed) => {
+  ['its fixture passes', targetWith(upon('heal', symptom)), false, []],
+  ['its fixture fails too', targetWith(() => [symptom]), true, []],
+  [
+    'other settings may hide it from its fixture',
+    targetWith(upon('heal', symptom), true),
+    true,
+    [`other settings: ${BUG}`],
+  ],
+])('a search meets the symptom of a listed bug, and %s', async (_, target, staysListed, named) => {
   const { adapter } = target;
   const listing = await listingFor(target, undefined, { profile });
   const { known, judge } = knowledgeOf(listing.deviations, adapter.capabilities, new Date(0));
@@ -50,7 +55,8 @@ test.each([
     ...{ seed: 1, runs: 0, length: 1, timeLimitMs: undefined, shrinkExecutions: 0 },
     earlier: [{ property: 'JR-1', scenario }],
   });
-  const corrected = await listing.correctedAfter?.(judge(result, true));
+  const { corrected, remarks } = (await listing.review?.(judge(result, true))) ?? {};
+  expect(remarks).toEqual(named.map((text) => expect.stringContaining(text)));
   expect([hasBug(listing), hasBug(corrected ?? listing)]).toEqual([true, staysListed]);
 });
 

@@ -17,7 +17,7 @@ import {
   withDeviations,
 } from '../certifying/deviations.ts';
 import { evidenceOf } from '../certifying/evidence.ts';
-import { type JudgeOptions, judge } from '../certifying/judge.ts';
+import { type JudgeOptions, judge, withRemarks } from '../certifying/judge.ts';
 import { type Listing, listingFor } from '../certifying/knownBugs.ts';
 import { forecastLines, printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
@@ -162,7 +162,7 @@ type Searched = Omit<Parameters<typeof judge>[2], 'division' | 'knowledge' | 're
 /** Judges the target by a list, and once more if that list has excused a bug which the target lacks. */
 async function search(
   searched: Searched,
-  { deviations, remarks, correctedAfter, ...binding }: Listing,
+  { deviations, remarks, review, ...binding }: Listing,
   options: CertifyOptions,
   context: Context,
 ): Promise<{ readonly judged: CampaignResult; readonly division: Division }> {
@@ -177,8 +177,10 @@ async function search(
     { ...searched, division, knowledge, remarks },
     context,
   );
-  const corrected = await correctedAfter?.(judged);
-  if (corrected === undefined) return { judged, division };
+  const { corrected, remarks: undecided = [] } = (await review?.(judged)) ?? {};
+  if (!options.quiet) for (const remark of undecided) context.stderr.write(`${remark}\n`);
+  if (corrected === undefined)
+    return { judged: withRemarks(judged, [...(judged.remarks ?? []), ...undecided]), division };
   removeCheckpoint(options.out);
   if (!options.quiet) context.stderr.write('searching again: a failure was taken for a bug that this build lacks\n');
   return search({ ...searched, startMs: performance.now() }, corrected, { ...options, bail: true }, context);
