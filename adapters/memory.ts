@@ -59,6 +59,7 @@ export function memoryAdapter(
     target,
     profile: profile.name,
     capabilities: everything,
+    takesSkew: true,
     ...(isDense === true && { isDense }),
     isSound:
       rules === referenceRules &&

@@ -20,6 +20,7 @@ import { restartMutants } from './restarts.ts';
 import { restoreMutants } from './restore.ts';
 import { restoreSectionMutants } from './restoreSections.ts';
 import { schedulingMutants } from './scheduling.ts';
+import { sizeMutants } from './sizes.ts';
 import { snapshotDataMutants } from './snapshotData.ts';
 import { snapshotHistoryMutants } from './snapshotHistory.ts';
 import { snapshotJobMutants } from './snapshotJobs.ts';
@@ -64,6 +65,7 @@ export const mutants: readonly Mutant[] = [
   ...editionMutants,
   ...denseMutants,
   ...preparedLoadMutants,
+  ...sizeMutants,
 ];
 
 /** The planted fault of that name, or undefined. */

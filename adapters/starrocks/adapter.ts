@@ -36,6 +36,9 @@ export interface ConnectOptions {
   readonly onAnswer?: OnAnswer;
 }
 
+/** What `chaos.capabilities` lists. */
+type Declared = Required<Pick<AsyncAdapter, 'capabilities' | 'takesSkew'>>;
+
 const defaultTimeoutMs = 10_000;
 
 /**
@@ -49,19 +52,21 @@ export async function connect(url: string, options: ConnectOptions): Promise<Asy
   const target = parseTarget(url, options.password ?? '', options.timeoutMs ?? defaultTimeoutMs);
   const runName = runNameFrom(options);
   const pool = createPool(() => openWire(target), options.onAnswer);
-  const capabilities = await unlessLost(() => prepare(pool, runName));
-  if (capabilities === undefined) {
+  const declared = await unlessLost(() => prepare(pool, runName));
+  if (declared === undefined) {
     pool.close();
     const { onAnswer, bucket, live = { profile: options.profile } } = options;
     const known = { ...(onAnswer === undefined ? {} : { onAnswer }), ...(bucket === undefined ? {} : { bucket }) };
     return connectLive(target, { ...live, ...known });
   }
+  const { capabilities, takesSkew } = declared;
   let opened = 0;
   return {
     mode: 'async',
     target: nameOfTarget(target),
     profile: options.profile.name,
     capabilities: options.bucket === undefined ? withoutSharedData(capabilities) : capabilities,
+    takesSkew,
     open: (topology) => {
       opened += 1;
       const name = `${runName}-${opened}`;
@@ -86,7 +91,7 @@ function withoutSharedData(capabilities: ReadonlySet<Capability>): ReadonlySet<C
 }
 
 /** What the target can do, undefined when it has no procedures for it; leftovers of an earlier run are removed. */
-async function prepare(pool: Pool, runName: string): Promise<ReadonlySet<Capability> | undefined> {
+async function prepare(pool: Pool, runName: string): Promise<Declared | undefined> {
   const wire = await pool.take();
   return closingOnError(wire, async () => {
     const capabilities = await capabilitiesOf(wire);
@@ -108,11 +113,12 @@ function runNameFrom({ allowDestructive, runName }: ConnectOptions): string {
   throw new TargetError('unable', "the name of the run must be 1 to 48 letters, digits, '_', '-' or '.'");
 }
 
-async function capabilitiesOf(wire: Wire): Promise<ReadonlySet<Capability> | undefined> {
+async function capabilitiesOf(wire: Wire): Promise<Declared | undefined> {
   const answer = await wire.ask('CALL chaos.capabilities()');
   if (answer.kind === 'error') return undefined;
   const names = answer.kind === 'rows' ? answer.rows.map(([cell]) => cell) : [];
-  return new Set(allCapabilities.filter((capability) => names.includes(capability)));
+  const capabilities = new Set(allCapabilities.filter((capability) => names.includes(capability)));
+  return { capabilities, takesSkew: names.includes('takesSkew') };
 }
 
 /** Clusters of a run of this name that was killed. */

@@ -1,8 +1,10 @@
 import { SCENARIO_DATABASE } from '../../model/replication/names.ts';
-import type { TabletRef, Topology } from '../../model/scenario.ts';
+import type { CreateTable, TabletRef, Topology } from '../../model/scenario.ts';
 import { TargetError } from '../adapter.ts';
 import { compareIds, type TableLook, type TabletLook } from '../observing/look.ts';
+import type { RowsAnswer } from './connection/wire.ts';
 import { bucketKeys } from './statements/bucketKeys.ts';
+import { paddingKeys } from './statements/padding.ts';
 import type { Places } from './statements/script.ts';
 import type { SqlLook } from './views/look.ts';
 
@@ -18,6 +20,9 @@ export class Names implements Places {
   /** Addresses under which backends were added, with the scenario's names for them. */
   readonly #added = new Map<string, string>();
   readonly #lastAddresses = new Map<string, string>();
+  /** Further keys for each load, by table. */
+  readonly #padding = new Map<string, readonly number[]>();
+  readonly #paddingEver = new Set<string>();
   readonly home: string;
   readonly labelPrefix: string;
   #look: SqlLook;
@@ -117,11 +122,26 @@ export class Names implements Places {
     return partition?.tablets[ref.bucket];
   }
 
+  /** Has later loads give the tablets of a new table their sizes by numbers of rows. */
+  pad(created: CreateTable): void {
+    const keys = paddingKeys(created);
+    this.#padding.set(created.table, keys);
+    for (const key of keys) this.#paddingEver.add(String(key));
+  }
+
+  /** The answer of a query without those further rows. Any table may have them, since tables can be swapped and recovered. */
+  withoutPadding(answer: RowsAnswer): RowsAnswer {
+    const k = answer.columns.indexOf('k');
+    return { ...answer, rows: answer.rows.filter((row) => !this.#paddingEver.has(row[k] ?? '')) };
+  }
+
   keys(table: string, partitions: readonly string[]): readonly (readonly [p: number, k: number])[] {
     const known = this.table(table)?.partitions ?? [];
     return partitions.flatMap((name) => {
       const p = known.findIndex((partition) => partition.name === name);
-      return bucketKeys(known[p]?.tablets.length ?? 0).map((k) => [p, k] as const);
+      const tablets = known[p]?.tablets;
+      if (tablets === undefined) return [];
+      return [...bucketKeys(tablets.length), ...(this.#padding.get(table) ?? [])].map((k) => [p, k] as const);
     });
   }
 }

@@ -11,8 +11,8 @@ const stepping = { jobs: 1, startMs: 0, repeated: () => 0, afresh: () => Promise
 const options = { runs: 7, time: 3_600_000 };
 
 test.each<[string[], ReturnType<typeof runsFor>]>([
-  [[], { runs: 300, list: { version: scenarioList.version, runs: 300 } }],
-  [['length'], { runs: 300 }],
+  [[], { runs: 306, list: { version: scenarioList.version, runs: 306 } }],
+  [['length'], { runs: 306 }],
   [['seed'], { runs: UNLIMITED_RUNS }],
   [['runs'], { runs: 7 }],
 ])('a stepped target with --time and %j gets %j', (given, expected) => {

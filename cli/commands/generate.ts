@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
+import { hasUnequalTablets } from '../../model/replication/usage.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
@@ -86,6 +87,8 @@ async function generate(
     ...(isPack ? exerciseDrafts(options).filter(({ document }) => isSelected([], document.clauses)) : []),
   ]
     .flatMap((draft) => (isPack ? forSubjects(draft, options.suite) : [draft]))
+    // A runner does not ask its program whether it takes unequal tablets.
+    .filter(({ document }) => !(isPack && 'scenario' in document && hasUnequalTablets(document.scenario)))
     .filter(({ document }) => needsOf(document).every((need) => capabilities.has(need)));
   if (drafts.length + missing.length === 0)
     throw new UsageError('there is no case for this selection and these capabilities');

@@ -35,7 +35,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
   const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
   const code = async (files?: readonly string[]) => valueIn(await thread.run('codeOfBuild', files));
   return {
-    ...{ ...described, mode: 'async', refusalOf, open: refuse, law: refuse, close: refuse },
+    ...{ ...described, mode: 'async', takesSkew: true, refusalOf, open: refuse, law: refuse, close: refuse },
     stepping: {
       jobs: 1,
       startMs: performance.now() - beganMs,

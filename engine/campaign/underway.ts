@@ -51,14 +51,15 @@ export function walkOptionsOf({
   profile,
   suites,
   length,
-}: Pick<CampaignOptions, 'adapter' | 'profile' | 'suites' | 'length'>): WalkOptions {
+  baseline,
+}: Pick<CampaignOptions, 'adapter' | 'baseline' | 'profile' | 'suites' | 'length'>): WalkOptions {
   const { capabilities, refusalOf, topology } = adapter;
   const target = {
     capabilities,
     ...(adapter.stepping && capabilities.has('beginSchemaChange') && withScriptedSchemaChanges(adapter)),
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
-    ...(adapter.takesSkew === true && { takesSkew: true }),
+    ...(adapter.takesSkew === true && (baseline ?? adapter).takesSkew === true && { takesSkew: true }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
     ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };

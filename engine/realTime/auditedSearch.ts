@@ -3,6 +3,7 @@ import { isCorePromise } from '../../properties/incidents.ts';
 import { judgeScenario, nothingIfRestless, scenariosEnd, type Underway, walkOptionsOf } from '../campaign/underway.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { isOver } from '../running/pacing/timeLimit.ts';
+import { sizedInTurn } from '../scenarios/edits.ts';
 import { seededFor } from '../scenarios/seeded.ts';
 import { chosenWalk, type RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
@@ -72,6 +73,7 @@ export async function openWithAudits(whole: Underway): Promise<void> {
 
 async function judgeWalk(underway: Underway, drawing: WalkOptions): Promise<void> {
   const { options, gathered } = underway;
-  const scenario = chosenWalk({ options: drawing }, seededFor(options.seed, source, gathered.runs));
+  const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, gathered.runs));
+  const scenario = sizedInTurn(drawn, gathered.runs, drawing);
   await judgeScenario(underway, { scenario, run: gathered.runs + 1, source }).catch(nothingIfRestless);
 }

@@ -7,6 +7,7 @@ import { Steering } from '../campaign/steering/steering.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from '../campaign/underway.ts';
 import type { Follow } from '../running/execute.ts';
 import { isOver } from '../running/pacing/timeLimit.ts';
+import { sizedInTurn } from '../scenarios/edits.ts';
 import type { Random } from '../scenarios/random.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
 import { seededFor } from '../scenarios/seeded.ts';
@@ -229,7 +230,7 @@ export class LiveSearch {
     await Promise.all(plays.slice(0, Math.max(0, this.#runsLeft())).map(judge));
   }
 
-  /** Gives a scenario its number, and has the steering learn from it. */
+  /** Gives a scenario its number and its sizes, and has the steering learn from it. */
   #begin(source: RealTimeSource, { scenario, follow }: Play) {
     this.#begun = Math.max(this.#begun, this.#underway.gathered.runs) + 1;
     const steer = this.#steering.follow();
@@ -237,7 +238,8 @@ export class LiveSearch {
       follow?.(...step);
       steer(...step);
     };
-    return { scenario, run: this.#begun, source, follow: both };
+    const sized = sizedInTurn(scenario, this.#begun - 1, this.#underway.options.adapter);
+    return { scenario: sized, run: this.#begun, source, follow: both };
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Adapter } from '../../adapters/adapter.ts';
 import { DEFAULT_ROW_BYTES } from '../../model/replication/usage.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 
@@ -42,10 +43,16 @@ export interface Prefix {
 
 /** The scenario with tablets of unequal sizes in each table that has several buckets. */
 export function withUnequalTablets(scenario: Scenario): Scenario {
+  if (scenario.topology.sharedData !== undefined) return scenario;
   const commands = scenario.commands.map((each) =>
     each.do === 'createTable' && each.buckets > 1
       ? { ...each, rowBytes: each.rowBytes ?? each.buckets * DEFAULT_ROW_BYTES, isSkewed: true }
       : each,
   );
   return { ...scenario, commands };
+}
+
+/** The nth scenario of a series, from 0. Every other one has unequal tablets, if the target takes them. */
+export function sizedInTurn(scenario: Scenario, nth: number, { takesSkew }: Pick<Adapter, 'takesSkew'>): Scenario {
+  return takesSkew === true && nth % 2 === 1 ? withUnequalTablets(scenario) : scenario;
 }

@@ -9,11 +9,12 @@ import { properties } from '../../properties/catalog.ts';
 import { judgedOf } from '../campaign/jobs.ts';
 import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
 import { walkOptionsOf } from '../campaign/underway.ts';
-import { campaignDefaults, scenarioList } from './defaults.ts';
+import { campaignDefaults, EQUAL_RUNS, scenarioList } from './defaults.ts';
 
 /** By version. When the scenarios change, raise the version and add a row. */
 const digests = {
   1: { replicas: 'ab3a76599f7d7d0a', sharedData: 'ac74189cac851e1b' },
+  2: { replicas: 'e89612fecfbb2545', sharedData: 'ac74189cac851e1b' },
 };
 
 const modes = {
@@ -46,6 +47,10 @@ test.each(['replicas', 'sharedData'] as const)('the list for %s is that of its v
     runs,
   );
   const hash = createHash('sha256');
-  for (let run = 1; run <= runs; run += 1) hash.update(JSON.stringify(chooser.scenarioOf(run)));
+  for (let run = 1; run <= runs; run += 1) {
+    hash.update(JSON.stringify(chooser.scenarioOf(run)));
+    // Version 2 only adds scenarios.
+    if (run === EQUAL_RUNS) expect(hash.copy().digest('hex').slice(0, 16)).toBe(digests[1][mode]);
+  }
   expect(hash.digest('hex').slice(0, 16)).toBe(digests[scenarioList.version][mode]);
 });

@@ -5,11 +5,12 @@
 
 import { subjectsToCompare } from '../../model/grammar/grammar.ts';
 import type { CommandKind, Scenario } from '../../model/scenario.ts';
+import { EQUAL_RUNS, UNEQUAL_RUNS } from './defaults.ts';
 import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
 import { inTurn } from './random.ts';
 import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
-import { steppedDrill, steppedDrillCount } from './scripts/steppedDrills.ts';
+import { steppedDrill, steppedDrillCount, unequalDrill } from './scripts/steppedDrills.ts';
 import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.ts';
 import { hasFullVacuum } from './sharedData/stepped/fullVacuum.ts';
 import { steppedFullVacuum, steppedGarbage, steppedRestore, steppedWalk } from './sharedData/stepped/stepped.ts';
@@ -84,9 +85,11 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const isStepped = hasTablets && options.isDense === true;
   const prepares = suites.includes('replication') && options.capabilities.has('prepareLoad');
   const alters = suites.includes('replication') && options.scriptsSchemaChanges === true;
+  const endsList = isStepped && opening !== undefined && options.takesSkew === true;
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
+    ['sizes',          endsList,                    past(EQUAL_RUNS, UNEQUAL_RUNS), (nth, random) => unequalDrill(nth, options, random)],
     ['opening',        opening !== undefined,       share(1, 1, OPENING_RUNS),      (_, random) => opening?.(random)],
     ['drill',          ownsCluster && hasTablets,   share(1, 5),                    (nth, random) => walkDrill(options, random, nth)],
     ['snapshot-drill', ownsCluster && hasSnapshots, share(1, 40),                   (nth, random) => walkSharedDataDrill(garbageDuringJob(nth), options, random)],
@@ -189,6 +192,11 @@ function share(taken: number, of: number, most = Number.POSITIVE_INFINITY): Sour
 /** So many `first` runs, and then one `of` so many, until the source has had `most`. */
 function early(first: number, of: number, most: number): Source['share'] {
   return (runs) => Math.min(most, runs, first + Math.floor(runs / of));
+}
+
+/** All runs after the `first` so many, until the source has had `most`. */
+function past(first: number, most: number): Source['share'] {
+  return (runs) => Math.min(most, Math.max(0, runs - first));
 }
 
 /** These runs, and then each multiple of `every`. */

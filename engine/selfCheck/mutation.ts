@@ -160,7 +160,7 @@ export function scenariosOnReference(
   runs?: number,
 ): Scenarios {
   const reference = memoryAdapter(profile);
-  const options = { profile, ...focus, length, capabilities: reference.capabilities };
+  const options = { profile, ...focus, length, capabilities: reference.capabilities, takesSkew: true };
   const chooser = coverageFirst(options, sought, seed, profile, runs);
   const kept: Scenario[] = [];
   const draw: Scenarios = (run) => {

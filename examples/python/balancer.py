@@ -16,7 +16,7 @@ def renew_statistics(cluster):
     for tablet in cluster.tablets():
         for replica in tablet.replicas:
             replicas[replica.disk] += 1
-            data[replica.disk] += len(replica.rows) * tablet.partition.table.row_bytes
+            data[replica.disk] += len(replica.rows) * tablet.row_bytes
     for disk in cluster.disks():
         disk.replicas, disk.used_bytes = replicas[disk], min(disk.total_bytes, disk.other_bytes + data[disk])
     media = sorted({disk.medium for disk in cluster.disks()})

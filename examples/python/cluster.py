@@ -54,15 +54,18 @@ class Cluster:
 
     # Tables
 
-    def create_table(self, table, replicationNum, partitions, buckets, writeQuorum="MAJORITY", medium="HDD", rowBytes=ROW_BYTES):
+    def create_table(
+        self, table, replicationNum, partitions, buckets, writeQuorum="MAJORITY", medium="HDD", rowBytes=ROW_BYTES, isSkewed=False
+    ):
         self._check(table not in self.tables, f"table {table} exists")
         quorum = self._write_quorum(writeQuorum)
         self._check_replication_num(replicationNum)
-        created = Table(next(self.ids), table, replicationNum, quorum, medium, rowBytes)
+        created = Table(next(self.ids), table, replicationNum, quorum, medium)
         for name in partitions:
             partition = created.partitions[name] = Partition(next(self.ids), name, created, replicationNum)
-            for _ in range(buckets):
-                partition.tablets.append(self._new_tablet(partition))
+            for nth in range(1, buckets + 1):
+                row_bytes = (rowBytes + nth - 1) // nth if isSkewed else rowBytes
+                partition.tablets.append(self._new_tablet(partition, row_bytes))
         self.tables[table] = created
         return DONE
 
@@ -380,11 +383,11 @@ class Cluster:
         available = sum(backend.takes_replicas() for backend in self.backends.values())
         self._check(1 <= number <= available, f"replication_num is {number}, and {available} backends are available")
 
-    def _new_tablet(self, partition):
+    def _new_tablet(self, partition, row_bytes):
         """A tablet with its replicas on different backends, the emptiest first (R01)."""
         available = [backend for backend in self.backends.values() if backend.takes_replicas()]
         available.sort(key=lambda backend: len(self.scheduler.replicas_on(backend, partition)))
-        tablet = Tablet(next(self.ids), partition, [])
+        tablet = Tablet(next(self.ids), partition, row_bytes, [])
         for backend in available[: partition.replication_num]:
             [disk, *_] = self.scheduler.disks_for(tablet, backend) or backend.disks
             tablet.replicas.append(Replica(next(self.ids), backend, disk))

@@ -36,7 +36,7 @@ def hello(request):
     # Time passes only in `advance`, and nobody else uses the cluster.
     commands = dict.fromkeys([*Cluster.COMMANDS, *SnapshotCluster.COMMANDS])
     capabilities = [*commands, "laws", "virtualTime", "exclusive"]
-    return {"protocol": 1, "name": "Python example", "capabilities": capabilities}
+    return {"protocol": 1, "name": "Python example", "capabilities": capabilities, "takesSkew": True}
 
 
 def decide(law, arguments):

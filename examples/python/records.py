@@ -61,6 +61,7 @@ class Replica:
 class Tablet:
     id: int
     partition: "Partition"
+    row_bytes: int
     replicas: List[Replica]
     moved: Optional[Replica] = None  # the replica that a move has copied, and that is to go
     arrived: Optional[Replica] = None  # its copy
@@ -69,7 +70,7 @@ class Tablet:
         return next((replica for replica in self.replicas if replica.backend is backend), None)
 
     def size(self):
-        return (self.partition.visible - 1) * self.partition.table.row_bytes
+        return (self.partition.visible - 1) * self.row_bytes
 
 
 @dataclass(eq=False)
@@ -91,7 +92,6 @@ class Table:
     replication_num: int
     write_quorum: str
     medium: str
-    row_bytes: int
     partitions: Dict[str, Partition] = field(default_factory=dict)
 
 

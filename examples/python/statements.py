@@ -51,7 +51,7 @@ def replica_rows(cluster, tablet):
             "LstSuccessVersion": replica.version,
             "LstFailedVersion": replica.failed,
             "RowCount": max(0, replica.version - 1),
-            "DataSize": max(0, replica.version - 1) * tablet.partition.table.row_bytes,
+            "DataSize": max(0, replica.version - 1) * tablet.row_bytes,
             "PathHash": replica.disk.path,
         }
         for replica in tablet.replicas

@@ -58,6 +58,12 @@ class Balancer extends Scheduler {
 
 export default (profile: Profile) =>
   plainAdapter(
-    { name: 'my balancer', capabilities: [...basics, 'addBackend'], open: (topology) => new Balancer(topology) },
+    {
+      name: 'my balancer',
+      capabilities: [...basics, 'addBackend'],
+      // Some tables then ask for tablets of unequal sizes, which matters once your rows take room.
+      takesSkew: true,
+      open: (topology) => new Balancer(topology),
+    },
     profile,
   );

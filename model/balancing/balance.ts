@@ -108,7 +108,8 @@ const CHOICE = 4;
 function addMoves(draft: Draft, pair: Pair, most: number, moves: ChosenMove[]): void {
   if (moves.length >= most) return;
   const { source, destination } = pair;
-  const bytesOf = (tablet: Tablet): number => bytesOn(tablet, source.backend.id);
+  const bytesOf = (tablet: Tablet): number =>
+    draft.planted.bytesOfMove(bytesOn(tablet, source.backend.id), tablet, draft.state);
   let helps = helpsAsItStands(draft, pair);
   const candidates = possibleMoves(
     draft,

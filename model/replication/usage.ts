@@ -1,4 +1,4 @@
-import type { Medium } from '../scenario.ts';
+import type { Medium, Scenario } from '../scenario.ts';
 import { copyOfMap } from '../util/lists.ts';
 import { pairKey } from '../util/pairKey.ts';
 import type { Mutable } from './change.ts';
@@ -114,4 +114,9 @@ export function bytesOn(tablet: Tablet, backendId: number): number {
 /** What the row of a load weighs in one bucket of a table. */
 export function rowBytesIn(bucket: number, rowBytes: number, isSkewed = false): number {
   return isSkewed ? Math.ceil(rowBytes / (bucket + 1)) : rowBytes;
+}
+
+/** Whether a scenario asks for tablets of unequal sizes. */
+export function hasUnequalTablets({ commands }: Scenario): boolean {
+  return commands.some((command) => command.do === 'createTable' && command.isSkewed === true);
 }

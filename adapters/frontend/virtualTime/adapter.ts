@@ -145,7 +145,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
   };
   const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf: steppedRefusalOf };
   const described = await describe(latest.jvm.wire, profile, release);
-  const adapter = { mode: 'async', target, ...described, ...abilities, stepping, open, law } as const;
+  const adapter = { mode: 'async', target, ...described, ...abilities, takesSkew: true, stepping, open, law } as const;
   return { adapter, latest: () => latest };
 }
 

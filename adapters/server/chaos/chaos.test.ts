@@ -103,7 +103,10 @@ describe('procedures', () => {
     const { columns, rows } = await client.query('CALL chaos.capabilities()');
     expect(columns).toEqual(['Capability']);
     const lacking = ['dropBackendWithoutForce', 'recycle'];
-    expect(rows.map((row) => row[0])).toEqual(allCapabilities.filter((name) => !lacking.includes(name)));
+    expect(rows.map((row) => row[0])).toEqual([
+      ...allCapabilities.filter((name) => !lacking.includes(name)),
+      'takesSkew',
+    ]);
   });
 
   test('decide what is left open, for the next statement alone', async () => {

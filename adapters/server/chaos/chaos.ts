@@ -28,7 +28,7 @@ const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
       run: () =>
         textRows(
           ['Capability'],
-          capabilities.map((name) => [name]),
+          [...capabilities, 'takesSkew'].map((name) => [name]),
         ),
     },
   ],

@@ -234,6 +234,7 @@ function adapterOn(
     ...(site.owner && { sharesFaults: true }),
     ...(isSimulated(site.owner) ? { takesAnyTopology: true } : { unsharedKinds: ['failWrites'] }),
     capabilities,
+    takesSkew: true,
     refusalOf: site.isSingleUse === true ? singleUseRefusalOf : lastingRefusalOf,
     open: async (wanted, commands, crowd) =>
       sessions.follow(

@@ -8,6 +8,7 @@ import { until } from '../../testing/skippingClock.ts';
 import { faultyTarget } from '../../testing/targets.ts';
 import { rows } from '../../testing/wrongSessions.ts';
 import { connect } from '../adapter.ts';
+import { bucketOfKey } from '../statements/bucketKeys.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -70,6 +71,22 @@ describe('a StarRocks that runs', () => {
     expect(others.filter((each) => adapter.capabilities.has(each))).toEqual([]);
     expect(told.join('\n')).toContain('left alone: shop (2 tablets)');
     expect(told.join('\n')).toContain('nothing makes these faults: crashBackend');
+  });
+
+  test.each([
+    [4096, [4, 2, 2, 1]],
+    [2 ** 30, [64, 32, 22, 16]],
+  ])('gets unequal tablets of up to %i bytes as %j rows, and shows each load once', async (rowBytes, counts) => {
+    const session = await sessionOn(await adapterAt(server));
+    await does(session, { ...createTable, buckets: 4, rowBytes, isSkewed: true }, load);
+    const databases = (await client.query('SHOW DATABASES')).rows.flat();
+    const home = databases.findLast((name) => /^tabletproof_[^_]+_\d+$/.test(name ?? ''));
+    const buckets = (await client.query(`SELECT k FROM ${home}.t1`)).rows.map(([k]) => bucketOfKey(Number(k), 4));
+    expect(counts.map((_, nth) => buckets.filter((bucket) => bucket === nth).length)).toEqual(counts);
+    const once = { loads: ['l1'] };
+    expect(await does(session, { do: 'query', table: 't1' })).toMatchObject({ contents: counts.map(() => once) });
+    const [backend = ''] = holdersIn(await session.observe());
+    expect(await does(session, { do: 'readReplica', ...place, backend })).toMatchObject({ contents: [once] });
   });
 
   test('repairs in its own time, which is told from the start of the scenario', { tags: 'long' }, async () => {

@@ -163,7 +163,10 @@ export class LiveSession implements AsyncSession {
   /** What no view shows at once, and a wait must know. */
   #note(command: Command): void {
     this.#keyed?.note(command);
-    if (command.do === 'createTable') this.#catalog.layouts.noteCreation(command);
+    if (command.do === 'createTable') {
+      this.#catalog.layouts.noteCreation(command);
+      this.#names.pad(command);
+    }
     this.#reader.takesAnyLayout = this.#catalog.layouts.hasAny;
     if (command.do === 'loseReplica') this.#lost.add(this.#names.replicaId(command, command.backend));
     if (command.do === 'crashBackend') this.#stopped.add(command.backend);
@@ -292,7 +295,7 @@ export class LiveSession implements AsyncSession {
   }
 
   #change(command: Command): Promise<Outcome> {
-    // What a row weighs can only be said where disks are simulated.
+    // What a row weighs can only be said where disks are simulated. Here `Names.pad` makes tablets unequal.
     const { rowBytes: _, ...real } = { rowBytes: undefined, ...command };
     return this.#connection.change(() => this.#ask(real));
   }

@@ -34,7 +34,7 @@ export function outcomeOf(command: Command, sql: string, answer: Answer, names: 
     case 'query':
       return {
         kind: 'answered',
-        contents: contentsOf(tableRead(command.table, sql, names), sql, expectRows(sql, answer)),
+        contents: contentsOf(tableRead(command.table, sql, names), sql, names.withoutPadding(expectRows(sql, answer))),
       };
     case 'readReplica':
       return { kind: 'answered', contents: replicaContents(command, sql, answer, names) };
@@ -48,7 +48,7 @@ export function outcomeOf(command: Command, sql: string, answer: Answer, names: 
 }
 
 function replicaContents(command: OnReplica<'readReplica'>, sql: string, answer: Answer, names: Names) {
-  return contentAt(tableRead(command.table, sql, names), command, sql, expectRows(sql, answer));
+  return contentAt(tableRead(command.table, sql, names), command, sql, names.withoutPadding(expectRows(sql, answer)));
 }
 
 function tableRead(name: string, sql: string, names: Names): TableLook {

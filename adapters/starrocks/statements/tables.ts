@@ -52,7 +52,7 @@ interface LoadParts {
 }
 
 /**
- * INSERT of one row a bucket, whose value is the load.
+ * INSERT of one row for each key, whose value is the load.
  * @param keys the keys (p, k) of the rows
  * @param home the database that stands for the scenario's
  */

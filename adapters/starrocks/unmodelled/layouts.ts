@@ -79,7 +79,8 @@ export class Layouts {
   async read(table: string): Promise<Outcome> {
     const answer = await this.#wire.ask(`SELECT p, k, v FROM ${tableOf(table, this.#names.home)}`);
     if (answer.kind !== 'rows') return refused(answer.kind === 'error' ? answer.message : 'no rows');
-    return { kind: 'listed', results: [{ columns: ['v'], rows: answer.rows.map((row) => row.slice(2)).sort() }] };
+    const { rows } = this.#names.withoutPadding(answer);
+    return { kind: 'listed', results: [{ columns: ['v'], rows: rows.map((row) => row.slice(2)).sort() }] };
   }
 
   #of(table: string): Layout {

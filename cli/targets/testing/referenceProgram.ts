@@ -41,7 +41,7 @@ function answer(request: Request): object {
       if (profile === undefined) return { error: `no profile ${request.profile}` };
       adapter = memoryAdapter(profile, mutantNamed(mutant));
       const capabilities = [...adapter.capabilities].filter((each) => each !== 'localFiles');
-      return { protocol: 1, name: 'the reference', capabilities };
+      return { protocol: 1, name: 'the reference', capabilities, takesSkew: true };
     }
     case 'open':
       session = adapter?.open(request.topology);

@@ -4,7 +4,8 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { type BaseSuite, isRelease, type Property, suites } from '../../../properties/questions/index.ts';
 import { basesOf } from '../../../properties/subjects.ts';
 import type { Judge } from '../../running/checker/judge.ts';
-import { withUnequalTablets } from '../../scenarios/edits.ts';
+import { campaignDefaults, EQUAL_RUNS } from '../../scenarios/defaults.ts';
+import { sizedInTurn } from '../../scenarios/edits.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
 import { chosenWalk, type Drawing, OPENING_RUNS, sourcesFor, turnOf } from '../../scenarios/sources.ts';
@@ -24,6 +25,9 @@ const LONG_CAMPAIGN = 200;
 /** Among so many candidates a property is sought. Some never show on a target, and only a MUST forbids a certificate. */
 const patience = { must: 120, should: 20 };
 const worth = { must: 10, should: 1 };
+
+/** Only these get unequal tablets. With other sizes, a script or an opening run could miss what it is there for. */
+const randomSources = ['walk', 'faults', 'swarm'];
 
 /** Chooses the scenarios of successive runs. */
 export interface Chooser {
@@ -73,6 +77,7 @@ export function coverageFirst(
       : bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
   const drawing = { options: paced, opening, choose };
   const sources = sourcesFor(drawing);
+  const equalRuns = options.isDense === true && seed === campaignDefaults.seed ? EQUAL_RUNS : 0;
   return {
     scenarioOf: (run) => {
       const { source, nth } = turnOf(sources, run);
@@ -81,7 +86,7 @@ export function coverageFirst(
         profile: options.profile.name,
       });
       const { value } = new ScenarioArbitrary(options, draw).generate(chanceFor(seed, source.name, nth));
-      return options.takesSkew === true && source.name === 'walk' && nth % 2 === 1 ? withUnequalTablets(value) : value;
+      return run > equalRuns && randomSources.includes(source.name) ? sizedInTurn(value, nth, options) : value;
     },
     sourceOf: (run) => turnOf(sources, run).source.name,
     note: (judge) => {

@@ -16,7 +16,7 @@ import {
 } from '../../../model/commands/script.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { oneOf, type Random } from '../random.ts';
+import { inTurn, oneOf, type Random } from '../random.ts';
 import { fitted } from '../tablets/fitting.ts';
 import { addSpare, SPARE } from '../tablets/openings/steps.ts';
 import type { WalkOptions } from '../walking/plan.ts';
@@ -34,8 +34,20 @@ export const steppedDrillCount = scripts.length;
 /** The nth of them, from 0. Undefined after the last, and where the target cannot run it. */
 export function steppedDrill(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
   const script = scripts[nth];
-  if (script === undefined) return undefined;
-  const { commands, lacking } = fitted([noBalance, ...script(random), query], options);
+  return script && scenarioOf(script(random), options);
+}
+
+/** A backend joins a cluster of unequal tablets, the largest of which takes up to a fifth of a disk. Some then have to move. */
+export function unequalDrill(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
+  const rowBytes = bytesOf(inTurn([0.2, 0.02], nth));
+  const table = createTable({ buckets: oneOf(random, [8, 12]), replicationNum: 2, rowBytes, isSkewed: true });
+  const need = inTurn([[], [decommission('b1')], [replicate('t1', 3)]], nth);
+  const moving = [...need, ...watching, resumeBalance, ...times(12, [wait(20_000)])];
+  return scenarioOf([table, load('l1'), addSpare, ...untilKnown, ...moving], options);
+}
+
+function scenarioOf(script: readonly Command[], options: WalkOptions): Scenario | undefined {
+  const { commands, lacking } = fitted([noBalance, ...script, query], options);
   if (lacking.length > 0 || commands.length > options.length) return undefined;
   const { profile, suite } = options;
   return {

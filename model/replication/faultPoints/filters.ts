@@ -1,7 +1,7 @@
 import { type Cited, cited } from '../../clauses.ts';
 import type { Medium } from '../../scenario.ts';
 import type { Priority } from '../decisions/priority.ts';
-import type { Backend, Replica, State, Task, TaskState } from '../state.ts';
+import type { Backend, Replica, State, Tablet, Task, TaskState } from '../state.ts';
 
 /** Fault points that change a value on its way. The reference gives the value back as it is. */
 export interface Filters {
@@ -13,6 +13,8 @@ export interface Filters {
   takers<Taker>(ascending: readonly Taker[]): readonly Taker[];
   /** Source and destination of a move that evens out numbers of replicas. */
   endsByCount(fullest: Backend, emptiest: Backend): readonly [Backend, Backend];
+  /** The size by which the balancer reckons whether the move of a replica helps. */
+  bytesOfMove(bytes: number, tablet: Tablet, state: State): number;
   /** The medium to which a replica is moved that is counted under this one. */
   mediumOfMove(counted: Medium): Medium;
   /** The backends that new load statistics describe, given those of the cluster and those of the statistics before. */
@@ -44,6 +46,7 @@ export const referenceFilters: Cited<Filters> = {
   preferredSources: cited(['R10'], (free) => free),
   takers: cited(['R23'], (ascending) => ascending),
   endsByCount: cited(['R23'], (fullest, emptiest) => [fullest, emptiest]),
+  bytesOfMove: cited(['R23'], (bytes) => bytes),
   mediumOfMove: cited(['R24'], (counted) => counted),
   backendsCounted: cited(['R25'], (backends) => backends),
   mostMoves: cited(['R27'], (limit) => limit),
