@@ -39,7 +39,7 @@ const campaign = { adapter: reference, profile, suites, length: 150 };
 test.each([false, true])('a balancer that takes tablets to be equal fails only if they differ (%s)', (takesSkew) => {
   const adapter = { ...memoryAdapter(profile, mutantNamed('one-size-for-a-partition')), takesSkew };
   const judge = newJudge(propertiesOf(suites), profile);
-  runSync(adapter, coverageFirst(walkOptionsOf({ ...campaign, adapter }), [], 1).scenarioOf(60), judge);
+  runSync(adapter, coverageFirst(walkOptionsOf({ ...campaign, adapter }), [], 1).scenarioOf(299), judge);
   expect(judge.failures.some(({ property }) => property === 'LB-12')).toBe(takesSkew);
 });
 

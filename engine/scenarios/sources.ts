@@ -5,7 +5,7 @@
 
 import { subjectsToCompare } from '../../model/grammar/grammar.ts';
 import type { CommandKind, Scenario } from '../../model/scenario.ts';
-import { EQUAL_RUNS, UNEQUAL_RUNS } from './defaults.ts';
+import { campaignDefaults, EQUAL_RUNS, UNEQUAL_RUNS } from './defaults.ts';
 import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
 import { inTurn } from './random.ts';
@@ -85,11 +85,12 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const isStepped = hasTablets && options.isDense === true;
   const prepares = suites.includes('replication') && options.capabilities.has('prepareLoad');
   const alters = suites.includes('replication') && options.scriptsSchemaChanges === true;
-  const endsList = isStepped && opening !== undefined && options.takesSkew === true;
+  const hasSizes = ownsCluster && hasTablets && opening !== undefined && options.takesSkew === true;
+  const endOfDefault = past(isStepped ? EQUAL_RUNS : campaignDefaults.runs - UNEQUAL_RUNS, UNEQUAL_RUNS);
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
-    ['sizes',          endsList,                    past(EQUAL_RUNS, UNEQUAL_RUNS), (nth, random) => unequalDrill(nth, options, random)],
+    ['sizes',          hasSizes,                    endOfDefault,                   (nth, random) => unequalDrill(nth, options, random)],
     ['opening',        opening !== undefined,       share(1, 1, OPENING_RUNS),      (_, random) => opening?.(random)],
     ['drill',          ownsCluster && hasTablets,   share(1, 5),                    (nth, random) => walkDrill(options, random, nth)],
     ['snapshot-drill', ownsCluster && hasSnapshots, share(1, 40),                   (nth, random) => walkSharedDataDrill(garbageDuringJob(nth), options, random)],

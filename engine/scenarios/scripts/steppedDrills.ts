@@ -1,4 +1,4 @@
-/** Drills for a stepped frontend alone: in them the size of tablets decides, or a lag that no late publication makes up. */
+/** Drills, most for a stepped frontend alone: in them the size of tablets decides, or a lag that no late publication makes up. */
 
 import {
   crash,
