@@ -7,7 +7,7 @@ import { untriedRemarks } from '../running/checker/pauses.ts';
 import { endAfter } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
-import { EVERY_STATEMENT } from '../scenarios/swarm/inspected/everyStatement.ts';
+import { EVERY_STATEMENT } from '../scenarios/swarm/everyStatement.ts';
 import { shrinking } from '../shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
 import { distinct } from './examining/counterparts.ts';

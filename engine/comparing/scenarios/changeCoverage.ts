@@ -1,7 +1,7 @@
 import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
 import { withUsersOfFields } from '../../scenarios/pauses/windows.ts';
-import { EVERY_STATEMENT } from '../../scenarios/swarm/inspected/everyStatement.ts';
+import { EVERY_STATEMENT } from '../../scenarios/swarm/everyStatement.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';

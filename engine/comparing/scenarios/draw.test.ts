@@ -6,7 +6,7 @@ import { isDerivable, patternOf, subjectsToCompare } from '../../../model/gramma
 import { derives } from '../../../model/grammar/patterns.ts';
 import { profiles } from '../../../model/profile.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
-import { EVERY_STATEMENT } from '../../scenarios/swarm/inspected/everyStatement.ts';
+import { EVERY_STATEMENT } from '../../scenarios/swarm/everyStatement.ts';
 import { type Guide, guidedScenarios, runNumbers } from './draw.ts';
 import { seedsToward } from './seeds.ts';
 

@@ -1,4 +1,4 @@
-import { EVERY_STATEMENT, stepsBeforeRemoval } from '../../scenarios/swarm/inspected/everyStatement.ts';
+import { EVERY_STATEMENT, stepsBeforeRemoval } from '../../scenarios/swarm/everyStatement.ts';
 import type { ChangeCoverage } from './changeCoverage.ts';
 import type { Drawn } from './draw.ts';
 

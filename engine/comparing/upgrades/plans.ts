@@ -18,7 +18,7 @@ import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
-import { everyStatement } from '../../scenarios/swarm/inspected/everyStatement.ts';
+import { everyStatement } from '../../scenarios/swarm/everyStatement.ts';
 import { statementsWithSnapshot, statementsWithUpgrade } from '../../scenarios/swarm/inspected/statements.ts';
 import { overlapScenario } from '../../scenarios/swarm/overlaps/overlap.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';

@@ -5,7 +5,7 @@ import type { Prefix } from '../edits.ts';
 import { oneByWeight, oneIn, oneOf, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
-import { statementVariation } from './inspected/everyStatement.ts';
+import { statementVariation } from './everyStatement.ts';
 import { Cast } from './overlaps/cast.ts';
 import { events } from './overlaps/events.ts';
 import { commitsFor } from './settled.ts';

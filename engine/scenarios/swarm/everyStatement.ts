@@ -1,14 +1,14 @@
 /** The search of a comparison for changed code that only some statement reaches: first every form in turn, then variations of the hits. */
 
-import { changeLeader, createTable, load, times, wait } from '../../../../model/commands/script.ts';
-import { commonOpening, patternOf, subjectsToCompare } from '../../../../model/grammar/grammar.ts';
-import { names } from '../../../../model/grammar/names.ts';
-import { type Choice, derived, derives, type Pattern } from '../../../../model/grammar/patterns.ts';
-import type { Subject } from '../../../../model/grammar/subject.ts';
-import { plainCluster } from '../../../../model/plainCluster.ts';
-import type { Command, Scenario } from '../../../../model/scenario.ts';
-import { inTurn, oneIn, oneOf, type Random } from '../../random.ts';
-import type { WalkOptions } from '../../walking/plan.ts';
+import { changeLeader, createTable, load, times, wait } from '../../../model/commands/script.ts';
+import { commonOpening, patternOf, subjectsToCompare } from '../../../model/grammar/grammar.ts';
+import { names } from '../../../model/grammar/names.ts';
+import { type Choice, derived, derives, type Pattern } from '../../../model/grammar/patterns.ts';
+import type { Subject } from '../../../model/grammar/subject.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
+import { inTurn, oneIn, oneOf, type Random } from '../random.ts';
+import type { WalkOptions } from '../walking/plan.ts';
 
 /** The name of the source that goes through the subjects while changed code has not been entered. */
 export const EVERY_STATEMENT = 'every-statement';
