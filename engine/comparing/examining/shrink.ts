@@ -1,3 +1,4 @@
+import { GoneError, TargetError } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
 import { yielding } from '../../running/pacing/yielding.ts';
@@ -32,7 +33,8 @@ export async function shrunk<T extends Showing>(
   let next = candidates.next();
   for (let left = budget.executions; !next.done && left > 0 && !isOver(budget.endMs); left -= 1) {
     const { length } = next.value.commands;
-    const shown = length > 0 && usesOnly(next.value, start.scenario) ? await show(next.value) : undefined;
+    const shown =
+      length > 0 && usesOnly(next.value, start.scenario) ? await show(next.value).catch(skipIfRefused) : undefined;
     best = shown ?? best;
     if (shown !== undefined && shown.scenario.commands.length < length - 1)
       candidates = budget.strategy(shown.scenario);
@@ -40,6 +42,12 @@ export async function shrunk<T extends Showing>(
     await yieldNowAndThen();
   }
   return best;
+}
+
+/** A candidate may ask for a cluster that a build cannot make, such as one whose built-in volume has another name. */
+function skipIfRefused(error: unknown): undefined {
+  if (error instanceof TargetError && error.fault === 'unable' && !(error instanceof GoneError)) return undefined;
+  throw error;
 }
 
 /** Whether a scenario has no kind of command that the other lacks. */
