@@ -61,7 +61,7 @@ export const tableKinds: Subject = {
     'CREATE TABLE <another> (<columns>) <partitioning> <hashed>',
     'CREATE TABLE <another> (<columns>) {DUPLICATE|PRIMARY|UNIQUE} KEY(k, d, c) <hashed>',
     'CREATE TABLE <another> (k INT, v {INT SUM|INT REPLACE|HLL HLL_UNION|BITMAP BITMAP_UNION}) AGGREGATE KEY(k) <hashed>',
-    'CREATE TABLE <another> (k INT, v {ARRAY<INT>|MAP<INT, INT>|JSON|CHAR(3) DEFAULT "a"|BIGINT NOT NULL AUTO_INCREMENT})[ DISTRIBUTED BY RANDOM BUCKETS 2]',
+    'CREATE TABLE <another> (k INT, v {ARRAY<INT>|MAP<INT, INT>|JSON|CHAR(3) DEFAULT "a"})[ DISTRIBUTED BY RANDOM BUCKETS 2]',
     'CREATE TABLE <another> (k INT NOT NULL, t DATETIME NOT NULL, c VARCHAR(10) NOT NULL) PARTITION BY <expression> <hashed>',
     'CREATE TABLE <another> (<columns>) <ranges> <hashed> PROPERTIES ({<expiry>|<firstProperty>})',
     'CREATE TABLE <another> (<numbers>) <hashed> ROLLUP (s (k, p))',
