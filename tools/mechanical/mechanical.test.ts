@@ -66,6 +66,7 @@ test.runIf(isWhole)(
   async () => {
     const sites = allSites().filter(({ key }) => key.includes('usedBytes += path.usedBytes;'));
     const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
+    baseline.model.probe.mutate(0);
     expect(() => {
       for (;;) baseline.model.probe.departs(0);
     }).toThrow('a step never ends');

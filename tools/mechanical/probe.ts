@@ -3,11 +3,12 @@
  * and note whether their mutant would have differed: a scenario in which it never would need not be run for it.
  */
 
-/** A step that passes so many sites never ends. */
-const MOST_PASSES = 5_000_000;
+/** A mutant's step never ends if it passes so many sites, and so many times as many as any step of the source. */
+const limits = { passes: 5_000_000, times: 4 };
 
 let mutated = -1;
 let passes = 0;
+let mostPasses = limits.passes;
 let felt = new Set<number>();
 
 /** Mutates the site with this number from now on, or none for -1. */
@@ -30,8 +31,11 @@ export function takeFelt(): ReadonlySet<number> {
 /** Asked where the mutant of a site differs from the source. */
 export function departs(site: number): boolean {
   passes += 1;
-  if (passes > MOST_PASSES) throw new RangeError('a step never ends');
-  if (mutated < 0) felt.add(site);
+  if (mutated < 0) {
+    felt.add(site);
+    mostPasses = Math.max(mostPasses, limits.times * passes);
+  }
+  if (passes > mostPasses) throw new RangeError('a step never ends');
   return site === mutated;
 }
 
