@@ -107,6 +107,23 @@ test.each([
   expect(ages(await campaign(baseline, whole, [[heal, election]]))).toEqual([age]);
 });
 
+const throwingUnlessHealed: Reporting = (moment) =>
+  moment.earlier.some((each) => each.do === 'heal') ? [] : throwing(moment);
+
+test.each([
+  ['has too without that command', 'old', throwingUnlessHealed],
+  ['never has', 'new', sound],
+])('after a command that only the target refuses, a failure that the baseline %s is %s', async (_, age, base) => {
+  const whole = inspectedAdapter(throwingUnlessHealed);
+  const open: typeof whole.open = async (...given) => {
+    const session = await whole.open(...given);
+    const apply: typeof session.apply = async (command, choices) =>
+      command.do === 'heal' ? { kind: 'refused', message: 'no' } : session.apply(command, choices);
+    return { ...session, apply };
+  };
+  expect(ages(await campaign(inspectedAdapter(base), { ...whole, open }, [[wait, heal, election]]))).toEqual([age]);
+});
+
 test('a baseline that breaks off gives no verdict', async () => {
   const open = () => Promise.reject(new TargetError('nonsense', 'it is gone'));
   const result = await campaign(

@@ -2,7 +2,7 @@ import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Failure } from '../../running/checker/judge.ts';
 import { type Found, findingKey } from '../../running/findings.ts';
-import { cutAfter } from '../../scenarios/edits.ts';
+import { cutAfter, without } from '../../scenarios/edits.ts';
 import { mayGoOnAfter } from '../../shrinking/minimize.ts';
 import { failsOnReference, failsOnSoundSystem } from '../../tolerating/accusations.ts';
 import { RECURRENCES } from '../examining/incidents.ts';
@@ -130,9 +130,24 @@ export class Examination {
     for (const each of [patient, ...(await otherHolds(patient, refused, found.failure, target, base))])
       runs.push(await replayOn(base, each));
     if (runs.some((run) => isShared(this.#failure, { base: run, target: found.target }))) return 'old';
+    if (await this.#isSharedWithEqualAnswers(found, first)) return 'old';
     const age = await this.#ageBySchedules(found);
     const isFair = (run: Replayed) => run.isComplete && !run.refusedPauses.some((index) => refused.includes(index));
     return age === 'old' || runs.some(isFair) ? age : 'incomparable';
+  }
+
+  /** Another answer, such as a refused load, can lead only the target to an old bug. Without that command both builds come there. */
+  async #isSharedWithEqualAnswers({ scenario, failure, target }: Case, base: Replayed): Promise<boolean> {
+    const differing = base.answers
+      .slice(0, failure.index)
+      .flatMap((kind, nth) => (kind === target.answers[nth] ? [] : [nth]));
+    for (let count = 1; count <= differing.length; count += 1) {
+      const rest = without(scenario, new Set(differing.slice(0, count)));
+      const runs = await this.#pair.both((build) => replayOn(build, rest));
+      if (firstOf(this.#failure, runs.target) !== undefined && unmatched(this.#failure, runs) === undefined)
+        return true;
+    }
+    return false;
   }
 
   async #ageBySchedules({ scenario, target: usual }: Case): Promise<Examined['age']> {

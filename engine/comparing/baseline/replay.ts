@@ -37,6 +37,8 @@ export interface Replayed extends Failed {
   readonly isComplete: boolean;
   /** The indices of the pauses whose points the build lacks. */
   readonly refusedPauses: readonly number[];
+  /** The kind of its answer to each command. */
+  readonly answers: readonly string[];
 }
 
 /** What to replay, as plain data. */
@@ -84,15 +86,15 @@ export async function replayAsOrdered(
   const possible = lacking < 0 ? whole : cutAfter(whole, lacking - 1);
   const scenario = schedule === undefined ? possible : withOtherChoices(possible, schedule);
   const refusedPauses: number[] = [];
-  let steps = 0;
+  const answers: string[] = [];
   const onStep: OnStep = (command, { kind }) => {
-    if (command.do === 'pause' && kind === 'refused') refusedPauses.push(steps);
-    steps += 1;
+    if (command.do === 'pause' && kind === 'refused') refusedPauses.push(answers.length);
+    answers.push(kind);
     return undefined;
   };
   if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
   else await runAsync(rescheduled(adapter, schedule), scenario, judge, onStep, undefined, true).catch(blaming(adapter));
-  const hasHung = judge.incidents.some(({ check, index }) => check === 'deadlock' && index < steps - 1);
-  const isComplete = steps === whole.commands.length && !hasHung;
-  return { occurrences: judge.occurrences, incidents: distinct(judge.incidents), isComplete, refusedPauses };
+  const hasHung = judge.incidents.some(({ check, index }) => check === 'deadlock' && index < answers.length - 1);
+  const isComplete = answers.length === whole.commands.length && !hasHung;
+  return { occurrences: judge.occurrences, incidents: distinct(judge.incidents), isComplete, refusedPauses, answers };
 }
