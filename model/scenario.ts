@@ -8,6 +8,7 @@ import type { Pause } from './commands/pause.ts';
 import type { FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
+import type { JobState } from './snapshot/state.ts';
 
 export type Medium = 'HDD' | 'SSD';
 
@@ -218,6 +219,8 @@ export interface SetConfig {
 export interface Advance {
   readonly do: 'advance';
   readonly seconds: number;
+  /** A stepped frontend ends the wait when a snapshot job enters this state. Releases time their jobs differently. */
+  readonly until?: JobState;
   /** What the target is to do first. The kit knows nothing of it, and demands that all promises hold as if only time had passed. */
   readonly own?: OwnCommand;
 }

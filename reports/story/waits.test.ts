@@ -17,3 +17,7 @@ test('no wait is joined across the cut', () => {
   const waits = [1, 2, 4].map((seconds) => ({ do: 'advance', seconds }) as const);
   expect(withJoinedWaits(waits, 2).map(({ last }) => last)).toEqual([1, 2]);
 });
+
+test('a wait for a job is joined to no other', () => {
+  expect(withJoinedWaits([wait(1), { ...wait(900), until: 'FINISHED' }, wait(2)])).toHaveLength(3);
+});

@@ -1,4 +1,4 @@
-import type { Command } from '../../model/scenario.ts';
+import type { Advance, Command } from '../../model/scenario.ts';
 
 /** The commands from one index to another, told as one. */
 export interface Span {
@@ -16,10 +16,14 @@ export function withJoinedWaits(commands: readonly Command[], cut?: number): rea
   const spans: Span[] = [];
   for (const [last, command] of commands.entries()) {
     const before = spans.at(-1);
-    if (before?.command.do === 'advance' && command.do === 'advance' && command.own === undefined && last !== cut) {
+    if (before && isTimed(before.command) && isTimed(command) && command.own === undefined && last !== cut) {
       const seconds = Math.round(1000 * (before.command.seconds + command.seconds)) / 1000;
       spans[spans.length - 1] = { ...before, last, command: { ...before.command, seconds } };
     } else spans.push({ first: last, last, command });
   }
   return spans;
+}
+
+function isTimed(command: Command): command is Advance & { readonly until?: never } {
+  return command.do === 'advance' && command.until === undefined;
 }

@@ -1,5 +1,6 @@
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
+import type { JobState } from '../../../model/snapshot/state.ts';
 import type { Abilities, AsyncSession, Observation } from '../../adapter.ts';
 import type { Locations } from '../../starrocks/sharedData/locations.ts';
 import type { SharedNames } from '../../starrocks/sharedData/names.ts';
@@ -23,7 +24,7 @@ export interface SharedCluster extends Partial<Pick<AsyncSession, 'prepare' | 'c
   observe(): Promise<Observation>;
   /** Does what its clock needs before and after the work of a command. */
   around(command: Command, work: () => Promise<Outcome>): Promise<Outcome>;
-  wait(ms: number): Promise<unknown>;
+  wait(ms: number, until?: JobState): Promise<unknown>;
   /** Ends the faults of the store and the nodes. */
   heal(): void;
   crash(): Promise<unknown>;
@@ -72,7 +73,7 @@ export class SharedDataSession implements AsyncSession {
     const cluster = this.#cluster;
     switch (command.do) {
       case 'advance':
-        return cluster.wait(Math.round(1000 * command.seconds)).then(() => done);
+        return cluster.wait(Math.round(1000 * command.seconds), command.until).then(() => done);
       case 'restore':
         return this.#restore(command);
       case 'restartFrontend':

@@ -1,5 +1,6 @@
 import { inForce } from '../../history/faults.ts';
-import type { Command, OwnCommand, SetConfig } from '../../scenario.ts';
+import type { Advance, Command, OwnCommand, SetConfig } from '../../scenario.ts';
+import { jobStates } from '../../snapshot/state.ts';
 import { between, exactly, oneOf, open, optional, text } from '../../util/schema.ts';
 import { quoted } from '../../util/words.ts';
 import { type Definitions, none } from '../definition.ts';
@@ -50,6 +51,10 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     description: 'Lets time pass.',
     members: {
       seconds: between(0, 31_536_000),
+      until: optional(
+        'A stepped frontend ends the wait when a snapshot job enters this state. Any other target waits the whole time.',
+        oneOf(jobStates),
+      ),
       own: optional(
         "A command of the user's own, which the target carries out first.",
         open<Pick<OwnCommand, 'do'>>({ do: text(200) }),
@@ -57,7 +62,8 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     },
     traits: ['quiet', 'ownTables', 'mayStayOpen', 'unseen'],
     weight: [27, 28, 38],
-    words: ({ own, seconds }) => `${own === undefined ? '' : `do ${JSON.stringify(own)}, then `}let ${seconds} s pass`,
+    words: (command) =>
+      `${command.own === undefined ? '' : `do ${JSON.stringify(command.own)}, then `}${waitWords(command)}`,
     simpler: shorter,
     record: (_, { ledger, seen }) => {
       ledger.slotsLowered &&= !seen.fitsSlots(ledger);
@@ -154,4 +160,8 @@ function unmodelledWords({ action, table, backend, activity, entries = 1, nodes 
     recycleDatabase: 'drop the database without FORCE, and recover it some seconds later',
   };
   return words[action];
+}
+
+function waitWords({ seconds, until }: Advance): string {
+  return until === undefined ? `let ${seconds} s pass` : `wait up to ${seconds} s for a job to become ${until}`;
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../../model/scenario.ts';
+import type { JobState } from '../../../../model/snapshot/state.ts';
 import { EPOCH_MS } from '../../../../model/views/columns.ts';
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { UnreliableError } from '../../../adapter.ts';
@@ -62,6 +63,15 @@ export class Observer {
     return look;
   }
 
+  /** The ids of the snapshot jobs that are in a state. That costs far less than a look. */
+  async jobsIn(state: JobState): Promise<readonly string[]> {
+    if (!this.#leader.isUp) return [];
+    const answer = await this.#ownShortcut().ask('SELECT * FROM information_schema.cluster_snapshot_jobs');
+    if (answer.kind !== 'rows') return [];
+    const [id, shown] = [answer.columns.indexOf('JOB_ID'), answer.columns.indexOf('STATE')];
+    return answer.rows.filter((row) => row[shown] === state).map((row) => String(row[id]));
+  }
+
   /** @throws UnreliableError if SQL shows anything else than the last observation */
   async expectSameBySql(): Promise<void> {
     if (!this.#leader.isUp) return;
@@ -72,15 +82,20 @@ export class Observer {
     if (field !== undefined) throw new UnreliableError(`'${field}' differs inside the JVM and over the MySQL port`);
   }
 
-  async #freshShortcut(): Promise<Wire> {
+  #ownShortcut(): Shortcut {
     const { jvm } = this.#leader;
     if (this.#shortcut?.jvm !== jvm) this.#shortcut = new Shortcut(jvm, () => this.#outside.connect());
+    return this.#shortcut;
+  }
+
+  async #freshShortcut(): Promise<Wire> {
+    const shortcut = this.#ownShortcut();
     for (const table of await this.#changedInStore()) {
-      this.#shortcut.forget(table);
+      shortcut.forget(table);
       this.#catalog = undefined;
     }
-    if (this.#catalog === undefined) await this.#shortcut.views.refresh();
-    return this.#shortcut;
+    if (this.#catalog === undefined) await shortcut.views.refresh();
+    return shortcut;
   }
 
   async #changedInStore(): Promise<readonly string[]> {

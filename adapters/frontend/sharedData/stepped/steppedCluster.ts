@@ -1,4 +1,5 @@
 import type { Command, Outcome, Topology } from '../../../../model/scenario.ts';
+import type { JobState } from '../../../../model/snapshot/state.ts';
 import { type Details, type Handover, type HandoverOrder, type Observation, TargetError } from '../../../adapter.ts';
 import { frontendsOf, versionOf } from '../../../starrocks/live/frontends.ts';
 import { sharedOutcome } from '../../../starrocks/outcomes/sharedData.ts';
@@ -18,6 +19,7 @@ import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
 import { type ClusterExport, exportIn, objectsIn, replaceObjects } from './export.ts';
+import { waitForJob } from './jobWait.ts';
 import { Leader, type Processes } from './leader.ts';
 import { Observer } from './observer.ts';
 import { Outside } from './outside.ts';
@@ -147,8 +149,14 @@ export class SteppedCluster implements SharedCluster {
     return this.leader.isUp;
   }
 
-  wait(ms: number): Promise<void> {
-    return this.leader.advance(ms);
+  wait(ms: number, until?: JobState): Promise<void> {
+    const { leader, observer } = this.#parts;
+    if (until === undefined) return leader.advance(ms);
+    return waitForJob(
+      { advance: (part) => leader.advance(part), jobsIn: (state) => observer.jobsIn(state) },
+      until,
+      ms,
+    );
   }
 
   heal(): void {
