@@ -106,7 +106,7 @@ export { minimize } from './shrinking/minimize.ts';
 export { triedWithDefaultTimings } from './shrinking/recovery/defaultTimings.ts';
 export { harmRank, measureHarm } from './shrinking/recovery/measure.ts';
 export { checked, failsOnSoundSystem } from './tolerating/accusations.ts';
-export { causeNames, watchCauses } from './tolerating/causes/causes.ts';
+export { causeNames } from './tolerating/causes/causes.ts';
 export {
   type Deviations,
   holding,

@@ -19,7 +19,7 @@ export function renderReleases(): string {
     '## Known deviations',
     intro,
     tableOf('seen'),
-    'These are only suspected from the source. They are tolerated, because too few snapshot scenarios have run to rule them out:',
+    'These are only suspected from the source. They have no fixture, so they are tolerated everywhere but on a frontend with a virtual clock:',
     tableOf('suspected'),
     'No simulation of a frontend has shown these. They are tolerated only on a model with the capability `laws`, such as `memory:starrocks-main`:',
     tableOf('unreproduced'),

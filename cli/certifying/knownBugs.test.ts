@@ -1,5 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Incident } from '../../adapters/adapter.ts';
+import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
+import { capabilities as ofFrontend } from '../../adapters/frontend/virtualTime/adapter.ts';
 import { inspectedAdapter, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { runCampaign } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
@@ -33,18 +35,18 @@ function targetWith(report: Reporting, isReconfigured = false) {
   return { adapter, release: 'starrocks-3.4', isReconfigured, redact: String, close: adapter.close };
 }
 
-function hasBug({ deviations }: Listing): boolean | undefined {
-  return deviations?.deviations.some(({ habit }) => habit === BUG);
+function hasBug({ deviations }: Listing, name = BUG): boolean | undefined {
+  return deviations?.deviations.some(({ habit }) => habit === name);
 }
 
 test.each([
   ['its fixture passes', targetWith(upon('heal', symptom)), false, []],
-  ['its fixture fails too', targetWith(() => [symptom]), true, []],
+  ['its fixture fails too', targetWith(() => [symptom]), true, ['whose fixtures fail on this build: 1']],
   [
     'other settings may hide it from its fixture',
     targetWith(upon('heal', symptom), true),
     true,
-    [`other settings: ${BUG}`],
+    [`no fixture could be replayed: ${BUG}`],
   ],
 ])('a search meets the symptom of a listed bug, and %s', async (_, target, staysListed, named) => {
   const { adapter } = target;
@@ -71,4 +73,29 @@ test('a shard has the corrected list from its start', async () => {
       ),
     ),
   ).toBe(false);
+});
+
+test('a bug whose cause alone leaves a tablet unjudged is replayed before the search', async () => {
+  const plain = inspectedAdapter(
+    () => [],
+    () => ({ kind: 'refused', message: 'not here' }),
+  );
+  const target = { ...targetWith(() => []), adapter: { ...plain, capabilities: ofFrontend } };
+  const listing = await listingFor(target, undefined, { profile });
+  expect([hasBug(listing, 'prepared-load-lost-with-its-leader'), hasBug(listing)]).toEqual([false, true]);
+});
+
+test.each([
+  ['replicas', { capabilities: ofFrontend }],
+  ['shared data', sharedDataAbilities],
+])('a search with %s waits for no second frontend', async (_, abilities) => {
+  const plain = inspectedAdapter(
+    () => [],
+    () => ({ kind: 'refused', message: 'not here' }),
+  );
+  const withUsualSettings = vi.fn();
+  await listingFor({ ...targetWith(() => []), adapter: { ...plain, ...abilities }, withUsualSettings }, undefined, {
+    profile,
+  });
+  expect(withUsualSettings).not.toHaveBeenCalled();
 });

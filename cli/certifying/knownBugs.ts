@@ -1,8 +1,17 @@
-import { type CampaignResult, type Deviations, isTolerated, type Shard } from '../../engine/index.ts';
-import { ListedBugs } from '../../fixtures/deviations/presence.ts';
-import { type KnownBuild, type Presence, type ReplayedBugs, replayedBugs } from '../../fixtures/deviations/replayed.ts';
+import {
+  type CampaignResult,
+  causeNames,
+  type Deviations,
+  isTolerated,
+  type KnownDeviation,
+  type Shard,
+} from '../../engine/index.ts';
+import { snapshotHabits } from '../../fixtures/deviations/habits/snapshots.ts';
+import { ListedBugs, type Presence } from '../../fixtures/deviations/presence.ts';
+import { type KnownBuild, unlistedBugs } from '../../fixtures/deviations/replayed.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { profileNamed } from '../../model/profile.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import type { ProfileOptions } from '../options.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type DeviationOptions, pickedDeviations } from './deviations.ts';
@@ -18,17 +27,12 @@ export interface Listing extends Pick<DeviationOptions, 'conventions'> {
 
 /** What the replays after a search say of its result. */
 interface Review {
-  /** They name each deviation that the search has met and no replay has decided. */
   readonly remarks: readonly string[];
   /** The list to search with again, if the result rests on a bug that the build lacks. */
   readonly corrected?: Listing;
 }
 
-const whyUndecided: readonly (readonly [Presence, string])[] = [
-  ['inconclusive', 'their fixtures neither show them nor rule them out'],
-  ['no fixture', 'no fixture is replayed for them on this target'],
-  ['other settings', 'their fixtures were made with other settings'],
-];
+type Answers = ReadonlyMap<string, Presence>;
 
 /**
  * The list by which a target is judged. Beside a baseline it only says what the target cannot do, and whether the conventions of StarRocks bind it.
@@ -48,37 +52,51 @@ export async function listingFor(
     return { deviations: { ...list, deviations: [] }, remarks: [], ...(isOfRelease && { conventions: true }) };
   }
   const build = given === undefined ? buildOf(target, list, options) : undefined;
-  if (build === undefined) return listingWith({ added: [], settled: new Map() }, target, list);
-  const { added, settled } = await replayedBugs(build);
-  const bugs = new ListedBugs(build, settled);
-  const afterAllReplays = async (): Promise<Listing> => ({
-    ...listingWith({ added, settled: await bugs.presenceOf(list.deviations) }, target, list),
-    review: async (result) => ({ remarks: remarksOnUndecided(await bugs.presenceOf(metIn(result))) }),
-  });
+  if (build === undefined) return { deviations: listFor(target.adapter.target, list), remarks: [] };
   // All shards must have one list, whatever each meets.
-  if (options.shard !== undefined) return afterAllReplays();
-  const review = async (result: CampaignResult): Promise<Review> => {
-    if (result.verdict === 'violates' || result.interrupted !== undefined) return { remarks: [] };
-    const met = await bugs.presenceOf(metIn(result));
-    if (restsOn(namesOf('absent', met), result)) return { remarks: [], corrected: await afterAllReplays() };
-    return { remarks: remarksOnUndecided(met) };
-  };
-  return { ...listingWith({ added, settled }, target, list), review };
+  return replayedListing(build, list, options.shard !== undefined);
 }
 
-function metIn({ deviations }: CampaignResult): Deviations['deviations'] {
+async function replayedListing(build: KnownBuild, list: Deviations, replaysAll: boolean): Promise<Listing> {
+  const [added, bugs, possible] = [await unlistedBugs(build), new ListedBugs(build), possibleOn(build)];
+  const absent = new Set<string>();
+  const listingAfter = async (asked: readonly KnownDeviation[]): Promise<Listing> => {
+    for (const name of namesOf('absent', await bugs.presenceOf(asked))) absent.add(name);
+    const kept = list.deviations.filter(({ habit = '' }) => !absent.has(habit));
+    return {
+      deviations: listFor(build.adapter.target, { ...list, deviations: [...kept, ...added] }),
+      remarks: remarksOnList(build, added, [...absent]),
+      review,
+    };
+  };
+  const review = async (result: CampaignResult): Promise<Review> => {
+    if (result.verdict === 'violates' || result.interrupted !== undefined) return { remarks: [] };
+    const met = metIn(result);
+    const answers = await bugs.presenceOf(met);
+    if (!restsOn(namesOf('absent', answers), result)) return { remarks: remarksOnMet(answers) };
+    return { remarks: [], corrected: await listingAfter([...possible, ...met]) };
+  };
+  return listingAfter(replaysAll ? possible : possible.filter(mayActUnseen));
+}
+
+/** The listed entries that a search of this target can meet. Exceptions, locks and the journal concern both kinds of cluster. */
+function possibleOn({ adapter, listed }: KnownBuild): readonly KnownDeviation[] {
+  const needsSharedData = ({ habit }: KnownDeviation): boolean => snapshotHabits.some(({ name }) => name === habit);
+  if (adapter.topology?.sharedData === undefined) return listed.filter((entry) => !needsSharedData(entry));
+  return listed.filter((entry) => needsSharedData(entry) || (checkOf(entry) !== undefined && !mayActUnseen(entry)));
+}
+
+/** Its cause alone leaves a subject unjudged, also on a build without the bug. So it is replayed before the search. */
+function mayActUnseen({ subject, when = {} }: KnownDeviation): boolean {
+  return subject !== undefined && causeNames.some((name) => when[name] === true);
+}
+
+function metIn({ deviations }: CampaignResult): readonly KnownDeviation[] {
   return (deviations?.known ?? []).filter(({ seen, unjudged }) => seen || unjudged !== undefined);
 }
 
-function namesOf(wanted: Presence, found: ReplayedBugs['settled']): readonly string[] {
-  return [...found].flatMap(([name, presence]) => (presence === wanted ? [name] : []));
-}
-
-function remarksOnUndecided(met: ReplayedBugs['settled']): readonly string[] {
-  return whyUndecided.flatMap(([presence, why]) => {
-    const names = namesOf(presence, met).join(', ');
-    return names === '' ? [] : [`these known deviations are tolerated by the list alone, since ${why}: ${names}`];
-  });
+function namesOf(wanted: Presence, answers: Answers): readonly string[] {
+  return [...answers].flatMap(([name, presence]) => (presence === wanted ? [name] : []));
 }
 
 /** Whether these bugs have left something unjudged, or are the only excuse of a failure. */
@@ -91,21 +109,28 @@ function restsOn(names: readonly string[], { counterexamples, deviations, unjudg
   );
 }
 
-function listingWith(replayed: ReplayedBugs, target: OpenTarget, list: Deviations): Listing {
-  const kept = list.deviations.filter(({ habit = '' }) => replayed.settled.get(habit) !== 'absent');
-  return {
-    deviations: listFor(target.adapter.target, { ...list, deviations: [...kept, ...replayed.added] }),
-    remarks: remarksOn(replayed, target),
-  };
+function remarksOnList(
+  { release }: KnownBuild,
+  added: readonly KnownDeviation[],
+  absent: readonly string[],
+): readonly string[] {
+  const shown = [...new Set(added.map(({ habit }) => habit))].map(
+    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${release.name}`,
+  );
+  const passed = `the fixtures of these known bugs of ${release.name} pass, so they are not tolerated: ${absent.join(', ')}`;
+  return absent.length === 0 ? shown : [...shown, passed];
 }
 
-function remarksOn({ added, settled }: ReplayedBugs, { release }: OpenTarget): readonly string[] {
-  const absent = namesOf('absent', settled);
-  const shown = [...new Set(added.map(({ habit }) => habit))].map(
-    (name) => `a replay shows the known bug ${name}, so it is tolerated beyond the list of ${release}`,
-  );
-  const passed = `the fixtures of these known bugs of ${release} pass, so they are not tolerated: ${absent.join(', ')}`;
-  return absent.length === 0 ? shown : [...shown, passed];
+function remarksOnMet(answers: Answers): readonly string[] {
+  const sentences: readonly (readonly [Presence, (names: readonly string[]) => string])[] = [
+    ['present', ({ length }) => `known bugs that the search has met, and whose fixtures fail on this build: ${length}`],
+    ['absent', (names) => `the fixtures of ${names.join(', ')} pass, but other known bugs explain the same failures`],
+    ['not replayed', (names) => `tolerated by the list alone, since no fixture could be replayed: ${names.join(', ')}`],
+  ];
+  return sentences.flatMap(([presence, sentence]) => {
+    const names = namesOf(presence, answers);
+    return names.length === 0 ? [] : [sentence(names)];
+  });
 }
 
 /** Undefined unless the target is a stepped frontend. */
@@ -114,8 +139,16 @@ function buildOf(
   { deviations: listed }: Deviations,
   { profile }: ProfileOptions,
 ): KnownBuild | undefined {
-  const { adapter, isReconfigured, configItemsOfMain: configItems = new Set<string>() } = target;
+  const { adapter, isReconfigured, withUsualSettings, configItemsOfMain: configItems = new Set<string>() } = target;
   const release = profileNamed(target.release ?? '');
   if (adapter.mode === 'sync' || adapter.stepping === undefined || release === undefined) return undefined;
-  return { adapter, profile: adapter.inForce ?? profile, release, configItems, listed, isReconfigured };
+  return {
+    adapter,
+    profile: adapter.inForce ?? profile,
+    release,
+    configItems,
+    listed,
+    isReconfigured,
+    withUsualSettings,
+  };
 }

@@ -146,8 +146,26 @@ function specOf(name: string, source: FrontendSource, options: (wishes: TargetWi
     picksDeviations: true,
     open: async (profile, wishes) => {
       const own = { release: wishes.release, hasSharedData: wishes.hasSharedData === true, ...options(wishes) };
-      return opened(name, await started(source, own, profile, wishes), own);
+      const target = await opened(name, await started(source, own, profile, wishes), own);
+      return { ...target, withUsualSettings: usualFrontend(source, { ...own, profile }, wishes) };
     },
+  };
+}
+
+/** A fork may need its `conf` to start at all. That must not cost the verdict. */
+function usualFrontend(
+  source: FrontendSource,
+  { release, profile, mustBeConfined = false }: FrontendOptions & { readonly profile: Profile },
+  { tell }: TargetWishes,
+): OpenTarget['withUsualSettings'] {
+  return async (hasSharedData, use) => {
+    tell?.("replaying known bugs on another frontend of this build, with the kit's own settings");
+    const own = { release, mustBeConfined, clock: 'virtual', frontends: 1, isLogged: false } as const;
+    const adapter = await started(source, own, profile, { isProfileGiven: true, hasSharedData }).catch((error) => {
+      if (!(error instanceof TargetError)) throw error;
+      tell?.(`that frontend did not start: ${plain(error.message)}`);
+    });
+    if (adapter !== undefined) await use(adapter).finally(adapter.close);
   };
 }
 

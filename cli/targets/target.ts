@@ -2,6 +2,7 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
 import type { OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.ts';
+import type { KnownBuild } from '../../fixtures/deviations/replayed.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind, Topology } from '../../model/scenario.ts';
@@ -26,6 +27,8 @@ export interface OpenTarget {
   readonly configItemsOfMain?: ReadonlySet<string>;
   /** A frontend that the user has given other settings or timings than the kit's. */
   readonly isReconfigured?: boolean;
+  /** For the fixtures of known bugs that this frontend cannot decide. */
+  readonly withUsualSettings?: KnownBuild['withUsualSettings'];
   /** Why it was not judged by the suites that it cannot have, and how it can be, where it knows that better than the kit. */
   readonly leftOut?: string;
   /** What `doctor` looks at beside what every target has in common. */

@@ -195,6 +195,7 @@
   cause: snapshots.md#dropped-volumes
   fixtures:
     - { name: EX-1-snapshot-on-a-dropped-volume, harm: stuck }
+    - { name: SN-14-dropped-volume-stops-clean-up }
 
 - title: The volume that snapshots go to can be dropped, and no further snapshot is made
   needs: a volume that only snapshots use
@@ -726,3 +727,62 @@
   cause: balancing.md#moves-by-tablet-count
   fixtures:
     - { name: SQL-20-balanced-by-the-last-backend }
+
+- title: A restore from the folder `meta` takes the oldest snapshot, even a half-deleted one
+  fixedIn: '2026-04'
+  alsoSeenOn: [3.5.2, 2025-12]
+  cause: restore.md#choice-from-a-meta-folder
+  fixtures:
+    - { name: RS-5-oldest-snapshot-restored }
+
+- title: A snapshot job stays `UPLOADING` if `OFF` comes before its upload
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: snapshots.md#off-during-a-job
+  fixtures:
+    - { name: SJ-3-job-loses-its-volume-at-off }
+
+- title: A snapshot job is shown as `FINISHED` before that is journaled
+  fixedIn: '2026-04'
+  alsoSeenOn: [3.5.2, 2025-12]
+  cause: snapshots.md#hand-over
+  fixtures:
+    - { name: SJ-1-finished-job-fails }
+
+- title: A restart changes the finish time of a snapshot job
+  cause: snapshots.md#finish-time
+  fixtures:
+    - { name: SJ-4-finish-time-taken-twice }
+
+- title: The first snapshot takes up to two intervals
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: snapshots.md#first-job
+  fixtures:
+    - { name: SN-1-first-round-makes-no-snapshot }
+
+- title: A deletion that fails at `OFF` is not tried again
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: snapshots.md#failed-deletions
+  fixtures:
+    - { name: SN-10-not-deleted-after-OFF }
+
+- title: A snapshot on an earlier volume is called `DELETED`, but stays
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: storage.md#old-volumes
+  fixtures:
+    - { name: SJ-9-deleted-on-another-volume }
+
+- title: '`ON` without a volume takes the built-in one, not the default'
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: snapshots.md#default-volume
+  fixtures:
+    - { name: SN-12-builtin-volume-by-default }
+
+- title: Nothing is deleted until the first snapshot has finished
+  fixedIn: '2026-06'
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: storage.md#before-the-first-snapshot
+  fixtures:
+    - { name: SN-20-no-vacuum-before-the-first-snapshot }
