@@ -410,6 +410,12 @@
   fixtures:
     - { name: JR-1-last-run-of-task-not-journaled, harm: latent }
 
+- title: If two loads overtake each other as a rollup begins, the next is held up, and only the leader marks a replica as failed
+  alsoSeenOn: [2026-04]
+  cause: followers.md#loads-around-the-start-of-an-alter
+  fixtures:
+    - { name: JR-1-load-overtaken-during-an-alter, harm: latent }
+
 - title: An image reorders the load jobs of a reused label
   alsoSeenOn: [2025-12]
   cause: metadata.md#reused-labels
