@@ -34,11 +34,12 @@
 
 - title: A leader elected between prepare and commit records clones with a version that they lack
   needs: a clone and a leader change in that time. Rows can be lost if `replication_num` is then lowered
-  unconfirmed: '3.4.3 refuses that commit'
+  unconfirmed: '3.4.3 refuses that commit, and a leader change just after it was only simulated'
   cause: loads.md#prepared-loads
   fixtures:
     - { name: SC-15-prepared-load-lost-with-its-leader, harm: lost for good }
     - { name: CP-2-clone-credited-by-a-new-leader }
+    - { name: CP-1-credited-clone-outlives-the-last-copy }
 
 - title: The only replica with a prepared load is deleted, and the commit still succeeds
   needs: '`tablet_sched_always_force_decommission_replica` (off by default), and a single replica that moves'
@@ -195,7 +196,7 @@
   cause: snapshots.md#dropped-volumes
   fixtures:
     - { name: EX-1-snapshot-on-a-dropped-volume, harm: stuck }
-    - { name: SN-14-dropped-volume-stops-clean-up }
+    - { name: SN-14-dropped-volume-stops-clean-up, harm: stuck }
 
 - title: The volume that snapshots go to can be dropped, and no further snapshot is made
   needs: a volume that only snapshots use
@@ -306,6 +307,32 @@
   cause: tables.md#tablets-of-no-table
   fixtures:
     - { name: CP-4-tablets-of-an-alter-leak, harm: stuck }
+
+- title: A restore from the folder `meta` takes the oldest snapshot, even a half-deleted one
+  needs: an old snapshot whose deletion has failed
+  unconfirmed: needs shared data
+  fixedIn: '2026-04'
+  alsoSeenOn: [3.5.2, 2025-12]
+  cause: restore.md#choice-from-a-meta-folder
+  fixtures:
+    - { name: RS-5-oldest-snapshot-restored, harm: stuck }
+
+- title: A deletion that fails at `OFF` is not tried again
+  needs: one failed request during `OFF`
+  unconfirmed: needs shared data
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: snapshots.md#failed-deletions
+  fixtures:
+    - { name: SN-10-not-deleted-after-OFF, harm: stuck }
+
+- title: A snapshot on an earlier volume is called `DELETED`, but stays
+  needs: a failed deletion at `OFF`, then `ON` with another volume
+  unconfirmed: needs shared data
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: storage.md#old-volumes
+  fixtures:
+    - { name: SJ-9-deleted-on-another-volume, harm: stuck }
 
 - title: A snapshot job finishes after `OFF`, and its files stay
   needs: '`OFF` while the job runs'
@@ -449,6 +476,45 @@
   cause: storage.md#old-volumes
   fixtures:
     - { name: SN-12-uploaded-to-another-volume, harm: healed }
+
+- title: A snapshot job stays `UPLOADING` if `OFF` comes before its upload
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: snapshots.md#off-during-a-job
+  fixtures:
+    - { name: SJ-3-job-loses-its-volume-at-off, harm: healed }
+
+- title: A snapshot job is shown as `FINISHED` before that is journaled
+  fixedIn: '2026-04'
+  alsoSeenOn: [3.5.2, 2025-12]
+  cause: snapshots.md#hand-over
+  fixtures:
+    - { name: SJ-1-finished-job-fails, harm: healed }
+
+- title: A restart changes the finish time of a snapshot job
+  cause: snapshots.md#finish-time
+  fixtures:
+    - { name: SJ-4-finish-time-taken-twice, harm: healed }
+
+- title: The first snapshot takes up to two intervals
+  fixedIn: '2025-12'
+  alsoSeenOn: [3.5.2]
+  cause: snapshots.md#first-job
+  fixtures:
+    - { name: SN-1-first-round-makes-no-snapshot, harm: healed }
+
+- title: '`ON` without a volume takes the built-in one, not the default'
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: snapshots.md#default-volume
+  fixtures:
+    - { name: SN-12-builtin-volume-by-default, harm: healed }
+
+- title: Nothing is deleted until the first snapshot has finished
+  fixedIn: '2026-06'
+  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  cause: storage.md#before-the-first-snapshot
+  fixtures:
+    - { name: SN-20-no-vacuum-before-the-first-snapshot, harm: healed }
 
 - title: After a restore, the snapshot is listed with journal id 0
   fixedIn: '3.5.10, by [#65970](https://github.com/StarRocks/starrocks/pull/65970)'
@@ -733,62 +799,3 @@
   cause: balancing.md#moves-by-tablet-count
   fixtures:
     - { name: SQL-20-balanced-by-the-last-backend }
-
-- title: A restore from the folder `meta` takes the oldest snapshot, even a half-deleted one
-  fixedIn: '2026-04'
-  alsoSeenOn: [3.5.2, 2025-12]
-  cause: restore.md#choice-from-a-meta-folder
-  fixtures:
-    - { name: RS-5-oldest-snapshot-restored }
-
-- title: A snapshot job stays `UPLOADING` if `OFF` comes before its upload
-  fixedIn: '2025-12'
-  alsoSeenOn: [3.5.2]
-  cause: snapshots.md#off-during-a-job
-  fixtures:
-    - { name: SJ-3-job-loses-its-volume-at-off }
-
-- title: A snapshot job is shown as `FINISHED` before that is journaled
-  fixedIn: '2026-04'
-  alsoSeenOn: [3.5.2, 2025-12]
-  cause: snapshots.md#hand-over
-  fixtures:
-    - { name: SJ-1-finished-job-fails }
-
-- title: A restart changes the finish time of a snapshot job
-  cause: snapshots.md#finish-time
-  fixtures:
-    - { name: SJ-4-finish-time-taken-twice }
-
-- title: The first snapshot takes up to two intervals
-  fixedIn: '2025-12'
-  alsoSeenOn: [3.5.2]
-  cause: snapshots.md#first-job
-  fixtures:
-    - { name: SN-1-first-round-makes-no-snapshot }
-
-- title: A deletion that fails at `OFF` is not tried again
-  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
-  cause: snapshots.md#failed-deletions
-  fixtures:
-    - { name: SN-10-not-deleted-after-OFF }
-
-- title: A snapshot on an earlier volume is called `DELETED`, but stays
-  fixedIn: '2025-12'
-  alsoSeenOn: [3.5.2]
-  cause: storage.md#old-volumes
-  fixtures:
-    - { name: SJ-9-deleted-on-another-volume }
-
-- title: '`ON` without a volume takes the built-in one, not the default'
-  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
-  cause: snapshots.md#default-volume
-  fixtures:
-    - { name: SN-12-builtin-volume-by-default }
-
-- title: Nothing is deleted until the first snapshot has finished
-  fixedIn: '2026-06'
-  alsoSeenOn: [3.5.2, 2025-12, 2026-04]
-  cause: storage.md#before-the-first-snapshot
-  fixtures:
-    - { name: SN-20-no-vacuum-before-the-first-snapshot }
