@@ -1,19 +1,9 @@
 import type { Profile } from '../profile.ts';
+import type { jobStates } from '../views/snapshot.ts';
 import type { ClusterObjectKind, SnapshotPart } from './commands.ts';
 
 /** The states of a job; `UPLOADING` exists in releases only (snapshots.md#job-states). */
 export type JobState = (typeof jobStates)[number];
-
-/** A job passes through the first six in order. */
-export const jobStates = [
-  'INITIALIZING',
-  'SNAPSHOTING',
-  'UPLOADING',
-  'FINISHED',
-  'EXPIRED',
-  'DELETED',
-  'ERROR',
-] as const;
 
 /** A snapshot and the job that makes it, as the FE has journaled them. Says nothing about what is in the bucket. */
 export interface Job {

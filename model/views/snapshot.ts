@@ -14,13 +14,24 @@ export const clusterSnapshotsView = view('information_schema.cluster_snapshots',
 });
 export type ClusterSnapshotRow = RowOf<typeof clusterSnapshotsView>;
 
+/** A job passes through the first six in order. */
+export const jobStates = [
+  'INITIALIZING',
+  'SNAPSHOTING',
+  'UPLOADING',
+  'FINISHED',
+  'EXPIRED',
+  'DELETED',
+  'ERROR',
+] as const;
+
 /** information_schema.cluster_snapshot_jobs (S09; snapshots.md#job-states, snapshots.md#view-cluster_snapshot_jobs). */
 export const clusterSnapshotJobsView = view('information_schema.cluster_snapshot_jobs', {
   SNAPSHOT_NAME: text,
   JOB_ID: id,
   CREATED_TIME: time,
   FINISHED_TIME: time,
-  STATE: oneOf('INITIALIZING', 'SNAPSHOTING', 'UPLOADING', 'FINISHED', 'EXPIRED', 'DELETED', 'ERROR'),
+  STATE: oneOf(...jobStates),
   DETAIL_INFO: text,
   ERROR_MESSAGE: text,
 });

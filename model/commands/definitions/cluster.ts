@@ -1,8 +1,8 @@
 import { inForce } from '../../history/faults.ts';
 import type { Advance, Command, OwnCommand, SetConfig } from '../../scenario.ts';
-import { jobStates } from '../../snapshot/state.ts';
 import { between, exactly, oneOf, open, optional, text } from '../../util/schema.ts';
 import { quoted } from '../../util/words.ts';
+import { jobStates } from '../../views/snapshot.ts';
 import { type Definitions, none } from '../definition.ts';
 import { name, names, tableName, word } from '../members.ts';
 import { aWhile, crashed, onT1 } from '../probes.ts';
