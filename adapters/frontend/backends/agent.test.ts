@@ -174,3 +174,9 @@ test('only a new tablet raises the report version, and a creation tells it even 
   });
   expect(agent.reportVersion).toBe(10_001);
 });
+
+test('the task that follows the drop of a table with AUTO_INCREMENT succeeds', async () => {
+  const { carryOut, notOffered } = setting();
+  expect(await carryOut({ type: 25, signature: 7 })).toMatchObject({ status: { code: 0 } });
+  expect(notOffered).toEqual([]);
+});

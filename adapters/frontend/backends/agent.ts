@@ -164,6 +164,9 @@ export class Agent {
       case taskTypes.compact:
         for (const id of given(task.compact, 'tablets').tabletIds) life.machine.storage.tablets.get(id)?.merge();
         return {};
+      // A simulated backend reserves no values, so it has none to forget.
+      case taskTypes.forgetAutoIncrement:
+        return {};
       case taskTypes.clearTransaction:
         return this.#clear(given(task.clearTransaction, 'a transaction to clear').transactionId);
       default:

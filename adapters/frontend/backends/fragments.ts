@@ -32,6 +32,8 @@ export class Fragments {
   async answer(method: string, { body, attachment = Buffer.alloc(0) }: Payload): Promise<Payload> {
     try {
       if (method === 'fetch_data') return await this.#fetch(body);
+      // Fragments take no time here, and a backend leaves out the queries that have ended (exec/pipeline/query_context.cpp).
+      if (method === 'collect_query_statistics') return { body: Buffer.alloc(0) };
       if (method === 'cancel_plan_fragment') this.#cancel(body);
       else for (const deployment of deploymentsIn(method, body, attachment)) this.#begin(deployment);
       return responseOf(ok);

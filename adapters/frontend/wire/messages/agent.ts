@@ -21,6 +21,7 @@ export const taskTypes = {
   publish: 16,
   clearTransaction: 18,
   alter: 22,
+  forgetAutoIncrement: 25,
   compact: 26,
 } as const;
 
