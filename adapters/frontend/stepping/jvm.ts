@@ -31,6 +31,9 @@ const silenceMs = { usual: 2_000 * HANG_SECONDS, debugged: 24 * HOUR_MS };
 /** While the journal elects a leader in real time, virtual time passes in such steps. */
 const bootStep = { realMs: 20, virtualMs: 100 };
 
+/** A boot sleeps for up to seven seconds of virtual time. Only one that takes longer than this may be waiting for real work. */
+const BOOT_SLEEP_MS = 10_000;
+
 /** With shared data a boot is part of a scenario. So no virtual time passes during a login, unless that takes longer than this. */
 const LOGIN_MS = 20_000;
 /** Daemons that have nothing to do with replicas, and would cost a tenth of the time. */
@@ -199,11 +202,12 @@ async function tryLogin(access: Target): Promise<Login> {
 }
 
 function logIn(simulation: Simulation, access: Target, patienceMs: number): Promise<Login> {
+  const awakeMs = simulation.clock.nowMs + BOOT_SLEEP_MS;
   const attempt = (): Promise<Login | undefined> =>
     tryLogin(access).catch((error: unknown) => {
       if (!(error instanceof TargetError)) throw error;
       login = undefined;
-      return wait(bootStep.realMs, undefined);
+      return simulation.clock.nowMs < awakeMs ? undefined : wait(bootStep.realMs, undefined);
     });
   let login: Promise<Login | undefined> | undefined;
   return duringBoot('take a login', async () => {
