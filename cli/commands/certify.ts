@@ -29,7 +29,13 @@ import { type CustomOptions, loadCustomProperties, withCustomProperties } from '
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { removeCheckpoint } from '../fleet/checkpoints.ts';
-import { type Division, type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
+import {
+  type Division,
+  type DivisionOptions,
+  divisionOf,
+  withDivision,
+  withOtherFrontends,
+} from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import {
@@ -44,6 +50,7 @@ import { isBackendTarget } from '../targets/backend.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
+import type { OtherFrontends } from '../threads/otherFrontends.ts';
 
 type CertifyOptions = ReportingOptions &
   TargetOptions &
@@ -129,12 +136,9 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       }
       if (!given.quiet) forecastLines(target, inSuites(judgedIn(suite, options), suite)).forEach(note);
       const named = namedTarget(spec, target, options);
-      const listing = await listingFor(target, listed, options);
-      const { judged, division } = await search(
-        { spec, target, recorder, named, startMs, oldBugs },
-        listing,
-        options,
-        context,
+      const searched = { spec, target, recorder, named, startMs, oldBugs };
+      const { judged, division } = await withOtherFrontends(spec, target, options, context, async (others) =>
+        search({ ...searched, others }, await listingFor(target, listed, options), options, context),
       );
       const result = { ...judged, ...left, ...fromList };
       const told = {
@@ -157,11 +161,13 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
 type Searched = Omit<Parameters<typeof judge>[2], 'division' | 'knowledge' | 'remarks'> & {
   readonly spec: TargetSpec;
   readonly target: OpenTarget;
+  /** They serve one search. */
+  readonly others?: OtherFrontends | undefined;
 };
 
 /** Judges the target by a list, and once more if that list has excused a bug which the target lacks. */
 async function search(
-  searched: Searched,
+  { others, ...searched }: Searched,
   { deviations, remarks, review, ...binding }: Listing,
   options: CertifyOptions,
   context: Context,
@@ -170,7 +176,7 @@ async function search(
   if (!options.quiet) for (const remark of remarks) context.stderr.write(`${remark}\n`);
   const now = context.now?.() ?? new Date();
   const knowledge = knowledgeOf(leavingOut(deviations, options), target.adapter.capabilities, now);
-  const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
+  const division = divisionOf(spec, target, { ...options, others, terms: termsOf(options, deviations) }, context);
   const judged = await judge(
     target,
     { ...options, ...binding },

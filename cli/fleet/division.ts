@@ -4,12 +4,14 @@ import {
   type CampaignResult,
   type Checkpoint,
   nothingGathered,
+  OPENING_RUNS,
   runCampaign,
   type Shard,
   tallyOf,
 } from '../../engine/index.ts';
 import type { Terms } from '../../fixtures/parts/format.ts';
 import { profileNamed } from '../../model/profile.ts';
+import { tuneForShortRun } from '../compiling.ts';
 import type { Io } from '../context.ts';
 import type { Custom, CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
@@ -19,6 +21,8 @@ import { tallyWithoutSecrets } from '../secrets.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import type { TargetOptions } from '../targets/wishes.ts';
 import { runInThreads, worthwhileThreads } from '../threads/campaignThreads.ts';
+import type { CampaignOrder } from '../threads/jobs.ts';
+import { type OtherFrontends, otherFrontends } from '../threads/otherFrontends.ts';
 import { type JobsOptions, threadCount, withJobs } from '../threads/threads.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
@@ -27,12 +31,9 @@ import { shardValue, writeShard } from './shards.ts';
 /** Options of `certify` that divide a campaign among cores, machines and successive processes. */
 export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
 
+type Drawn = CustomOptions & Custom & DrawOptions & ProfileOptions & TargetOptions;
 type Options = DivisionOptions &
-  CustomOptions &
-  Custom &
-  DrawOptions &
-  ProfileOptions &
-  TargetOptions & { readonly out: string; readonly terms: Terms };
+  Drawn & { readonly out: string; readonly terms: Terms; readonly others?: OtherFrontends | undefined };
 
 /** Adds `--jobs`, `--shard` and `--resume`. */
 export function withDivision(command: Command): Command {
@@ -74,16 +75,34 @@ function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options
   return processes;
 }
 
-function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
-  const { out, terms, without = [], shard = { index: 1, count: 1 } } = options;
-  const manifest = manifestOf(spec.name, target, options);
-  const owner = { manifest: { ...manifest, terms }, shard };
-  const order = {
-    manifest,
+/**
+ * Starts the second stepped frontend of a long campaign, while the first replays known bugs and earlier findings.
+ * @param work hands it to the campaign
+ */
+export async function withOtherFrontends<T>(
+  spec: TargetSpec,
+  target: OpenTarget,
+  options: Drawn,
+  io: Io,
+  work: (others?: OtherFrontends) => Promise<T>,
+): Promise<T> {
+  const count = (target.adapter.stepping?.jobs ?? 1) - 1;
+  // The replays for a reconfigured target start a frontend of their own, and memory may not hold three.
+  if (count === 0 || options.runs <= OPENING_RUNS || target.baseline !== undefined || target.isReconfigured === true)
+    return work();
+  tuneForShortRun();
+  const others = await otherFrontends(count, orderOf(spec, target, options, io));
+  others.startEarly();
+  return work(others).finally(others.end);
+}
+
+function orderOf(spec: TargetSpec, target: OpenTarget, options: Drawn, { env }: Io): CampaignOrder {
+  return {
+    manifest: manifestOf(spec.name, target, options),
     target: options.target,
     customProperties: options.customProperties,
-    without,
-    env: { ...io.env },
+    without: options.without ?? [],
+    env: { ...env },
     ...(target.adapter.stepping && {
       stepped: {
         release: profileNamed(target.release ?? '')?.name,
@@ -91,6 +110,12 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
       },
     }),
   };
+}
+
+function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
+  const { out, terms, others, shard = { index: 1, count: 1 } } = options;
+  const order = orderOf(spec, target, options, io);
+  const owner = { manifest: { ...order.manifest, terms }, shard };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
   let tally = resumed?.tally ?? tallyOf(nothingGathered());
@@ -101,7 +126,12 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
   return {
     isPart: options.shard !== undefined,
     run: async (campaign) => {
-      const result = await runInThreads({ ...continued(campaign, resumed), shard, onCheckpoint }, threads, order);
+      const result = await runInThreads(
+        { ...continued(campaign, resumed), shard, onCheckpoint },
+        threads,
+        order,
+        others,
+      );
       const { setAside = [], interrupted } = result;
       const counterexamples = [...result.counterexamples, ...setAside];
       tally = { ...tally, counterexamples, ...(interrupted === undefined ? {} : { interrupted }) };

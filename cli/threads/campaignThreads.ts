@@ -1,12 +1,11 @@
-import { type CampaignOptions, type CampaignResult, OPENING_RUNS, type Pool, runCampaign } from '../../engine/index.ts';
-import { CustomPropertyError } from '../../properties/custom/index.ts';
+import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../engine/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
-import { allowedCores, coresForTwo, pinTo } from './affinity.ts';
-import type { JobOrder } from './campaignOrders.ts';
+import { allowedCores, pinTo } from './affinity.ts';
+import { type CampaignOrder, running } from './jobs.ts';
+import { type OtherFrontends, otherFrontends } from './otherFrontends.ts';
 import { type Threads, withThreads } from './threads.ts';
 
 type Size = Pick<CampaignOptions, 'runs' | 'length' | 'shard'>;
-type Order = Omit<JobOrder, 'job' | 'endsAtMs'>;
 
 /** Each thread compiles the code of scenarios anew. With fewer commands to run, that takes longer than the thread saves. */
 const COMMANDS_OF_A_THREAD = 40_000;
@@ -27,60 +26,45 @@ export function worthwhileThreads(size: Size): number {
   return commands < COMMANDS_BESIDE_LAWS ? 1 : 1 + Math.max(1, Math.floor(commands / COMMANDS_OF_A_THREAD));
 }
 
-/** Runs a campaign in so many threads, each of which opens the target that the order names. */
-export function runInThreads(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
+/**
+ * Runs a campaign in so many threads, each of which opens the target that the order names.
+ * @param others stepped frontends that have been started for it, and end with it
+ */
+export async function runInThreads(
+  campaign: CampaignOptions,
+  size: number,
+  order: CampaignOrder,
+  others?: OtherFrontends,
+): Promise<CampaignResult> {
   // A stepped frontend takes half an hour for the commands of a short run.
   if (campaign.adapter.stepping !== undefined || commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN)
     tuneForShortRun();
   if (campaign.adapter.stepping !== undefined && allowedCores().length === 1) pinTo(allowedCores());
   if (size === 1) return runCampaign(campaign);
-  if (campaign.adapter.stepping !== undefined) return runStepped(campaign, size, order);
+  if (campaign.adapter.stepping !== undefined)
+    return runStepped(campaign, others ?? (await otherFrontends(size - 1, order)));
   const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });
   // Behind a wire most of the time is the target's, and so every copy of it is worth having.
   const isShort = campaign.adapter.mode === 'sync' && worthwhileThreads(campaign) <= size;
   if (!isShort) return withThreads(size, (all) => runCampaign({ ...campaign, pool: { size, run: runOn(all) } }));
   return withThreads(1, (one) =>
-    withThreads(size - 1, (others) =>
-      runCampaign({ ...campaign, pool: { size, keepsOneForLaws: true, run: dividing(runOn(one), runOn(others)) } }),
+    withThreads(size - 1, (rest) =>
+      runCampaign({ ...campaign, pool: { size, keepsOneForLaws: true, run: dividing(runOn(one), runOn(rest)) } }),
     ),
   );
 }
 
-/** A frontend and its backends take turns, so a thread that drove two would keep both waiting. */
-function runStepped(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
-  const cores = size === 2 ? coresForTwo() : [];
-  const elsewhere = { ...order, known: campaign.known, cores: cores.slice(1) };
+function runStepped(campaign: CampaignOptions, others: OtherFrontends): Promise<CampaignResult> {
+  const cores = [...others.cores];
   const unpin = (): void => pinTo(cores.splice(0));
   const onProgress: CampaignOptions['onProgress'] = (progress) => {
     if (progress.phase === 'shrinking') unpin();
     campaign.onProgress?.(progress);
   };
-  return withThreads(size - 1, (others) => {
-    pinTo(cores.slice(0, 1));
-    const runElsewhere = running(others, elsewhere);
-    const started = startEarly(campaign, runElsewhere);
-    return runCampaign({ ...campaign, onProgress, runElsewhere })
-      .finally(unpin)
-      .finally(() => started);
-  });
-}
-
-/** An empty job starts the second frontend while the first replays earlier findings. If that fails, so does its first real job. */
-async function startEarly({ earlier = [], runs }: CampaignOptions, run: Pool['run']): Promise<void> {
-  if (earlier.length > 0 && runs > OPENING_RUNS)
-    await Promise.allSettled([run({ do: 'scenarios', first: 1, last: 0 }, 0)]);
-}
-
-function running(threads: Threads, order: Order): Pool['run'] {
-  return async (job, endMs) => {
-    const result = await threads.run('workAsOrdered', {
-      ...order,
-      job,
-      endsAtMs: Date.now() + endMs - performance.now(),
-    });
-    if ('brokenProperty' in result) throw new CustomPropertyError(result.brokenProperty);
-    return result;
-  };
+  pinTo(cores.slice(0, 1));
+  return runCampaign({ ...campaign, onProgress, runElsewhere: others.runWith(campaign.known) })
+    .finally(unpin)
+    .finally(others.end);
 }
 
 /** Laws go to the one thread and scenarios to the others. All of them shrink. */
