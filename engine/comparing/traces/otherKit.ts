@@ -8,7 +8,7 @@ import type { Trace } from './trace.ts';
 /** Rows that the kit collects by itself, so that another version may lack them, or some fields of an order. */
 const collected: readonly CanonicalRow['subject'][] = ['order', 'detail'];
 
-/** Ends the kit's version in a recorded base. Raise it whenever the simulated backends answer a frontend differently. */
+/** Ends the kit's version in a recorded base. Raise it whenever the simulated backends answer differently in steps that are compared. */
 export const BACKENDS_REVISION = '.backends-2';
 
 /** A base that another version of the kit has recorded. Sets aside what differs because the kit has changed, and not the build. */
