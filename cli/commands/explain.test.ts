@@ -48,6 +48,7 @@ describe('what operators bring', () => {
     ['misleading/error-in-json-log-with-sql', 1, /missed its write quorum, in tablet 30000/],
     ['misleading/unknown-for-kubectl-namespace-first', 0, /found no problem/],
     ['misleading/unknown-for-balanced-balance-stat', 0, /found no problem/],
+    ['misleading/label-already-finished', 1, /its batch is stored.*do not send it under a new label.*1 problem/s],
     ['cluster/healthy', 0, /Checked:.*no unhealthy tablet.*Not checked:.*committed loads/s],
     ['cluster/one-tablet', 0, /found no problem/],
     ['cluster/just-started', 0, /All backends have just started/],
@@ -56,6 +57,25 @@ describe('what operators bring', () => {
     const { code, out } = unwrapped(await tabletproof(['explain', brought(`${name}.txt`)]));
     expect(out).toMatch(said);
     expect(out).not.toMatch(/nothing is wrong|try again|TRUNCATE|no rule for the error|in about 40 s/);
+    expect(code).toBe(expected);
+  });
+
+  test.each([
+    ['try-on-leader-for-committed-loads', 1, /2 loads are committed.* 41 h.*logs of the compute nodes.*Do not send/s],
+    ['try-on-leader-after-commit-timed-out', 1, /at the commit of a load, so its outcome is open.*Look up the label/s],
+    ['publish-timeout-hidden-by-full-disk', 1, /no room.*A load was committed.*Do not send it again/s],
+    ['lagging-replica-blocks-decommission', 1, /11003 has a replica that lags.*in place.*this does not happen/s],
+    ['load-open-for-half-a-day', 2, /7301 has been open \(PREPARE\) for 12 h 44 min.*16 h 40 min/s],
+    [
+      'snapshots-off-fails',
+      1,
+      /^(?!.*send a load).*store could not be reached.*SN-14.*whether snapshots are still on/s,
+    ],
+    ['tablet-id-masked-in-clone-log', 1, /signature: 41000/],
+  ])('%s ends with %i, and gets no remedy', async (name, expected, said) => {
+    const { code, out } = await tabletproof(['explain', brought(`misleading/${name}.txt`)]);
+    expect(out.replace(/\s+/g, ' ')).toMatch(said);
+    expect(out).not.toMatch(/remedy|no rule for the error/);
     expect(code).toBe(expected);
   });
 
@@ -200,7 +220,7 @@ describe('what operators bring', () => {
       /only replica lies there has no source and is never made anew/,
       '/statistic/50001',
     ],
-    ['dead-end-no-capacity-on-follower', 'undecided', /follower that lags.*try it on the leader/, 'SHOW FRONTENDS'],
+    ['dead-end-no-capacity-on-follower', 'undecided', /follower that lags.*fe.log of the leader/, 'SHOW FRONTENDS'],
     ['dead-end-restore-finds-no-hosts', 'too-few-backends', /compute nodes and no backend.*restore/],
     ['dead-end-colocate-never-asked', 'undecided', /cannot be carried out/, '/colocation_group'],
     ['dead-end-discarded-publish-task', 'undecided,undecided', /leader FE has discarded tasks/, 'partitions_meta'],

@@ -28,6 +28,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly outlook: string;
   readonly endsInSeconds?: number;
   readonly remedies: readonly (readonly ShownStep[])[];
+  readonly lookAt?: string;
   readonly holdsIf: readonly string[];
   readonly question?: ShownQuestion;
   readonly tabletCount: number;
@@ -54,10 +55,19 @@ const MOST = { rows: 7, messages: 2, statements: 5, tablets: 100 };
 const credentials =
   /((?:secret|passw(?:or)?d|pwd|token|signature|sig|credential|(?:[_.]|access|account|api)key)\w*\\?["']? ?[=:] ?\\?["']?|IDENTIFIED (?:WITH \w+ )?(?:BY|AS) ["']|\b(?:Basic|Bearer) |\s-p|\s(?:-u|--user) ?["']?[^\s:]+:)(?:(?<=["'])[^"']+|[^\s"'&,;]+)|(:\/\/[^\s:/@]+:)[^\s/@]+(?=@)/gi;
 
+/** A backend calls the id of a task its signature. That of a clone is the id of its tablet. */
+const taskSignature = /^signature\W+\d{1,15}[.:)\]}\\]*$/i;
+
+function withoutCredentials(text: string): string {
+  return text.replace(credentials, (found, name = '', user = '') =>
+    taskSignature.test(found) ? found : `${name}${user}***`,
+  );
+}
+
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
   const { problems, doubts, notes, unchecked } = explanation;
-  const masked = (text: string) => plain(redact(text).replace(credentials, '$1$2***'));
+  const masked = (text: string) => plain(withoutCredentials(redact(text)));
   const shown: Shown = {
     text: (text) => withoutChanges(masked(text)),
     // Only the names in a statement come from outside.
@@ -103,6 +113,7 @@ function shownProblem(problem: Problem, shown: Shown): ShownProblem {
     outlook: outlook.text,
     ...(outlook.inMs === undefined ? {} : { endsInSeconds: Math.round(outlook.inMs / 1000) }),
     remedies: remedies.map((steps) => steps.map((step) => shownStep(step, shown))),
+    ...(problem.lookAt !== undefined && { lookAt: shown.text(sentence(problem.lookAt)) }),
     holdsIf: distinct(provisos.map(({ text }) => text)),
     ...firstOf(problem.questions ?? [], shown),
     tabletCount: tablets.length,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { printed } from '../pasted/testing/printing.ts';
 import { documentOf } from './document.ts';
-import { type Complaint, complaintIn, complaints } from './evidence/catalogue.ts';
+import { type Complaint, complaints, complaintsIn, meanings } from './evidence/catalogue.ts';
 import type { Explanation } from './explain.ts';
 import * as ask from './questions.ts';
 import { explainedText } from './testing/reference.ts';
@@ -18,6 +18,9 @@ const samples: Readonly<Record<Complaint, readonly [error: string, answer: strin
   'no space': ['Cluster has no available capacity', BACKENDS],
   unreadable: ['no queryable replica found in tablet: 50', BACKENDS],
   invisible: ['publish on tablet 50 failed. succeed replica num 1 less than quorum 2', TABLET],
+  'label committed': ['Transaction 5 has already committed, label is a1', 'statement-refused'],
+  'label used': ['Label [a1] has already been used.', 'SHOW FRONTENDS'],
+  'snapshot removal': ['Failed to delete s3://b/automated_cluster_snapshot_17', ask.jobs.statement],
   'running loads': ['current running txns on db 7 is 100, larger than limit 100', BACKENDS],
   unwritable: ['Tablet lost replicas. Check if any backend is down or not. tablet_id: 50', BACKENDS],
   'missed versions': ['version is invalid. tablet:50 < partitionVisible:60', TABLET],
@@ -67,9 +70,53 @@ function answerOf({ problems }: Explanation): string {
 
 test.each(complaints)('an error of the kind "%s" has the same answer in every wrapping', (complaint) => {
   const [error, answer] = samples[complaint];
-  expect(complaintIn(error)).toBe(complaint);
+  expect(complaintsIn(error)).toEqual([complaint]);
   for (const [client, wrap] of Object.entries(wrappings))
     expect(answerOf(explainedText(wrap(error))), client).toBe(answer);
+});
+
+test('no error hides another in the same line', () => {
+  const hidden = complaints.flatMap((one) =>
+    complaints.flatMap((other) =>
+      [`${samples[one][0]}, ${samples[other][0]}`, `${samples[other][0]}, ${samples[one][0]}`].flatMap((line) =>
+        complaintsIn(line).includes(one) ? [] : `${one} by ${other}`,
+      ),
+    ),
+  );
+  expect(new Set(hidden)).toEqual(new Set(['label used by label committed']));
+});
+
+test.each(complaints)('a commit is told beside an error of the kind "%s", and gets no remedy', (complaint) => {
+  const [error] = samples[complaint];
+  const texts = [
+    `Publish timeout, errmsg: ${error}`,
+    `${error}; status: PUBLISH_TIMEOUT`,
+    `${error}; Publish\ntimeout`,
+    JSON.stringify({ Status: 'Publish Timeout', Message: error }),
+  ];
+  for (const text of texts) {
+    const { problems, notes } = explainedText(text);
+    expect(notes[0], text).toContain('Do not send it again');
+    expect(problems.flatMap(({ cause, remedies = [] }) => (cause === 'undecided' ? remedies : []))).toEqual([]);
+  }
+});
+
+test('only an error that tells its cause has advice', () => {
+  expect(Object.values(meanings).filter(({ cause, advice }) => !cause && advice)).toEqual([]);
+});
+
+test.each([0, 2])('a label is called committed only by its own answer, indented by %i', (indent) => {
+  const answer = (ExistingJobStatus: string) =>
+    JSON.stringify(
+      { Status: 'Label Already Exists', ExistingJobStatus, Message: samples['label used'][0] },
+      null,
+      indent,
+    );
+  const causes = (...states: string[]) =>
+    explainedText(states.map(answer).join('\n')).problems.map(({ cause }) => cause);
+  expect(causes('FINISHED')).toEqual(['statement-refused']);
+  expect(causes('RUNNING')).toEqual(['undecided']);
+  expect(causes('FINISHED', 'RUNNING')).toEqual(['undecided', 'statement-refused']);
 });
 
 const tooFew = 'Table replication num should be less than or equal to the number of available backends.';
@@ -136,6 +183,7 @@ test.each([
   "SQLException: in CREATE USER u IDENTIFIED BY 'a hush'",
   'Error: curl -u root:hush -T rows.csv',
   'ERROR job: {\\"password\\":\\"hush\\"} Authorization: Basic hush',
+  'clone failed: https://s3/b?X-Amz-Signature=41000hush',
   '$ mysql -uroot -phush --error=1',
 ])('the secret in %j is not repeated', (line) => {
   expect(JSON.stringify(documentOf(explainedText(line), { redact: (text) => text, hasLines: true }))).not.toContain(
@@ -146,6 +194,8 @@ test.each([
 test.each([
   ['Failed to truncate table t, no queryable replica found in tablet 50', 'may destroy data], no queryable replica'],
   ['Label [a1] has already been used.', 'Never send a load again'],
+  ['{"state":"COMMITTED","status":"OK","msg":"Success"}', 'Do not send it again'],
+  ['Commit failed. txn: 5 tablet: 50, No space left on device', 'has found no room'],
 ])('the answer to %j has %j', (line, said) => {
   expect(JSON.stringify(documentOf(explainedText(line), { redact: (text) => text, hasLines: true }))).toContain(said);
 });

@@ -5,7 +5,6 @@ import { type Examined, examine, type Known } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
 import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
 import {
-  advised,
   type Cause,
   type Doubt,
   type Finding,
@@ -29,6 +28,7 @@ import {
 } from './problems/errors.ts';
 import { loadFindings } from './problems/loads.ts';
 import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
+import { openLoadFindings } from './problems/openLoads.ts';
 import { blocklistProblems, reportProblems } from './problems/reachability.ts';
 import { snapshotProblems } from './problems/snapshots.ts';
 import { sortedOut, tabletProblems } from './problems/tablets.ts';
@@ -54,9 +54,12 @@ export interface Explanation {
 export function explain(told: Told): Explanation {
   const evidence = examine(narrowed(evidenceOf(told)));
   const [found, open] = [findingsIn(evidence), openIn(evidence)];
-  const ofViews = withMessages(evidence, found.filter(isProblem));
+  const ofViews = found.filter(isProblem).map(withoutGuess);
   const ofErrors = errorFindings(evidence, ofViews);
-  const all = [...ofViews.map((problem) => grounded(evidence, problem)), ...ofErrors.filter(isProblem)];
+  const all = [
+    ...withMessages(evidence, ofViews).map((problem) => grounded(evidence, problem)),
+    ...ofErrors.filter(isProblem).map(withoutGuess),
+  ];
   const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, withThrottles(evidence, problem), open));
   const own = [...found, ...ofErrors].flatMap((each) => (isProblem(each) ? [] : each));
   const doubts = [
@@ -75,16 +78,19 @@ export function explain(told: Told): Explanation {
   };
 }
 
+/** A problem that is not recognised gets no remedy, because what helps with one cause may double or lose rows with another. */
+function withoutGuess(problem: Problem): Problem {
+  return problem.cause === 'undecided' ? { ...problem, remedies: [] } : problem;
+}
+
 /** A problem without a cause is no dead end. It asks for what the rules leave out, and at last points to the log. */
 function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
   const { cause, questions: own = [], provisos = [], remedies = [], tablets = [] } = problem;
   const questions = open([...own, ...provisos.map(({ question }) => question)]);
   if (cause !== 'undecided' || questions.length + remedies.length > 0) return { ...problem, questions };
-  const text =
-    'if a statement has failed, try it on the leader FE, because a follower may lag; fe.log of the leader has more than the views';
   const mayBeColocated = tablets.length > 0 && !hasColocation(evidence);
   const last = open([...(mayBeColocated ? [ask.colocation] : []), ask.frontends]);
-  return { ...problem, questions: last, remedies: last[0] === ask.colocation ? [] : advised(text) };
+  return { lookAt: 'read fe.log of the leader, which has more than the views', ...problem, questions: last };
 }
 
 /** Where these are told, tablets that are only counted may well have the same cause. */
@@ -103,6 +109,7 @@ function findingsIn(evidence: Known): readonly Finding[] {
   return [
     ...told,
     ...ofLoads,
+    ...openLoadFindings(evidence),
     ...ofBackends,
     ...ofReach,
     ...ofDisks,

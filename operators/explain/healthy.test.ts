@@ -436,3 +436,23 @@ test('a list of backends from before one was dropped is outdated', () => {
     expect.objectContaining({ text: expect.stringContaining('has changed since') }),
   );
 });
+
+const openLoad = (row: string): string =>
+  answer("SHOW PROC '/transactions/1/running'", 'TransactionId,TransactionStatus,PrepareTime,TimeoutMs', row);
+
+test.each([
+  ['has just begun', '5,PREPARE,2026-03-04 09:59:00,600000', 'healthy'],
+  ['is old, but within its timeout', '5,PREPARE,2026-03-04 08:00:00,14400000', 'unknown'],
+  ['has outlived its timeout', '5,PREPARE,2026-03-04 08:00:00,600000', 'problem'],
+  ['is prepared, and so has another timeout', '5,PREPARED,2026-03-04 08:00:00,600000', 'unknown'],
+  ['has no time', '5,PREPARE,NULL,600000', 'unknown'],
+])('an open load that %s', (_name, row, expected) => {
+  const { verdict, problems, doubts } = explainedText(tablets + openLoad(row));
+  expect(verdict).toBe(expected);
+  expect(/transaction 5 has been open/.test(`${problems[0]?.what} ${doubts[0]?.text}`)).toBe(expected !== 'healthy');
+});
+
+test('an open load that a later answer no longer lists has ended', () => {
+  const lists = ['5,PREPARE,2026-03-04 08:00:00,600000', '6,PREPARE,2026-03-04 09:59:00,600000'].map(openLoad);
+  expect(explainedText(tablets + lists.join('')).verdict).toBe('healthy');
+});

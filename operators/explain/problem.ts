@@ -122,6 +122,8 @@ export interface Problem {
   readonly outlook: Outlook;
   /** Any one of them ends it. */
   readonly remedies?: readonly Remedy[];
+  /** Where to look for its cause, outside the views. It never says to change or repeat anything. */
+  readonly lookAt?: string;
   readonly provisos?: readonly Proviso[];
   /** What would decide its cause or its outlook, the most telling first. */
   readonly questions?: readonly Question[];

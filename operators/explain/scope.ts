@@ -5,6 +5,7 @@ import { isNew, isUnknown } from './guards/normalRows.ts';
 import type { Problem } from './problem.ts';
 import { hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
 import { stuckWork } from './questions.ts';
+import { resendWarnings } from './resending.ts';
 
 /* How far an explanation goes: what it has seen and checked, and what it warns of. */
 
@@ -53,17 +54,11 @@ export function checksOf(evidence: Known) {
   };
 }
 
-/** Errors after which a client may not know whether its load was committed. */
-const ofOpenLoads = [undefined, 'invisible', 'unwritable', 'publication', 'node lost', 'connection', 'no tablet'];
-
 /** Warnings, and where the kit's knowledge ends. */
 export function notesOn(evidence: Known, problems: readonly Problem[]): readonly string[] {
-  const { backends, version, messages, settings, loose, profile } = evidence;
+  const { backends, version, settings, profile } = evidence;
   const notes = [
-    (problems.some(({ harm }) => harm === 'invisible') ||
-      loose?.some(({ text }) => /\blabel\b|stream.?load|INSERT INTO/i.test(text)) ||
-      messages.some(({ complaint }) => ofOpenLoads.includes(complaint))) &&
-      'Never send a load again before you have looked up its label, at /api/DATABASE/get_load_state?label=LABEL on the leader. Unless it is ABORTED, it may be committed, and under a new label its rows would be stored twice.',
+    ...resendWarnings(evidence, problems),
     settings.get('recover_with_empty_tablet')?.flag('Value') === true &&
       'recover_with_empty_tablet is on. If a backend returns without its disk, lost tablets are replaced by empty ones. Switch it off before you start a backend.',
     backends.length > 0 &&

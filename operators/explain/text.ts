@@ -56,7 +56,7 @@ function flowing(text: string): string {
 }
 
 function problemLines(problem: ShownProblem): readonly string[] {
-  const { rows, messages, why, links, outlook, ends, remedies, holdsIf } = problem;
+  const { rows, messages, why, links, outlook, ends, remedies, holdsIf, lookAt } = problem;
   const holds = holdsIf.length === 0 ? [] : [flowing(`This holds if ${listed(holdsIf)}.`)];
   const quotations = messages.map((text) => flowing(`"${text}"`));
   const first = ends === 'by itself' ? 'sooner' : 'remedy';
@@ -66,6 +66,7 @@ function problemLines(problem: ShownProblem): readonly string[] {
     ...labelled('why', [flowing(why), ...links]),
     ...labelled('outlook', [flowing(outlook), ...holds]),
     ...remedies.flatMap((steps, nth) => labelled(nth === 0 ? first : 'or', steps.flatMap(stepLines))),
+    ...labelled('look', lookAt === undefined ? [] : [flowing(lookAt)]),
   ];
 }
 

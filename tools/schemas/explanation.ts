@@ -61,6 +61,7 @@ const problem = closed<ShownProblem>({
   outlook: described('The same in words.', words),
   endsInSeconds: optional('About when it ends, where that can be told.', count),
   remedies: described('Any one of them ends it, if all of its steps are taken.', listOf(listOf(step))),
+  lookAt: optional('Where to look for its cause, outside the views.', words),
   holdsIf: described('What the text did not show, and was taken for granted.', listOf(words)),
   question: optional(question),
   tabletCount: described('How many tablets have this problem.', count),

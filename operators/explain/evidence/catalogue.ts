@@ -5,9 +5,11 @@ type View = 'backends' | 'computeNodes' | 'statistic' | 'versions' | 'volumes' |
 type Asked = View | 'pending' | 'history' | 'replicas' | 'disks';
 
 /** What an error says by itself. It has a cause, or else questions. */
-export interface Meaning extends Pick<Problem, 'harm' | 'what' | 'why' | 'clauses'> {
+export interface Meaning extends Pick<Problem, 'harm' | 'what' | 'why' | 'clauses' | 'lookAt'> {
   /** A few words by which it is known, so that no client's wrapping matters. */
   readonly says: RegExp;
+  /** More of its stock words, which elsewhere would be the sign of another kind. */
+  readonly alsoSays?: RegExp;
   readonly cause?: Cause;
   readonly advice?: string;
   /** The best first. `replicas` are those of the tablet that it names, `disks` those of the living backends. */
@@ -19,6 +21,14 @@ export interface Meaning extends Pick<Problem, 'harm' | 'what' | 'why' | 'clause
 const down: readonly Cause[] = ['backend-dead', 'heartbeat-refused', 'source-on-dead-backend'];
 const crowded: readonly Cause[] = ['disk-full', 'no-room', 'disk-offline', 'reports-missing'];
 const mayHavePassed = 'If all are alive now, LastStartTime shows whether one has restarted, and be.out why.';
+
+const labelUsed =
+  /label[ _]?already[ _]?(?:exists|used)|label \S{1,140} has (?:already )?been used|Existing_?JobStatus\W{1,8}RUNNING/;
+const checkIfDown = /any backend (?:node )?is down/;
+
+/** The one way to learn the outcome of a load that has ended with an error. */
+export const lookUpLabel =
+  'look up the label of the load first, at /api/DATABASE/get_load_state?label=LABEL on the leader';
 
 function outside(says: RegExp, harm: Harm, what: string, subject: string, advice: string): Meaning {
   const why = `The kit has no rules for ${subject}, so no further answer would tell it more.`;
@@ -81,11 +91,28 @@ const catalogue = {
     asks: ['backends', 'replicas', 'statistic'],
   },
   invisible: {
-    says: /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed|wait for publishing partition|'status' ?: ?'COMMITTED|transactions in the COMMITTED state/,
+    says: /\bpublish(?:ing)?[ _-]?(?:version )?time(?:d? )?out(?![_a-z]| ?=)|PublishTimeoutE|not been published before|will be visible (?:later|after)|publish on tablet \d+ failed|wait for publishing partition|stat(?:us|e)(?: is)?\W{1,8}COMMITTED\b|transactions in the COMMITTED state/,
+    alsoSays: /(?:less th[ae]n|<) quorum/,
     harm: 'invisible',
     what: 'a load was committed, and was not visible yet when its client was answered',
     ...tabletRules['load-not-published'],
     asks: ['replicas', 'versions', 'backends'],
+  },
+  'label committed': {
+    says: /Existing_?JobStatus\W{1,8}(?:FINISHED|VISIBLE)|(?:has|is) already (?:been )?(?:committed|visible)(?<=\b(?:transaction|txn|task|label)\b.{0,180})/,
+    alsoSays: labelUsed,
+    cause: 'statement-refused',
+    harm: 'uneven',
+    what: 'the load with this label is committed already, so its batch is stored',
+    why: 'A label is accepted only once, which keeps a batch from being stored twice. The refusal tells of the first batch that had the label.',
+    advice: 'count that batch as loaded, and do not send it under a new label',
+  },
+  'label used': {
+    says: labelUsed,
+    harm: 'uneven',
+    what: 'a load was refused, because an earlier one has its label',
+    why: 'The earlier load is committed, or still runs and may commit. Under a new label the same rows would be stored twice.',
+    lookAt: lookUpLabel,
   },
   'running loads': {
     says: /running txns on db \d+ is/,
@@ -97,6 +124,7 @@ const catalogue = {
   },
   unwritable: {
     says: /lost replicas|Commit failed\. txn|(?:less th[ae]n|<) quorum|write failed on backend/,
+    alsoSays: checkIfDown,
     harm: 'unwritable',
     what: 'a load has missed its write quorum',
     why: writable,
@@ -114,11 +142,12 @@ const catalogue = {
     harm: 'unwritable',
     what: 'too few backends can take replicas on the storage medium that a table asks for',
     why: 'With enable_strict_storage_medium_check, each replica needs a living backend with a disk of that medium that has room.',
-    advice: 'give the table the storage_medium that the disks have',
+    lookAt: 'compare the storage_medium of the table with that of the disks',
     asks: ['backends', 'disks'],
   },
   placement: {
     says: /replication num should be less than|find enough (?:host|backend)|find \d+ different hosts/,
+    alsoSays: /number of available CN nodes/,
     harm: 'unwritable',
     what: 'a table or partition was refused, because too few backends could take its replicas',
     why: placeable,
@@ -189,6 +218,7 @@ const catalogue = {
   ),
   'node not found': {
     says: /(?:backend|compute) node not found|backend not found\. Check/,
+    alsoSays: checkIfDown,
     harm: 'unreadable',
     what: 'a query has found no node to run on',
     why: `A query uses only nodes that are alive and not on the blocklist, where a frontend puts those that it cannot reach. ${mayHavePassed}`,
@@ -279,7 +309,7 @@ const catalogue = {
     says: /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|(?:clone|storage migrate) fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone|cloning existing tablet skipped/,
     harm: 'weakened',
     what: 'a task of the tablet scheduler has had to wait, has failed or has changed nothing',
-    why: 'It is tried again.',
+    why: 'The scheduler repeats it by itself.',
     asks: ['backends', 'history', 'pending', 'replicas'],
     followsFrom: ['slots-busy', 'slots-leaked', 'clones-fail', 'clones-time-out', 'waits-for-loads'],
   },
@@ -295,7 +325,7 @@ const catalogue = {
     says: /(?:tablet|replica) (?:\d+ )?(?:does ?n.t|dose not|is not) exist|(?:can't|cannot) find tablet|fail(?:ed)? to get tablet|tablet (?:\d+ )?not found/,
     harm: 'unreadable',
     what: 'a tablet or a replica was not where it was looked for',
-    why: 'Either it was moved or dropped while the statement ran, so that a second try succeeds, or its backend has lost it.',
+    why: 'Either it was moved or dropped while the statement ran, or its backend has lost it.',
     asks: ['replicas', 'backends'],
   },
   address: refused(
@@ -346,6 +376,16 @@ const catalogue = {
     asks: ['jobs'],
     followsFrom: ['snapshot-jobs-fail', 'snapshot-job-hangs'],
   },
+  'snapshot removal': {
+    says: /fail(?:ed)? to (?:delete|remove|clear) (?=.{0,300}?automated[_ ]cluster[_ ]snapshot)/,
+    harm: 'unrestorable',
+    what: 'the files of a snapshot could not be deleted',
+    why: 'Old snapshots are deleted when a job finishes, and when snapshots are switched off.',
+    clauses: ['S07'],
+    lookAt:
+      'check that the storage volume of each snapshot job exists, and that the leader FE reaches it and may delete there',
+    asks: ['jobs'],
+  },
   restore: {
     says: /no cluster snapshot found|get snapshot name from snapshot path|get local image version|'value' in properties entry/,
     cause: 'statement-refused',
@@ -381,9 +421,24 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = catalogue;
 
 export const complaints = Object.keys(catalogue).filter((name): name is Complaint => name in catalogue);
 
-const patterns = complaints.map((complaint) => new RegExp(meanings[complaint].says, 'i'));
+const patterns = complaints.map((complaint) => {
+  const { says, alsoSays = says } = meanings[complaint];
+  return { complaint, sign: new RegExp(says, 'i'), words: new RegExp(`${says.source}|${alsoSays.source}`, 'gi') };
+});
 
-/** The first kind that fits; undefined when the catalogue does not have the error. */
-export function complaintIn(text: string): Complaint | undefined {
-  return complaints[patterns.findIndex((words) => words.test(text))];
+/** Every kind of which a text has a sign. Words count only for the first kind that has them. */
+export function complaintsIn(text: string): readonly Complaint[] {
+  const found: Complaint[] = [];
+  let rest = text;
+  for (const { complaint, sign, words } of patterns) {
+    if (!sign.test(rest)) continue;
+    found.push(complaint);
+    rest = rest.replace(words, '\n');
+  }
+  return found;
+}
+
+/** Whether an error of this kind proves that its load was committed. */
+export function provesCommit(complaint: Complaint | undefined): boolean {
+  return complaint === 'invisible' || complaint === 'publication' || complaint === 'label committed';
 }

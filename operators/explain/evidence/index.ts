@@ -7,3 +7,4 @@ export * from './sheets.ts';
 export * from './snapshots.ts';
 export * from './tablets.ts';
 export * from './tasks.ts';
+export * from './transactions.ts';

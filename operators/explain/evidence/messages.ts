@@ -1,39 +1,76 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
-import { type Complaint, complaintIn } from './catalogue.ts';
+import { type Complaint, complaintsIn, provesCommit } from './catalogue.ts';
 import { has, idIn, momentIn, type Sheet, sheetsIn } from './sheets.ts';
 
-/** An error message of the cluster. */
+/** An error message of the cluster. A line with the signs of several errors is one message for each. */
 export interface Message {
   readonly line: number;
   readonly text: string;
+  /** The statement that it answers, if the text shows that. */
+  readonly sql: string | undefined;
   /** When a log has written it. */
   readonly atMs: number | undefined;
   readonly complaint: Complaint | undefined;
+  /** Its line has the sign of no other error. */
+  readonly isOnlySign: boolean;
   readonly tabletId: number | undefined;
   /** The backends that it blames: for a full disk, or for rows that they have not stored. */
   readonly blamed: readonly number[];
 }
 
 const namedTablet = /\btablet(?:[_ ]?id)?(?: ?[:=] ?| \[?)(\d{1,15})\b/i;
+const clonedTablet = /\bclone\b.{0,200}?\bsignature ?[:=] ?(\d{1,15})\b/i;
 
 /** `backend:version/lastFailed/lastSuccess/minReadable:STATE:BACKEND` (loads.md#planning). */
 const listedReplica = /\b(\d{1,15}):(-?\d{1,15})\/(-?\d{1,15})\/(-?\d{1,15})(?:\/(-?\d{1,15}))?:([A-Z_]+):([A-Z]+)/g;
 
 /** The errors in a session: answers, cells, and other lines such as those of a log or of a driver. */
-export function messagesIn(refusals: Lines, sheets: readonly Sheet[], loose: Lines): readonly Message[] {
-  return [...refusals, ...errorsAmong(unreadCellsIn(sheets)), ...errorsAmong(loose)].map(messageOf);
+export function messagesIn(refusals: readonly Refusal[], sheets: readonly Sheet[], loose: Lines): readonly Message[] {
+  const all = [...refusals, ...errorsAmong(unreadCellsIn(sheets)), ...errorsAmong(loose)].flatMap(messagesOf);
+  const members = new Set(loose.filter(({ text }) => /^\s*["']\w+["'] ?:/.test(text)).map(({ line }) => line));
+  return all.filter((message, nth) => !isSettledBy(message, all.slice(Math.max(0, nth - 2), nth + 3), members));
 }
 
-function unwrapped(text: string): string {
+/**
+ * The answer to a stream load says in one member that the label is in use, and in another how its load has ended.
+ *
+ * @param members the lines that hold one member of a JSON object each.
+ */
+function isSettledBy(
+  { complaint, text, line }: Message,
+  neighbours: readonly Message[],
+  members: ReadonlySet<number>,
+): boolean {
+  const isInSameAnswer = (other: number) => {
+    for (let at = Math.min(line, other); at <= Math.max(line, other); at += 1) if (!members.has(at)) return false;
+    return true;
+  };
+  const settles = (other: Message) => other.complaint === 'label committed' && isInSameAnswer(other.line);
+  return complaint === 'label used' && !text.includes('RUNNING') && neighbours.some(settles);
+}
+
+function unwrapped(text: string, complaint: Complaint | undefined): string {
   const [, inJson] = /"Message" ?: ?"((?:[^"\\]|\\.){1,5000})"/.exec(text) ?? [];
   const inner = inJson ?? text.replace(/^.{0,200}?\(\):\d+\] /, '');
-  return (complaintIn(inner) === complaintIn(text) ? inner : text).trim();
+  return (complaint === undefined || complaintsIn(inner).includes(complaint) ? inner : text).trim();
 }
 
-function messageOf({ line, text: whole }: LooseLine): Message {
-  const [text, atMs] = [unwrapped(whole), momentIn(/\d{4}-\d\d-\d\d[ T][\d:]{8}/.exec(whole.slice(0, 200))?.[0])];
-  return { line, text, atMs, complaint: complaintIn(text), tabletId: tabletNamedIn(text), blamed: blamedIn(text) };
+/** Whether a text has the statement that switches snapshots off. */
+export function switchesOff(text = ''): boolean {
+  return /\bCLUSTER\s+SNAPSHOT\s+OFF\b/i.test(text);
+}
+
+function messagesOf({ line, text: whole, sql }: Refusal): readonly Message[] {
+  const atMs = momentIn(/\d{4}-\d\d-\d\d[ T][\d:]{8}/.exec(whole.slice(0, 200))?.[0]);
+  // OFF passes on the words of the object store, which no catalogue can list.
+  const ofStatement = switchesOff(sql ?? whole) ? 'snapshot removal' : undefined;
+  const [first = ofStatement, ...others] = complaintsIn(whole);
+  const isOnlySign = others.length === 0;
+  return [first, ...others].map((complaint) => {
+    const text = unwrapped(whole, complaint);
+    return { line, text, sql, atMs, complaint, isOnlySign, tabletId: tabletNamedIn(text), blamed: blamedIn(text) };
+  });
 }
 
 /** A replica that the message itself shows as unfit is not expected to store anything, however it looks later. */
@@ -53,7 +90,7 @@ function idsIn(text: string, pattern: RegExp): readonly number[] {
 }
 
 export function tabletNamedIn(text: string): number | undefined {
-  return idIn(namedTablet.exec(text)?.[1]);
+  return idIn((namedTablet.exec(text) ?? clonedTablet.exec(text))?.[1]);
 }
 
 /** Clients and logs shorten long messages. A list is whole if neither a part of another replica nor dots follow it. */
@@ -64,7 +101,8 @@ const columns = [...ofStatus, 'Backend', 'CommittedVersion', 'MinReadableVersion
 
 /** The replicas that messages list, as if a view had shown them. */
 export function replicasInMessages(messages: readonly Message[]): readonly Sheet[] {
-  const answers = messages.map(({ line, text, tabletId = 0 }) => {
+  const once = new Map(messages.map((message) => [`${message.line} ${message.text}`, message]));
+  const answers = [...once.values()].map(({ line, text, tabletId = 0 }) => {
     const [, visible = null] = /\b(?:visible version |version=)(\d{1,15})/.exec(text) ?? [];
     const rows = [...text.matchAll(listedReplica)].map(([, backend = '', ...cells]) => {
       const [oldest = null, state = '', liveness = ''] = cells.slice(3);
@@ -84,6 +122,7 @@ export interface LooseLine {
 }
 
 type Lines = readonly LooseLine[];
+type Refusal = LooseLine & { readonly sql?: string | undefined };
 
 const errorMark =
   /(?:error|exception)s?["']? ?[:=([#]|\berror (?:code|\d{4})|\b(?:sqlstate|errno)\b|\b(?:HY000|42000|08S01)\b|^\W*\d{4} - |"level" ?: ?"(?:error|warn)|\bmsg:|\bfail(?:ed)? to\b|错误|异常|失败/i;
@@ -104,11 +143,11 @@ export function isIdleError({ sql = '', error }: SessionAnswer, isCopied: boolea
 }
 
 /** The other errors that statements were answered with. Those of the switch of snapshots only tell how it stands. */
-export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): Lines {
+export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): readonly Refusal[] {
   return answers.flatMap((answer) => {
     const text = answer.error?.message;
     if (text === undefined || isIdleError(answer, isCopied) || text.includes(IS_ON) || text.includes(IS_OFF)) return [];
-    return { line: answer.line, text };
+    return { line: answer.line, text, sql: answer.sql };
   });
 }
 
@@ -130,19 +169,36 @@ function unreadCellsIn(sheets: readonly Sheet[]): Lines {
 /** The lines that are errors. What stands next to a known one is its wrapping: a stack trace, or the rest of a JSON document. */
 function errorsAmong(lines: Lines): Lines {
   return paragraphsOf(lines.filter(isSaid)).flatMap((paragraph) => {
-    const known = paragraph.filter(({ text }) => complaintIn(text) !== undefined);
-    if (known.length > 0) return known;
+    const known = paragraph.filter(({ text }) => isKnown(text));
+    if (known.length > 0) return [...known, ...brokenCommitsIn(paragraph)];
     // A terminal or a mail may have broken the line within the words that tell.
     const joined = paragraph.slice(0, 20).map(({ text }) => text.trim());
-    const whole = [joined.join(' '), joined.join('')].find((text) => complaintIn(text) !== undefined);
+    const whole = [joined.join(' '), joined.join('')].find(isKnown);
     if (whole !== undefined) return [{ line: paragraph[0]?.line ?? 0, text: whole }];
     return paragraph.filter(({ text }) => errorMark.test(text) || logMark.test(text.trim()));
   });
 }
 
+function isKnown(text: string): boolean {
+  return complaintsIn(text).length > 0;
+}
+
+/** No sign of a commit is longer. */
+const SIGN_LENGTH = 40;
+
+/** The signs of a commit that the end of a line has cut in two. Another error beside them must not hide them. */
+function brokenCommitsIn(paragraph: Lines): Lines {
+  const hasSign = (text: string) => complaintsIn(text).some(provesCommit);
+  return paragraph.flatMap(({ line, text }, nth) => {
+    const ends = [text.trim().slice(-SIGN_LENGTH), paragraph[nth + 1]?.text.trim().slice(0, SIGN_LENGTH) ?? ''];
+    const joined = [ends.join(' '), ends.join('')].find(hasSign);
+    return joined === undefined || ends.some(hasSign) ? [] : { line, text: joined };
+  });
+}
+
 /** Whether a line is an error, even if a statement stands in it. */
 export function isError(line: LooseLine): boolean {
-  return isSaid(line) && (errorMark.test(line.text) || complaintIn(line.text) !== undefined);
+  return isSaid(line) && (errorMark.test(line.text) || isKnown(line.text));
 }
 
 function isSaid({ text }: LooseLine): boolean {

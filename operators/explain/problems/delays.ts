@@ -2,7 +2,7 @@ import { profiles } from '../../../model/profile.ts';
 import { configOf } from '../../../model/replication/config.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { type Evidence, isOpen, isStalled, type Row, rowsWith, type SeenTask, settingOf } from '../evidence/index.ts';
-import { advice, advised, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
+import { advice, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
 import { settingStep } from '../remedies.ts';
 import { backendsText, distinct, listed, tabletsText } from '../words.ts';
 
@@ -39,10 +39,10 @@ export function withRepeats(evidence: Evidence, problems: readonly Problem[]): r
     ([verb, tasks]): Problem => {
       const tablets = distinct(tasks.map(({ tabletId }) => tabletId));
       const backends = distinct(tasks.flatMap(({ destination }) => destination ?? []));
-      const { harm, why, advice } = repeating[verb];
+      const { harm, why, lookAt } = repeating[verb];
       const what = `within a few hours the scheduler has ${verb} ${tabletsText(tablets)} at least ${tasks.length} times, on ${backendsText(backends)}`;
       const quotes = quotesOf(tasks.slice(-3), 'TabletId|Type|SrcBe|DestBe|Finished|VisibleVer');
-      return { ...asking(), harm, what, why, quotes, remedies: advised(advice), tablets, backends };
+      return { ...asking(), harm, what, why, quotes, lookAt, tablets, backends };
     },
   );
   const repeated = tabletsTold(repeats);
@@ -55,12 +55,12 @@ const repeating = {
   moved: {
     harm: 'uneven',
     why: 'Each move succeeds, and a later one takes it back.',
-    advice: 'look for the reason of each move in fe.log of the leader; a higher threshold of the balancer may end them',
+    lookAt: 'look for the reason of each move in fe.log of the leader, and at the thresholds of the balancer',
   },
   repaired: {
     harm: 'weakened',
     why: 'Each clone succeeds, and soon another is needed. The replica may never catch up: loads outrun it, or its backend fails or restarts.',
-    advice: 'look for the tablet in be.WARNING of that backend, and pause its loads for the time of a clone',
+    lookAt: 'look for the tablet in be.WARNING of that backend, and at how often it is loaded during a clone',
   },
 } as const;
 
@@ -105,6 +105,6 @@ export function withThrottles(evidence: Evidence, problem: Problem): Problem {
     ...problem,
     why: `${why} Repairs are throttled: ${listed(found.map(({ name, value }) => `${name} is ${value}`))}.`,
     outlook: ends === 'not by itself' ? outlook : { ends, text: 'No time can be told while repairs are throttled.' },
-    remedies: [...remedies, found.map(({ step }) => step)],
+    remedies: cause === 'undecided' ? remedies : [...remedies, found.map(({ step }) => step)],
   };
 }

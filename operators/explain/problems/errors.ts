@@ -66,23 +66,30 @@ function isSound(evidence: Evidence, { tabletId }: Message, backendId: number): 
 }
 
 /** An error goes to the problem with the tablet that it names. One that names none goes by its complaint, or by the backend that it names. */
-export function withMessages({ messages, backends }: Evidence, problems: readonly Problem[]): readonly Problem[] {
+function errorsOf({ messages, backends }: Evidence, problem: Problem): readonly Message[] {
+  const [tablets, quoted] = [tabletsTold([problem]), new Set(problem.messages)];
+  const names = backends
+    .filter(({ id }) => problem.backends?.includes(id))
+    .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
+  return messages.filter(({ tabletId, complaint, text, isOnlySign }) => {
+    // A problem that quotes a line with several signs may account for only one of them.
+    if (quoted.has(text) && isOnlySign) return true;
+    if (complaint === 'full') return problem.cause === 'disk-full' || problem.cause === 'no-room';
+    const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
+    if (followsFrom.includes(problem.cause)) return true;
+    // An error that tells its own cause is a problem of its own.
+    if (cause !== undefined || complaint === 'placement' || complaint === 'node not found') return false;
+    if (complaint === 'invisible' && harms.indexOf(problem.harm) > harms.indexOf(complaint)) return false;
+    if (!isOnlySign && complaint !== problem.harm) return false;
+    if (tabletId !== undefined) return tablets.has(tabletId) || quoted.has(text);
+    return complaint === problem.harm || text.split(/[^\w.-]+/).some((word) => names.includes(word));
+  });
+}
+
+/** Each problem also quotes the errors that it accounts for. */
+export function withMessages(evidence: Evidence, problems: readonly Problem[]): readonly Problem[] {
   return problems.map((problem) => {
-    const tablets = tabletsTold([problem]);
-    const names = backends
-      .filter(({ id }) => problem.backends?.includes(id))
-      .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
-    const isOwn = ({ tabletId, complaint, text }: Message) => {
-      if (complaint === 'full') return problem.cause === 'disk-full' || problem.cause === 'no-room';
-      const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
-      if (followsFrom.includes(problem.cause)) return true;
-      // An error that tells its own cause is a problem of its own.
-      if (cause !== undefined || complaint === 'placement' || complaint === 'node not found') return false;
-      if (complaint === 'invisible' && harms.indexOf(problem.harm) > harms.indexOf(complaint)) return false;
-      if (tabletId !== undefined) return tablets.has(tabletId);
-      return complaint === problem.harm || text.split(/[^\w.-]+/).some((word) => names.includes(word));
-    };
-    const texts = [...messages.filter(isOwn).map(({ text }) => text), ...(problem.messages ?? [])];
+    const texts = [...errorsOf(evidence, problem).map(({ text }) => text), ...(problem.messages ?? [])];
     return { ...problem, messages: distinct(texts).filter(Boolean) };
   });
 }
@@ -97,8 +104,8 @@ function isOver({ tablets, sheets, catalog, well, uncounted }: Known, { complain
 
 /** What the errors say that no problem accounts for. None is passed over, not even one that seems to be of the past. */
 export function errorFindings(evidence: Known, problems: readonly Problem[]): readonly Finding[] {
-  const told = new Set(problems.flatMap(({ messages = [] }) => messages));
-  const left = evidence.messages.filter(({ text }) => !told.has(text));
+  const told = new Set(problems.flatMap((problem) => errorsOf(evidence, problem)));
+  const left = evidence.messages.filter((message) => !told.has(message));
   const present = left.filter((message) => !isOver(evidence, message));
   const past = left.find((message) => isOver(evidence, message));
   const unknown = present.find(({ complaint }) => complaint === undefined);
@@ -106,7 +113,7 @@ export function errorFindings(evidence: Known, problems: readonly Problem[]): re
   // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
     past?.complaint === 'invisible'
-      ? `The load in line ${past.line} was committed, and no version that is shown waits any more. Do not send it again.`
+      ? `The load in line ${past.line} was committed, and no version that is shown waits any more.`
       : past &&
         `The other answers do not show what the error in line ${past.line} complains of. It may have passed. Quoted: "${past.text}"`,
     unknown &&

@@ -1,9 +1,9 @@
-import { complaintIn, type Meaning, type Message, meanings, type Row } from '../evidence/index.ts';
+import { complaintsIn, type Meaning, type Message, meanings, type Row } from '../evidence/index.ts';
 
 /** Why a backend that runs has refused its latest heartbeat; undefined when nothing shows that it has answered. */
 export function objectionIn(row: Row | undefined): Meaning | undefined {
-  const complaint = complaintIn(row?.text('ErrMsg') ?? '');
-  return complaint && meanings[complaint].cause === 'heartbeat-refused' ? meanings[complaint] : undefined;
+  const said = complaintsIn(row?.text('ErrMsg') ?? '').map((complaint) => meanings[complaint]);
+  return said.find(({ cause }) => cause === 'heartbeat-refused');
 }
 
 /** A host whose backend has merely stopped refuses the connection. These errors leave open whether it runs. */

@@ -1,18 +1,18 @@
-import { grouped } from '../../../model/util/lists.ts';
 import {
+  computeNodesIn,
   type Evidence,
-  latestIn,
   mayBeSame,
-  type Row,
-  rowsWith,
+  type SeenTransaction,
+  sharesData,
   tabletNamedIn,
   textsIn,
+  transactionsIn,
   type Unpublished,
 } from '../evidence/index.ts';
-import { advised, asking, doubt, type Finding, type Problem, type Question, quotesOf } from '../problem.ts';
+import { asking, doubt, type Finding, type Problem, type Question, quotesOf } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { tabletRules } from '../rules.ts';
-import { agreeing, distinct, listed, plural, sentence, soMany } from '../words.ts';
+import { agreeing, distinct, durationText, listed, plural, sentence, soMany } from '../words.ts';
 
 /** Publishing takes moments, or the five seconds that a slow backend is waited for. */
 const SLOW_MS = 60_000;
@@ -31,21 +31,24 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   );
   const lasting = waiting.filter(({ isLasting }) => isLasting);
   const transactions = homes.length > 0 ? [] : lateTransactions(evidence);
-  const messages = textsIn(transactions, 'ErrMsg');
+  const messages = textsIn(
+    transactions.map(({ row }) => row),
+    'ErrMsg',
+  );
   const named = distinct(messages.flatMap((text) => tabletNamedIn(text) ?? []));
   const questions = [
     ...ask.replicas(evidence, named),
-    ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
+    ...(hasSharedData(evidence) ? [] : waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each))),
     ask.versions,
   ];
-  const isHidden = !evidence.isCopied && lasting.length === 0;
-  const remedies = isHidden ? advised('ask again as a user who may see the table') : [];
-  const what =
-    lasting.length > 0
-      ? partitionsText(lasting)
-      : `${soMany(transactions.length, 'load', 'is')} committed and not visible`;
+  const isHidden = !evidence.isCopied && lasting.length === 0 && !hasSharedData(evidence);
+  const lookAt = isHidden ? 'run explain as a user who may see the table' : publishLogs(evidence);
+  const what = [
+    ...(transactions.length > 0 ? [committedText(transactions)] : []),
+    ...(lasting.length > 0 ? [partitionsText(lasting)] : []),
+  ].join('; ');
   const quotes = quotesOf([...lasting, ...transactions], columns);
-  const late = { ...tabletRules['load-not-published'], ...asking(...questions), what, quotes, messages, remedies };
+  const late = { ...tabletRules['load-not-published'], ...asking(...questions), what, quotes, messages, lookAt };
   if (quotes.length > 0) return [{ ...late, harm: 'invisible', tablets: named }];
   if (waiting.length === 0) return [];
   const again = ask.repeated(ask.versions, 'if you ask again after some seconds');
@@ -57,15 +60,29 @@ function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Questi
   return [...ask.status(home), ...(shown === undefined ? [] : ask.quorum(evidence, shown.id))];
 }
 
-function lateTransactions({ sheets, backends, isCopied }: Evidence): readonly Row[] {
-  const rows = rowsWith(sheets, 'TransactionId|TxnId', 'TransactionStatus|TxnStatus');
-  const nowMs =
-    latestIn([...rows, ...backends.map(({ row }) => row)], 'LastHeartbeat', 'PrepareTime', 'CommitTime') ?? 0;
-  const committed = rows.filter((row) => row.text('TransactionStatus', 'TxnStatus') === 'COMMITTED');
-  return [...grouped(committed, (row) => row.id('TransactionId', 'TxnId') ?? row).values()].flatMap(([row, again]) => {
-    const isFailing = (isCopied ? row : again)?.text('ErrMsg') !== undefined;
-    return isFailing || nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS ? row : [];
+function hasSharedData({ backends, sheets, hasNoBackend, settings }: Evidence): boolean {
+  const nodes = computeNodesIn(sheets).map((row) => ({ row }));
+  const isSetSo = settings.get('run_mode')?.text('Value') === 'shared_data';
+  return isSetSo || sharesData([...backends, ...nodes]) || (hasNoBackend && nodes.length > 0);
+}
+
+/** Where the reason stands for which a committed load is not published. */
+export function publishLogs(evidence: Evidence): string {
+  const nodes = hasSharedData(evidence) ? 'the logs of the compute nodes' : 'be.WARNING of the backends';
+  return `look for the id of the transaction in ${nodes}, and in fe.log of the leader`;
+}
+
+function lateTransactions({ sheets, isCopied }: Evidence): readonly SeenTransaction[] {
+  return transactionsIn(sheets).filter(({ status, row, isRepeated, ageMs = 0 }) => {
+    const isFailing = (isCopied || isRepeated) && row.text('ErrMsg') !== undefined;
+    return status === 'COMMITTED' && (isFailing || ageMs > SLOW_MS);
   });
+}
+
+function committedText(loads: readonly SeenTransaction[]): string {
+  const longestMs = loads.reduce((most, { ageMs = 0 }) => Math.max(most, ageMs), 0);
+  const age = longestMs > SLOW_MS ? `, ${loads.length > 1 ? 'the oldest ' : ''}for ${durationText(longestMs)}` : '';
+  return `${soMany(loads.length, 'load', 'is')} committed and not visible${age}`;
 }
 
 function partitionsText(partitions: readonly Unpublished[]): string {

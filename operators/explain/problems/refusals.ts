@@ -7,20 +7,24 @@ import {
   type Evidence,
   isBefore4,
   isDiskless,
+  lookUpLabel,
   type Meaning,
   type Message,
   meanings,
+  switchesOff,
 } from '../evidence/index.ts';
-import { advised, endedBy, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
+import { advised, endedBy, type Problem, type Question, type Remedy, stuck, uncertain, untold } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, revival, roomOn } from '../remedies.ts';
 import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
+import { publishLogs } from './loads.ts';
 import { blocklisted } from './reachability.ts';
 import { hostsLeft } from './tabletWords.ts';
 
 /** One problem for each kind among these errors, by what the latest of them says. */
 export function refusalProblems(evidence: Evidence, messages: readonly Message[]): readonly Problem[] {
-  return [...grouped(messages.toReversed(), ({ complaint }) => complaint)].map(([complaint, same]) => {
+  const own = [...grouped(messages, ({ line }) => line).values()].flatMap(withoutConsequences);
+  return [...grouped(own.toReversed(), ({ complaint }) => complaint)].map(([complaint, same]) => {
     const tablets = distinct(same.flatMap(({ tabletId }) => tabletId ?? []));
     const problem = {
       ...problemMeaning(meanings[complaint]),
@@ -32,8 +36,18 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
   });
 }
 
+/** Of the signs in one line, those that do not merely follow from the cause that another one tells. */
+function withoutConsequences(signs: readonly Message[]): readonly Message[] {
+  const told = new Set(signs.map(({ complaint }) => complaint && meanings[complaint].cause));
+  return signs.filter(({ complaint }) => {
+    const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
+    return cause !== undefined || !followsFrom.some((each) => told.has(each));
+  });
+}
+
 /** A problem that no row shows. */
-export function problemMeaning({ cause = 'undecided', harm, what, why, clauses = [], advice }: Meaning): Problem {
+export function problemMeaning(meaning: Meaning): Problem {
+  const { cause = 'undecided', harm, what, why, clauses = [], advice, lookAt } = meaning;
   const isLasting = !['undecided', 'outside-model', 'schema-change'].includes(cause);
   return {
     cause,
@@ -43,6 +57,7 @@ export function problemMeaning({ cause = 'undecided', harm, what, why, clauses =
     clauses,
     outlook: isLasting ? stuck : untold,
     remedies: advice ? advised(advice) : [],
+    ...(lookAt !== undefined && { lookAt }),
   };
 }
 
@@ -68,11 +83,47 @@ const details: Partial<Record<Complaint, Detail>> = {
   'running loads': (evidence, _message, { why }) => {
     const dead = deadIds(evidence.backends);
     const waiting = `${why} Those that need a dead backend for their quorum wait for it, and ${backendsThat(dead, 'is')} dead.`;
-    return dead.length === 0 ? {} : { why: waiting, remedies: [[revival(evidence, dead)]] };
+    return dead.length === 0 ? {} : { why: waiting };
   },
+  invisible: (evidence) => ({ lookAt: publishLogs(evidence) }),
+  'label committed': () => ({
+    outlook: { ...stuck, text: 'The label stays in use until it expires.' },
+  }),
+  connection: commitDetail,
+  'node lost': commitDetail,
+  'snapshot removal': offDetail,
   'no backend': withoutBackends,
   'no space': withoutBackends,
 };
+
+/** The answer to a stream load has fewer lines. */
+const ANSWER_LINES = 20;
+
+/** A frontend may have carried out a commit whose answer has not arrived. */
+function commitDetail({ loose = [] }: Evidence, { line, text }: Message, { what }: Problem): Partial<Problem> {
+  const answer = loose.filter((each) => each.line >= line && each.line < line + ANSWER_LINES);
+  const isAtCommit =
+    /commit(?:ting)?\b/i.test(text) || answer.some((each) => /CommitAndPublishTimeMs\W+[1-9]/.test(each.text));
+  if (!isAtCommit) return {};
+  return { what: `${what} at the commit of a load, so its outcome is open: it may be committed`, lookAt: lookUpLabel };
+}
+
+const unreachable =
+  /timed? ?out|unable to execute HTTP|connection (?:refused|reset)|unknown ?host|unreachable|no route/i;
+
+/** OFF deletes the snapshots before it records the switch (snapshots.md#dropped-volumes). */
+function offDetail(_evidence: Evidence, { sql, text }: Message): Partial<Problem> {
+  if (!switchesOff(sql ?? text)) return {};
+  const tells = 'whether snapshots are still on: they are if one is listed';
+  const failed = {
+    what: 'switching snapshots off has failed',
+    why: 'OFF first deletes the snapshots, so they may still be on, and the last one may lack files. A volume that is gone should not hold it up (property SN-14), but in some releases it does.',
+    outlook: uncertain('While snapshots are on, a new job starts in each interval.'),
+    questions: [ask.schedule, { ...ask.snapshots, tells }],
+  };
+  const what = `${failed.what}, because the object store could not be reached`;
+  return unreachable.test(text) ? { ...failed, cause: 'statement-refused', what } : failed;
+}
 
 function withoutBackends(evidence: Evidence): Partial<Problem> {
   if (!evidence.hasNoBackend) return {};
@@ -83,9 +134,13 @@ function withoutBackends(evidence: Evidence): Partial<Problem> {
     };
   return {
     what: 'the cluster has no backend. Unless it has shared data and compute nodes, it can store nothing',
-    remedies: [[addition()]],
     questions: [ask.computeNodes],
+    ...(hasNoComputeNode(evidence) && { cause: 'too-few-backends', ...endedBy([addition()]) }),
   };
+}
+
+function hasNoComputeNode({ sheets }: Evidence): boolean {
+  return sheets.some(({ rows, sql = '' }) => rows.length === 0 && /^SHOW\s+COMPUTE\s+NODES$/i.test(sql));
 }
 
 function idsAfter(words: RegExp, text: string): readonly number[] | undefined {

@@ -115,9 +115,8 @@ function unendedProblems(seen: Snapshots, job: Row, failed: readonly Row[]): rea
   if (!mayBeLeftAtOff(seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
   if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
   const why = `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`;
-  const remedies = [[switchOn(seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]];
   const [messages, questions] = [textsIn(failed, 'ERROR_MESSAGE'), [ask.snapshots, ask.schedule]];
-  return [{ ...hanging, cause: 'undecided', messages, why, remedies, questions }];
+  return [{ ...hanging, cause: 'undecided', messages, why, lookAt: WHETHER_ON, questions }];
 }
 
 function hangingProblem(seen: Snapshots, job: Row): Problem {
@@ -136,16 +135,17 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
 }
 
 /** Without a volume the statement means the built-in one, which most clusters do not have. */
-function switchOn({ sheets, volume }: Snapshots, more = ''): Step {
+function switchOn({ sheets, volume }: Snapshots): Step {
   const all = lastWith(sheets, 'Storage Volume')?.rows.map((row) => row.word('Storage Volume'));
   const name = all?.length === 1 ? all[0] : (all?.includes(volume) ?? true) ? volume : undefined;
   return {
-    ...advice(`switch them on${name ? '' : ', for a volume that SHOW STORAGE VOLUMES lists'}${more}`),
+    ...advice(`switch them on${name ? '' : ', for a volume that SHOW STORAGE VOLUMES lists'}`),
     statements: [`ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON STORAGE VOLUME ${name ? quoted(name) : '<volume>'}`],
   };
 }
 
-const IF_OFF = '; if they are on already, that is refused and changes nothing, and the refusal belongs in the text';
+const WHETHER_ON =
+  'find out whether snapshots are on: fe.audit.log has the last AUTOMATED CLUSTER SNAPSHOT ON or OFF. Add it and its answer to the text';
 const schedule = {
   harm: 'unrestorable',
   why: 'While automated snapshots are on, a job starts once in each interval. They are off until somebody switches them on.',
@@ -209,7 +209,7 @@ function noneProblem(seen: Snapshots): Problem {
   if (jobs === undefined || steadyMs === undefined || !isOverdue(seen, steadyMs)) {
     const why = `${schedule.why} A new leader may wait for an interval or two before its first job.`;
     const questions = [...openQuestions(seen), ask.frontends];
-    return { ...none, why, ...asking(...questions), remedies: [[switchOn(seen, IF_OFF)]] };
+    return { ...none, why, ...asking(...questions), lookAt: WHETHER_ON };
   }
   return {
     ...offProblem(seen),

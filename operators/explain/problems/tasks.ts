@@ -21,12 +21,13 @@ import {
 import * as ask from '../questions.ts';
 import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
 import { causedBy, placeable, readable, tabletRules } from '../rules.ts';
-import { agreeing, backendsText, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
+import { agreeing, backendsText, backendsThat, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
 import { ifLoadsEnd, loadsEnd, type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
+import { USUAL_LOAD_MS } from './openLoads.ts';
 import { problemMeaning } from './refusals.ts';
-import { taskColumns } from './tablets.ts';
-import { hostsLeft, shortageText } from './tabletWords.ts';
+import { replicaColumns, taskColumns } from './tablets.ts';
+import { flawOf, hostsLeft, shortageText } from './tabletWords.ts';
 
 type Obstacles = readonly [Obstacle, ...Obstacle[]];
 
@@ -112,7 +113,8 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
   const questions = questionsOf(evidence, ids);
   const finds = `the repair of ${tabletsText(ids)} finds no backend that can take a new replica`;
   const open = { what: finds, why: placeable, clauses: ['R01', 'R08'], questions } as const;
-  if (!evidence.hasAllBackends || ids.some((id) => evidence.tablets.get(id)?.isWhole === true)) return open;
+  if (!evidence.hasAllBackends || ids.some((id) => evidence.tablets.get(id)?.isWhole === true))
+    return { ...open, ...aboutLagging(evidence, ids, finds) };
   const decided = { ...open, outlook: stuck, questions: [] };
   const full = allIfFull(evidence);
   if (full.length > 0) {
@@ -133,6 +135,32 @@ function destinationProblem(evidence: Evidence, ids: readonly number[]): Said {
     remedies: shortageRemedies(evidence, wanted),
     provisos: provided('each backend that stays has a replica of these tablets already', questions),
     backends: failing,
+  };
+}
+
+/** A backend with a replica that lags cannot take a new one. The model would let that replica catch up, so it knows no remedy. */
+function aboutLagging(evidence: Evidence, ids: readonly number[], finds: string): Partial<Problem> {
+  const staying = idsOf(evidence.backends.filter(stays));
+  const tablets = ids.flatMap((id) => evidence.tablets.get(id) ?? []).filter(({ isWhole }) => isWhole);
+  const lagging = tablets.flatMap(
+    ({ replicas, visibleVersion = Math.max(...replicas.map(({ version }) => version)) }) =>
+      replicas.filter((replica) => {
+        const flaw = flawOf(evidence, replica, replica.version < visibleVersion);
+        return staying.includes(replica.backendId) && (flaw === 'failed' || flaw === 'behind');
+      }),
+  );
+  if (lagging.length === 0) return {};
+  const backends = distinct(lagging.map(({ backendId }) => backendId));
+  const isNoneFree =
+    evidence.hasAllBackends &&
+    tablets.every(({ replicas }) => staying.every((id) => replicas.some(({ backendId }) => backendId === id)));
+  const tasks = tablets.slice(0, 2).flatMap(({ id }) => evidence.tasks.get(id)?.at(-1) ?? []);
+  return {
+    what: `${finds}: ${isNoneFree ? 'each backend that stays has one, and ' : ''}${backendsThat(backends, 'has')} a replica that lags`,
+    why: 'By the rules a replica that lags is repaired in place, which needs no free backend. The tasks show that this does not happen: they look for a new place.',
+    quotes: [...quotesOf(tasks, taskColumns), ...quotesOf(lagging, replicaColumns)],
+    lookAt: `look for the tablet in fe.log of the leader, and in be.WARNING of ${backendsText(backends)}`,
+    ...(isNoneFree && { questions: [] }),
   };
 }
 
@@ -171,15 +199,12 @@ function alteringProblem(evidence: Evidence, ids: readonly number[]): Said {
   return { ...causedBy('schema-change'), what, ...endedBy([endingOfChanges(altered)]), provisos };
 }
 
-/** Most loads end sooner. One that does not may have a timeout of hours. */
-const USUAL_LOAD_MS = 600_000;
-
 function loadsProblem({ catalog, tasks }: Evidence, ids: readonly number[]): Said {
   const isLong = ids.some((id) =>
     tasks.get(id)?.some((task) => reasonOf(task) === 'loads' && task.ageMs > USUAL_LOAD_MS),
   );
   const text =
-    'find the oldest running load of the database, and let it finish, or cancel it if it can be loaded again';
+    'find the oldest running load of the database, and let it finish, or cancel it if it is not committed and you still have its rows';
   return {
     cause: 'waits-for-loads',
     what: `a surplus replica of ${tabletsText(ids)} is not removed until earlier loads have ended`,
