@@ -13,6 +13,13 @@ const wholeText = /^"[ !#-[\]-\uffff]*(?:\\(?:["\\/bfnrt]|u[\da-fA-F]{4})[ !#-[\
 
 /** The first syntax error of a text, if it has one. JSON.parse is faster, but does not say where it stands. */
 export function syntaxFlawIn(source: string): TextFlaw | undefined {
+  const marker = source.search(/^(?:<{7}|={7}|>{7}|\|{7})/m);
+  if (marker >= 0)
+    return {
+      offset: marker,
+      found: 'a merge conflict is not resolved',
+      expected: 'one side of it, without the markers',
+    };
   const open: (typeof list)[] = [];
   let expected = 'one JSON document';
   let flaw: TextFlaw | undefined;

@@ -41,13 +41,16 @@ export function withBaseline(command: Command): Command {
  * @throws UsageError when it does not go with the other options.
  * @throws DataError, OutputError when the folder is damaged, or cannot be written.
  */
-export function givenOldBugs({ baseline, oldBugs, out }: Options): readonly StoredBug[] | undefined {
+export function givenOldBugs(
+  { baseline, oldBugs, out }: Options,
+  warn: (text: string) => void,
+): readonly StoredBug[] | undefined {
   if (oldBugs === undefined) return undefined;
   if (baseline === undefined) throw new UsageError('--old-bugs needs --baseline');
   if (oldBugs.trim() === '' || (resolve(oldBugs) + sep).startsWith(resolve(out) + sep))
     throw new UsageError('--old-bugs must name a folder outside the report, which each run replaces');
   expectOldBugFolder(oldBugs);
-  return readOldBugs(oldBugs);
+  return readOldBugs(oldBugs, warn);
 }
 
 /**

@@ -95,7 +95,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   expectReportFolder(given.out);
   expectWritable(given);
   expectWholeSearch(given);
-  const oldBugs = givenOldBugs(given);
+  const oldBugs = givenOldBugs(given, (text) => context.stderr.write(`warning: ${text}\n`));
   const listed = givenDeviations(given);
   const promised = promisedBy(listed, given, isGiven('profile'));
   const listener = spec.isRecorded ? startRecorder(given.out) : undefined;

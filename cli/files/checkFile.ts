@@ -15,7 +15,7 @@ import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
 import { readRecording } from '../../operators/pasted/recording.ts';
 import { readRecordedBase } from '../../reports/comparison/recordedBase.ts';
-import { oldBugFile } from '../../reports/oldBugs/folder.ts';
+import { oldBugFile } from '../../reports/oldBugs/entries.ts';
 import { plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';

@@ -71,6 +71,8 @@ export const oldBugStatuses = ['first seen', 'back', 'gone', 'seen', 'not tried'
 /** An old bug after a run. */
 export interface OldBugResult extends OldBug {
   readonly status: (typeof oldBugStatuses)[number];
+  /** How its fixture fails, if that is another property or kind. */
+  readonly failsAs?: Finding;
 }
 
 export interface PropertyResult {

@@ -6,11 +6,11 @@ const titles: Readonly<Record<OldBugResult['status'], string>> = {
   back: 'Old bugs that are back',
   gone: 'Old bugs that are gone',
   seen: 'Old bugs seen before',
-  'not tried': 'Old bugs that were not tried',
+  'not tried': 'Old bugs that could not be checked',
 };
 
-/** What has changed since the last run. */
-export const changedStatuses: readonly OldBugResult['status'][] = ['first seen', 'back', 'gone'];
+/** What has changed since the last run, or may have. */
+export const changedStatuses: readonly OldBugResult['status'][] = ['first seen', 'back', 'gone', 'not tried'];
 
 /** The old bugs by their status, a line for each, the most harmful first. */
 export function oldBugSections(
@@ -35,11 +35,12 @@ export function oldBugBlocks(sections: ReturnType<typeof oldBugSections>, headin
 }
 
 function lineOf(bug: OldBugResult): string {
-  const { status, harm, firstSeen, lastSeen } = bug;
+  const { status, harm, firstSeen, lastSeen, failsAs } = bug;
   const days = firstSeen === lastSeen ? `seen on ${firstSeen}` : `seen from ${firstSeen} to ${lastSeen}`;
   const details = [
     harm === undefined ? 'harm not measured' : `harm: ${harm.level}`,
     ...(status === 'first seen' ? [] : [days]),
+    ...(failsAs === undefined ? [] : [`its fixture fails with "${findingKey(failsAs)}"`]),
   ];
   return plain(`${findingKey(bug)} (${details.join('; ')})`);
 }

@@ -31,6 +31,7 @@ import {
   named,
   natural,
   oneOf,
+  open,
   optional,
   record,
   text,
@@ -39,7 +40,7 @@ import {
 import type { Basis } from '../../properties/questions/index.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
-import type { OldBugDocument } from '../../reports/oldBugs/folder.ts';
+import type { OldBugDocument } from '../../reports/oldBugs/entries.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
@@ -301,7 +302,19 @@ const report = described(
       closed<NonNullable<Report['baseline']>>({
         verdict: optional('The exit code is 0, 1 or 2, in this order.', oneOf(['no worse', 'worse', 'unknown'])),
         target: text(2_048),
-        oldBugs: optional(listOf(closed<OldBugResult>({ ...oldBug, status: oneOf(oldBugStatuses) }), 10_000)),
+        oldBugs: optional(
+          listOf(
+            closed<OldBugResult>({
+              ...oldBug,
+              status: oneOf(oldBugStatuses),
+              failsAs: optional(
+                'How its fixture fails, if that is another property or kind.',
+                closed<Pick<OldBug, 'property' | 'kind'>>({ property, kind }),
+              ),
+            }),
+            10_000,
+          ),
+        ),
       }),
     ),
     bailed: optional('A finding has ended the search, as --bail asks.', exactly(true)),
@@ -324,12 +337,12 @@ export const oldBugSchema = schemaFile(
   'old-bug',
   'Old bug',
   described(
-    'A kind of failure that a target shares with its baseline. The fixture.json beside this file shows it.',
-    closed<OldBugDocument & { readonly $schema?: string }>({
+    'A kind of failure that a target shares with its baseline. The fixture.json beside this file shows it. Other members are notes.',
+    open<OldBugDocument & { readonly $schema?: string }>({
       $schema: schemaLink,
       kind: exactly('tabletproof-old-bug'),
       version: exactly(1),
-      bug: closed<OldBug>(oldBug),
+      bug: open<OldBug>(oldBug),
     }),
   ),
 );

@@ -184,6 +184,14 @@ describe('a stored bug', () => {
     ['that needs another schedule now is not gone', {}, under(4, throwing), [{ status: 'seen' }]],
     ['that cannot run is not gone', { evidence: { scenario: scenarioOf([pause]) } }, sound, [{ status: 'not tried' }]],
     ['is reported as gone only once', { goneSince: then }, sound, []],
+    [
+      'whose kind is reworded is still seen',
+      { kind: 'ours' },
+      throwing,
+      [{ status: 'seen', kind: 'ours', failsAs: { kind: bug.kind } }],
+    ],
+    ['whose kind is reworded can go', { kind: 'ours' }, sound, [{ status: 'gone' }]],
+    ['whose kind is reworded can come back', { kind: 'ours', goneSince: then }, throwing, [{ status: 'back' }]],
     ['can come back', { goneSince: then }, throwing, [{ status: 'back' }]],
   ])('%s', async (_, own, target, expected) => {
     const result = await campaign(inspectedAdapter(throwing), inspectedAdapter(target), [], {
@@ -191,6 +199,12 @@ describe('a stored bug', () => {
       today,
     });
     expect(result.baseline?.oldBugs).toMatchObject(expected);
+  });
+
+  test('is not gone while the fixture of another of its entries fails', async () => {
+    const oldBugs = [bug, { ...bug, evidence: { scenario: scenarioOf([wait]) } }];
+    const result = await campaign(inspectedAdapter(throwing), inspectedAdapter(under(4, throwing)), [], { oldBugs });
+    expect(result.baseline?.oldBugs).toMatchObject([{ status: 'seen' }]);
   });
 
   test('excuses nothing once the baseline has its fix', async () => {

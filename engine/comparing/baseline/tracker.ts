@@ -1,36 +1,44 @@
 import type { LawCall } from '../../../adapters/adapter.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import { essenceOf } from '../../../properties/questions/index.ts';
 import { fits } from '../../campaign/earlier.ts';
 import { lawsOf } from '../../campaign/jobs.ts';
 import type { CampaignOptions, StoredBug } from '../../campaign/options.ts';
-import { type Found, findingKey, type LastingHarm } from '../../running/findings.ts';
+import { type Finding, type Found, findingKey, type LastingHarm } from '../../running/findings.ts';
 import { askAgain } from '../../running/laws.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
 import { cutAfter, identityOf } from '../../scenarios/edits.ts';
 import { measureHarm } from '../../shrinking/recovery/measure.ts';
+import { isNote } from '../../tolerating/notes.ts';
 import type { OldBug, OldBugResult } from '../../verdict/types.ts';
 import { schedulesFor } from '../examining/schedules.ts';
 import { Examination } from './examination.ts';
 import { firstOf } from './matching.ts';
-import { replayOn } from './replay.ts';
+import { type Failed, replayOn } from './replay.ts';
 import type { BaselineTriage } from './triage.ts';
 
 /** A bug is not gone until its scenario has passed under so many other schedules too. */
 const OTHER_SCHEDULES = 10;
 
+/** The entries of one property and kind. A merge of two folders can leave several. */
+type Entries = readonly [StoredBug, ...StoredBug[]];
+
+/** How a fixture has fared: its failure, if it has one. */
+type Outcome = Finding | 'passes' | 'not tried';
+
 /** Brings the old bugs of earlier runs up to date with what one campaign has shown. */
 export class Tracker {
   readonly #options: CampaignOptions;
   readonly #triage: BaselineTriage;
-  readonly #stored: ReadonlyMap<string, StoredBug>;
-  /** Whether each stored bug that the search has not met still shows; absent if that could not be tried. */
-  readonly #shows = new Map<string, boolean | undefined>();
+  readonly #stored: ReadonlyMap<string, Entries>;
+  /** Of the stored bugs that the search has not met. */
+  readonly #outcomes = new Map<string, Outcome>();
   readonly #measured = new Map<string, Pick<OldBug, 'harm' | 'isShrunk'>>();
 
   constructor(options: CampaignOptions, triage: BaselineTriage) {
     this.#options = options;
     this.#triage = triage;
-    this.#stored = new Map(options.oldBugs?.map((bug) => [findingKey(bug), bug]));
+    this.#stored = grouped(options.oldBugs ?? [], findingKey);
   }
 
   /** How many bugs `update` would work on. */
@@ -41,7 +49,8 @@ export class Tracker {
   /** Looks for bugs that are gone, then shrinks and measures the others. What finds no time is left to the next run. */
   async update(): Promise<void> {
     const { endMs } = this.#triage.budget;
-    for (const bug of this.#unseen()) if (!isOver(endMs)) this.#shows.set(findingKey(bug), await this.#stillShows(bug));
+    for (const [key, entries] of this.#unseen())
+      if (!isOver(endMs)) this.#outcomes.set(key, await this.#outcomeOf(entries));
     for (const found of this.#unshrunk()) if (!isOver(endMs)) await this.#shrink(found);
   }
 
@@ -55,22 +64,39 @@ export class Tracker {
    * @param reported the old failures that the result has a counterexample of
    */
   results(reported: readonly Pick<OldBug, 'property' | 'kind'>[], today: string): readonly OldBugResult[] {
-    const seen = reported.map(({ property, kind }): OldBugResult => {
-      const key = findingKey({ property, kind });
-      const stored = this.#stored.get(key);
-      const dates = { firstSeen: stored?.firstSeen ?? today, lastSeen: today };
-      return { property, kind, status: statusWhenSeen(stored), ...dates, ...this.#measuresOf(key) };
-    });
+    const seen = reported
+      .filter((each) => !this.#isReworded(findingKey(each)))
+      .map(({ property, kind }): OldBugResult => {
+        const key = findingKey({ property, kind });
+        const entries = this.#stored.get(key);
+        const stored = entries && merged(entries);
+        const dates = { firstSeen: stored?.firstSeen ?? today, lastSeen: today };
+        return { property, kind, status: statusWhenSeen(stored), ...dates, ...this.#measuresOf(key) };
+      });
     const others = [...this.#stored].filter(([key]) => !seen.some((each) => findingKey(each) === key));
-    return [...seen, ...others.flatMap(([key, bug]) => this.#withoutCounterexample(key, bug, today) ?? [])];
+    return [
+      ...seen,
+      ...others.flatMap(([key, entries]) => this.#withoutCounterexample(key, merged(entries), today) ?? []),
+    ];
   }
 
   #withoutCounterexample(key: string, stored: StoredBug, today: string): OldBugResult | undefined {
     const { evidence: _, goneSince, ...bug } = stored;
-    const shows = this.#isSeen(key) || this.#shows.get(key);
-    if (shows === true) return { ...bug, status: statusWhenSeen(stored), lastSeen: today };
+    const outcome = this.#isSeen(key) ? stored : (this.#outcomes.get(key) ?? 'not tried');
+    const failure = typeof outcome === 'string' ? undefined : { property: outcome.property, kind: outcome.kind };
+    const told = { ...bug, ...(failure && findingKey(failure) !== key && { failsAs: failure }) };
+    if (failure?.property === bug.property) return { ...told, status: statusWhenSeen(stored), lastSeen: today };
     if (goneSince !== undefined) return undefined;
-    return shows === false ? { ...bug, status: 'gone', goneSince: today } : { ...bug, status: 'not tried' };
+    return outcome === 'passes' ? { ...bug, status: 'gone', goneSince: today } : { ...told, status: 'not tried' };
+  }
+
+  /** Whether a failure has no entry under its own kind, but one whose fixture shows it under other words. */
+  #isReworded(key: string): boolean {
+    const isShownBy = ([{ property }]: Entries, outcome: Outcome | undefined) =>
+      typeof outcome === 'object' && outcome.property === property && findingKey(outcome) === key;
+    return (
+      !this.#stored.has(key) && [...this.#stored].some(([own, entries]) => isShownBy(entries, this.#outcomes.get(own)))
+    );
   }
 
   #isSeen(key: string): boolean {
@@ -78,22 +104,32 @@ export class Tracker {
     return old.has(key) || oldLaws.has(key) || upheld.has(key);
   }
 
-  #unseen(): readonly StoredBug[] {
-    return [...this.#stored.values()].filter((bug) => bug.goneSince === undefined && !this.#isSeen(findingKey(bug)));
+  /** The campaign has replayed every fixture, so a bug that is gone needs another look only if its property has failed. */
+  #unseen(): readonly (readonly [string, Entries])[] {
+    const { old, oldLaws, upheld } = this.#triage;
+    const found = [...old.values(), ...[...upheld.values()].map((each) => each.found)];
+    const failed = new Set(
+      [...found.map(({ failure }) => failure), ...oldLaws.values()].map(({ property }) => property),
+    );
+    const mayShow = ({ goneSince, property }: StoredBug) => goneSince === undefined || failed.has(property);
+    return [...this.#stored].filter(([key, entries]) => !this.#isSeen(key) && entries.some(mayShow));
   }
 
   #unshrunk(): readonly Found[] {
     const { old, upheld } = this.#triage;
-    return [...old].flatMap(([key, found]) => (this.#measuresOf(key).isShrunk || upheld.has(key) ? [] : [found]));
+    return [...old].flatMap(([key, found]) =>
+      this.#measuresOf(key).isShrunk || upheld.has(key) || this.#isReworded(key) ? [] : [found],
+    );
   }
 
   /** What is stored holds as long as the scenario is the same. */
   #measuresOf(key: string): Pick<OldBug, 'harm' | 'isShrunk'> {
-    const [stored, found] = [this.#stored.get(key), this.#triage.old.get(key)];
-    const scenario = stored && 'scenario' in stored.evidence ? stored.evidence.scenario : undefined;
-    const isSame =
-      found && scenario && identityOf(cutAfter(found.scenario, found.failure.index)) === identityOf(scenario);
-    const { harm, isShrunk } = this.#measured.get(key) ?? (isSame ? stored : undefined) ?? {};
+    const found = this.#triage.old.get(key);
+    const identity = found && identityOf(cutAfter(found.scenario, found.failure.index));
+    const stored = this.#stored
+      .get(key)
+      ?.find(({ evidence }) => 'scenario' in evidence && identityOf(evidence.scenario) === identity);
+    const { harm, isShrunk } = this.#measured.get(key) ?? stored ?? {};
     return { ...(harm && { harm }), ...(isShrunk && { isShrunk }) };
   }
 
@@ -112,27 +148,55 @@ export class Tracker {
     this.#measured.set(key, { ...(harm && { harm }), ...(budget.executions > 0 && { isShrunk }) });
   }
 
-  async #stillShows(bug: StoredBug): Promise<boolean | undefined> {
-    const [{ target }, { evidence }] = [this.#triage.pair, bug];
-    if ('calls' in evidence) return this.#isStillBroken(bug, evidence.calls);
-    const { scenario } = evidence;
-    if (!target.properties.some(({ id }) => id === bug.property) || !fits(scenario, target.adapter)) return undefined;
-    for (const schedule of [undefined, ...schedulesFor(0, target.hasSchedulesFor(scenario) ? OTHER_SCHEDULES : 0)]) {
-      const run = await replayOn(target, scenario, schedule);
-      if (firstOf(bug, run) !== undefined) return true;
-      if (!run.isComplete || run.refusedPauses.length > 0) return undefined;
+  /** A bug passes only if the fixtures of all its entries do. */
+  async #outcomeOf(entries: Entries): Promise<Outcome> {
+    let worst: Outcome = 'passes';
+    for (const bug of entries) {
+      const outcome = await this.#replay(bug);
+      if (typeof outcome === 'object' && outcome.property === bug.property) return outcome;
+      if (outcome !== 'passes') worst = outcome;
     }
-    return false;
+    return worst;
   }
 
-  async #isStillBroken({ property, kind }: StoredBug, calls: readonly LawCall[]): Promise<boolean | undefined> {
+  /** People edit the property and the kind in a record, so a fixture that fails in any way has not passed. */
+  async #replay(bug: StoredBug): Promise<Outcome> {
+    const [{ target }, { evidence }] = [this.#triage.pair, bug];
+    if ('calls' in evidence) return this.#askAgain(bug, evidence.calls);
+    const { scenario } = evidence;
+    if (!target.properties.some(({ id }) => id === bug.property) || !fits(scenario, target.adapter)) return 'not tried';
+    const others = bug.goneSince === undefined && target.hasSchedulesFor(scenario) ? OTHER_SCHEDULES : 0;
+    let otherFailure: Finding | undefined;
+    for (const schedule of [undefined, ...schedulesFor(0, others)]) {
+      const run = await replayOn(target, scenario, schedule);
+      if (firstOf(bug, run) !== undefined) return bug;
+      if (schedule === undefined) otherFailure = this.#nearestFailure(bug, run);
+      if (!run.isComplete || run.refusedPauses.length > 0) return otherFailure ?? 'not tried';
+    }
+    return otherFailure ?? 'passes';
+  }
+
+  /** A fixture ends with the failure that it was made for. */
+  #nearestFailure(bug: Finding, { occurrences }: Failed): Finding | undefined {
+    const failures = occurrences.map(({ failure }) => failure).filter((failure) => !isNote(this.#options, failure));
+    return failures.findLast(({ property }) => property === bug.property) ?? failures.at(-1);
+  }
+
+  async #askAgain({ property, kind }: StoredBug, calls: readonly LawCall[]): Promise<Outcome> {
     const { adapter, profile } = this.#options;
     const whole = lawsOf(this.#options).find(({ id }) => id === property);
     const law = whole && (essenceOf(whole).find((each) => each.kind === kind) ?? whole);
     // Questions from a file may make no sense any more.
     const asked = law && (await askAgain(law, calls, adapter, profile).catch(() => undefined));
-    return asked === undefined || asked.exercised === 0 ? undefined : asked.counterexample !== undefined;
+    return asked === undefined || asked.exercised === 0 ? 'not tried' : (asked.counterexample ?? 'passes');
   }
+}
+
+/** Several entries as one, which is gone only if all of them are. */
+function merged(entries: Entries): StoredBug {
+  const bug = entries.find(({ goneSince }) => goneSince === undefined) ?? entries[0];
+  const days = entries.flatMap(({ firstSeen, lastSeen }) => [firstSeen, lastSeen]).sort();
+  return { ...bug, firstSeen: days[0] ?? bug.firstSeen, lastSeen: days.at(-1) ?? bug.lastSeen };
 }
 
 function statusWhenSeen(stored: StoredBug | undefined): OldBugResult['status'] {
