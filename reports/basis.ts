@@ -54,5 +54,5 @@ function seenOf({ message }: Note): string {
 /** How often a property declined to judge and why, to stand behind its promise; empty when it never did. */
 export function skippedText({ skipped = {} }: PropertyResult): string {
   const reasons = Object.entries(skipped).map(([reason, times]) => `${reason}, ${counted(times, 'time')}`);
-  return reasons.length === 0 ? '' : ` (declined: ${reasons.join('; ')})`;
+  return reasons.length === 0 ? '' : ` (skipped: ${reasons.join('; ')})`;
 }

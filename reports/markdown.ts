@@ -9,7 +9,7 @@ import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
-import { type Cause, representativeOf } from './story/causes.ts';
+import { type Cause, causeHeading, representativeOf } from './story/causes.ts';
 import { harmNote } from './story/harm.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { subjectsMarkdown } from './subjects.ts';
@@ -29,8 +29,6 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     `# ${markdown(verdictLine(result))}`,
     `${markdown(scopeLine(result))}.`,
     `${markdown(issueLine(findings))}.`,
-    subjectsMarkdown(result),
-    ...remediesOf(result).map((line) => markdown(line)),
     ...extentLines(result).map((line) => `This run: ${markdown(line)}.`),
     ...(result.log === undefined
       ? []
@@ -40,6 +38,9 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...sessionLines(result).map((line) => markdown(line)),
     ...newCauses(findings).flatMap(causeBlocks),
     ...oldBugBlocks(oldBugSections(result), '##'),
+    '## Subjects',
+    subjectsMarkdown(result),
+    ...remediesOf(result).map((line) => markdown(line)),
     ...listBlocks('Unconfirmed', unconfirmedLines(result)),
     ...listBlocks('Notes', noteLines(result)),
     ...cycleBlocks(cyclesIn(result)),
@@ -116,6 +117,7 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
       ? []
       : [
           '### Probable consequences',
+          `${causeHeading(cause)}. The others are:`,
           others
             .map((story) => `- ${link(story)}${harmNote(story.counterexample)}: ${markdown(story.seen)}`)
             .join('\n'),

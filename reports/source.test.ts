@@ -4,7 +4,6 @@ import { mutantNamed } from '../adapters/mutants/catalog.ts';
 import { type CampaignOptions, judgedOf, runCampaign, runJob, unshrunk } from '../engine/index.ts';
 import { profiles } from '../model/profile.ts';
 import { propertiesOf } from '../properties/catalog.ts';
-import { originText } from './story/story.ts';
 
 const profile = profiles['documented-3.4'];
 const campaign: CampaignOptions = {
@@ -17,7 +16,7 @@ const campaign: CampaignOptions = {
 
 test('a finding says which source has made its scenario, also after shrinking', async () => {
   const { counterexamples } = await runCampaign(campaign);
-  expect(counterexamples.map(originText)).toContainEqual(expect.stringContaining('in run 22 (source: outage-drill)'));
+  expect(counterexamples).toContainEqual(expect.objectContaining({ foundRun: 22, foundSource: 'outage-drill' }));
 });
 
 test('the tally of a job has the source', async () => {

@@ -3,7 +3,7 @@ import type { BackendSpec, Topology } from '../model/scenario.ts';
 import type { SharedDataSpec } from '../model/snapshot/commands.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
-import { eventsByStep } from './story/events.ts';
+import { eventsByStep, type Weigh } from './story/events.ts';
 import { naming } from './story/names.ts';
 import type { Style } from './style.ts';
 import { clip, counted } from './text.ts';
@@ -12,10 +12,15 @@ import { clip, counted } from './text.ts';
 const VALUE_LENGTH = 500;
 
 /** What happened step by step: the cluster at the start, then each command with what a client saw. */
-export function traceBlocks(evidence: Counterexample['evidence'], style: Style): readonly string[] {
+export function traceBlocks(
+  evidence: Counterexample['evidence'],
+  style: Style,
+  weigh: Weigh = () => 'usual',
+): readonly string[] {
   if (evidence.form === 'law') return [evidence.calls.map((call) => callLine(call, style)).join('\n')];
   const { topology, commands } = evidence.scenario;
-  return [`At the start: ${topologyLine(topology, style)}.`, stepsOf(commands, toldSteps(evidence), style)];
+  const steps = toldSteps(evidence).map((step, nth) => abridged(step, nth + 1, style.changes, weigh));
+  return [`At the start: ${topologyLine(topology, style)}.`, stepsOf(commands, steps, style)];
 }
 
 /** The steps of a witness; where it has a timeline, with the events and names of that. */
@@ -79,15 +84,25 @@ function stepsOf(commands: readonly TraceStep['command'][], trace: readonly Trac
     .join('\n');
 }
 
-function stepText({ outcome, nowMs, changes }: TraceStep, { text, strong, changes: most }: Style): string {
-  const told = abridged(changes, most).map((change) => `\n   - ${text(change)}`);
+function stepText({ outcome, nowMs, changes }: TraceStep, { text, strong }: Style): string {
+  const told = changes.map((change) => `\n   - ${text(change)}`);
   return `${strong(text(narrateOutcome(outcome)))} (at ${nowMs / 1000} s)${told.join('')}`;
 }
 
-/** At most so many changes of a step. The middle is left out, since the end of a long wait has its outcome. */
-export function abridged(changes: readonly string[], most: number): readonly string[] {
-  const left = changes.length - most;
-  return left > 0 ? changes.toSpliced(Math.ceil(most / 2), left, `and ${counted(left, 'change')} more, then`) : changes;
+/**
+ * A step with at most so many changes beside the essential ones. Unrelated changes are left out first, and then the middle, since the
+ * end of a long wait has its outcome.
+ */
+export function abridged(step: TraceStep, number: number, most: number, weigh: Weigh): TraceStep {
+  if (step.changes.length <= most) return step;
+  const all = step.changes.map((change, nth) => ({ change, nth, weight: weigh(change, number) }));
+  const usual = all.filter(({ weight }) => weight === 'usual');
+  const ends = new Set(usual.toSpliced(Math.ceil(most / 2), Math.max(0, usual.length - most)));
+  const kept = all.filter((each) => each.weight === 'essential' || ends.has(each));
+  const gap = (end: number, before = -1, then = '') =>
+    end - before > 1 ? [`and ${counted(end - before - 1, 'change')} more${then}`] : [];
+  const told = kept.flatMap(({ change, nth }, at) => [...gap(nth, kept[at - 1]?.nth, ', then'), change]);
+  return { ...step, changes: [...told, ...gap(all.length, kept.at(-1)?.nth)] };
 }
 
 /** The rows that a target has listed, set in as far as the text of the step. */

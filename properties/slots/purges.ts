@@ -1,3 +1,4 @@
+import { counted } from '../../model/util/words.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import { about, excuses, implied, type Property, type Say, Slots, type Step, Tasks } from '../questions/index.ts';
 
@@ -37,7 +38,7 @@ function judgePurge(step: Step, say: Say): void {
     if (path.AvailSlots <= path.TotalSlots - used) continue;
     about(say, path).violated(
       Slots.kindOn(step, path, 'slot in use freed'),
-      `the waiting task of tablet ${purged.TabletId} was purged, and now ${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free while ${used} clones use it`,
+      `the waiting task of tablet ${purged.TabletId} was purged, and now ${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${counted(used, 'clone')}`,
     );
   }
 }

@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { counted } from '../../model/util/words.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -114,7 +115,7 @@ function judgeFailedAttempt(step: Step, say: Say, path: SlotsRow, keptByClones: 
   if (missing > 0)
     about(say, path).violated(
       isByMoves ? Slots.takenByMoves : 'slot lost in an attempt',
-      `${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${used} clones, after a task could not be scheduled`,
+      `${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${counted(used, 'clone')}, after a task could not be scheduled`,
       Slots.factsOf(step, path),
     );
 }
@@ -151,14 +152,14 @@ function judgeConfigured(step: Step, say: Say, isEarly: boolean): void {
     if (path.TotalSlots < configured)
       about(say, path).violated(
         isEarly ? 'slots changed late' : 'slots not raised',
-        `${Slots.pathName(path)} has ${path.TotalSlots} slots, but ${configured} are configured`,
+        `${Slots.pathName(path)} has ${counted(path.TotalSlots, 'slot')}, but ${configured} are configured`,
         Slots.factsOf(step, path),
       );
     // A path on which more clones still run shows the new total too, with fewer than no free slots.
     if (path.TotalSlots > configured)
       about(say, path).violated(
         isEarly ? 'slots changed late' : 'more slots than configured',
-        `${Slots.pathName(path)} has ${path.TotalSlots} slots, but only ${configured} are configured`,
+        `${Slots.pathName(path)} has ${counted(path.TotalSlots, 'slot')}, but only ${configured} are configured`,
         Slots.factsOf(step, path),
       );
   }
@@ -183,7 +184,7 @@ function judgeFullPaths(step: Step, say: Say): void {
     if (own.length > older.length)
       about(say, path).violated(
         Slots.kindOn(step, path, 'started above the limit'),
-        `${Slots.pathName(path)} has ${path.TotalSlots} slots, ${older.length} clones ran, and another one started`,
+        `${Slots.pathName(path)} has ${counted(path.TotalSlots, 'slot')}, ${counted(older.length, 'clone')} ran, and another one started`,
       );
   }
 }

@@ -1,3 +1,4 @@
+import { counted } from '../../model/util/words.ts';
 import type { SlotsRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -76,7 +77,7 @@ function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (used > path.TotalSlots && !mayRunMore(say, step))
     about(say, path).violated(
       Slots.kindOn(step, path, 'too many clones'),
-      `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`,
+      `${Slots.pathName(path)} has ${counted(path.TotalSlots, 'slot')}, but is used by ${counted(used, 'clone')}`,
     );
 }
 
@@ -87,7 +88,7 @@ function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (addsUp) return;
   about(say, path).violated(
     Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
-    `${Slots.pathName(path)}: ${path.TotalSlots} slots, ${used} clones, but ${path.AvailSlots} free`,
+    `${Slots.pathName(path)}: ${counted(path.TotalSlots, 'slot')}, ${counted(used, 'clone')}, but ${path.AvailSlots} free`,
     Slots.factsOf(step, path),
   );
 }

@@ -71,12 +71,13 @@ export function jobSummary(findings: Findings): string {
   return [
     `## tabletproof: ${markdown(verdictLine(result))}`,
     `Target: ${markdown(scopeLine(result))}.`,
-    subjectsMarkdown(result),
     ...[...extentLines(result), ...warningsOf(result)].map(markdown),
     ...told,
     ...(causes.length > 0 ? [HOW_TO_REPLAY] : []),
     ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
     ...oldBugBlocks(oldBugSections(result, changedStatuses), '###'),
+    '### Subjects',
+    subjectsMarkdown(result),
     '',
   ].join('\n\n');
 }

@@ -11,7 +11,7 @@ export interface Bar {
 const tones: readonly (readonly [RegExp, Bar['tone']])[] = [
   [/dead|down|offline|error|timeout|unexpected|bad|refused|unreadable|out of step/i, 'bad'],
   [/leaving|decommission|pending|cancelled|expired|behind|committed|indefinite|restoring|incomplete/i, 'warn'],
-  [/running|clone|initializing|snapshoting|uploading|writing|^[1-9]\d*\/\d+ used/i, 'busy'],
+  [/running|clone|initializing|snapshoting|uploading|writing|^(-?\d+)\/(?!\1 )\d+ free/i, 'busy'],
   [/^v\d+$|finished|intact|visible|listed|answered/i, 'good'],
 ];
 
@@ -23,7 +23,7 @@ export function bar(text: string): Bar {
 const labels: Readonly<Record<Subject, (cells: Cells) => readonly (string | false | undefined)[]>> = {
   backend: ({ State }) => [State],
   disk: ({ State, Medium, Used }) => [State === 'online' ? `${Medium} ${Used}` : State],
-  slots: ({ AvailSlots, TotalSlots }) => [`${Number(TotalSlots) - Number(AvailSlots)}/${TotalSlots} used`],
+  slots: ({ AvailSlots, TotalSlots }) => [`${AvailSlots}/${TotalSlots} free`],
   score: ({ Score, Class }) => [Score, Class],
   table: ({ Rows, WriteQuorum, SchemaChange }) => [Rows && `rows: ${Rows}`, WriteQuorum, SchemaChange && 'altering'],
   tablet: ({ VisibleVersion, ScheduledWithoutTask }) => [`at v${VisibleVersion}`, ScheduledWithoutTask && 'held'],

@@ -1,4 +1,4 @@
-import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
+import type { CampaignResult, Counterexample, PropertyResult } from '../../engine/index.ts';
 import { clauses } from '../../properties/clauses.ts';
 import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';
@@ -16,6 +16,7 @@ const tones: Readonly<Record<string, string>> = {
   known: 'warn',
   unknown: 'warn',
   unconfirmed: 'warn',
+  related: 'idle',
   vacuous: 'idle',
   'not checked': 'idle',
   'partly checked': 'idle',
@@ -34,32 +35,43 @@ export function subjectOverview(result: CampaignResult): Markup {
     ${remediesOf(result).map((line) => html`<p class="soft">${line}</p>`)}`;
 }
 
-/** The clauses with the worst verdict of their properties: the broken ones in full, with their findings. */
+/**
+ * The clauses with the worst verdict of their properties: the broken ones in full, with their findings. A failure breaks only the clauses
+ * that it rests on. The other clauses of its property are `related`.
+ */
 export function clauseOverview({ result, causes }: Findings): Markup {
   const judged = clauses.flatMap((clause) => {
+    const citing = causes.flat().filter(({ citations }) => citations.some((each) => each.clause === clause.id));
     // A convention is no part of a clause.
-    const told = result.properties
+    const ofProperties = result.properties
       .filter((property) => property.clauses.includes(clause.id))
-      .map(toldVerdict)
+      .map((property) => (property.verdict === 'fail' ? 'related' : toldVerdict(property)))
       .map((each) => (each === 'differs' ? 'pass' : each));
+    const told = [...ofProperties, ...citing.flatMap(({ counterexample }) => verdictOf(counterexample, result))];
     const worst = Object.keys(tones).find((each) => told.includes(each));
     const verdict = worst === 'not checked' && told.includes('pass') ? 'partly checked' : worst;
-    return verdict === undefined ? [] : [{ ...clause, verdict }];
+    return verdict === undefined ? [] : [{ ...clause, verdict, story: citing[0] }];
   });
-  const broken = judged.flatMap(({ id, promise, verdict }) => {
-    const story = causes.flat().find(({ counterexample }) => counterexample.clauses.includes(id));
-    return story === undefined
-      ? []
-      : [html`<li>${tag(verdict)} <a href="#${anchorOf(story)}">${id}</a> ${promise}</li>`];
-  });
+  const broken = judged.flatMap(({ id, promise, verdict, story }) =>
+    story === undefined ? [] : [html`<li>${tag(verdict)} <a href="#${anchorOf(story)}">${id}</a> ${promise}</li>`],
+  );
   const passed = judged.filter(({ verdict }) => verdict === 'pass').length;
   const all = table(
     'Clauses',
     ['Clause', 'Verdict', 'Promise'],
     judged.map(({ id, verdict, promise }) => [id, tag(verdict), promise]),
   );
+  const legend =
+    judged.some(({ verdict }) => verdict === 'related') &&
+    html`<p class="soft">${tag('related')} A property of this clause has failed, but that failure does not rest on it.</p>`;
   return html`<h2>Clauses</h2>${broken.length > 0 && html`<ul class="clauses">${broken}</ul>`}
-    <details ${broken.length === 0 && 'open'}><summary>${passed} of ${judged.length} clauses pass in all of their properties</summary>${all}</details>`;
+    <details ${broken.length === 0 && 'open'}><summary>${passed} of ${judged.length} clauses pass in all of their properties</summary>${all}${legend}</details>`;
+}
+
+/** A counterexample whose property has not failed, such as a false alarm, says nothing of a clause. */
+function verdictOf({ property, tolerated }: Counterexample, { properties }: CampaignResult): readonly string[] {
+  const hasFailed = properties.some(({ id, verdict }) => id === property && verdict === 'fail');
+  return hasFailed ? [tolerated ? 'known' : 'fail'] : [];
 }
 
 /** Every property, those that did not pass by themselves. */

@@ -52,7 +52,7 @@ export function reportPage(findings: Findings): string {
     `${verdictText(result)}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTones[gateVerdict(result)]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
-    <main>${subjectOverview(result)}${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${clauseOverview(findings)}
+    <main>${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${subjectOverview(result)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
     ${toleratedOverview(result)}${deviationOverview(result)}${findingList(result.baseline ? 'Old failures' : 'Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,

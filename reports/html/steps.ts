@@ -1,7 +1,8 @@
 import type { TraceStep, Witness } from '../../engine/index.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { type Course, isCompared } from '../story/course.ts';
-import { timeText } from '../story/events.ts';
+import { timeText, type Weigh } from '../story/events.ts';
+import { weighing } from '../story/parting.ts';
 import { mostRelevant, type Topic } from '../story/relevance.ts';
 import { type Span, withJoinedWaits } from '../story/waits.ts';
 import { plainStyle } from '../style.ts';
@@ -25,6 +26,7 @@ export function stepList(seen: Witness, course: Course | undefined, topic: Topic
   const shown = withJoinedWaits(commands, parting).filter(
     ({ last }) => last >= commands.length - MOST_STEPS || last + 1 === parting,
   );
+  const weigh = weighing(course, topic);
   const items = shown.map((span) => {
     const { command, last: nth } = span;
     const step = nth + 1;
@@ -34,7 +36,7 @@ export function stepList(seen: Witness, course: Course | undefined, topic: Topic
     ];
     return html`<li value="${step}"><details class="step" id="${id}-step-${step}" ${course === undefined && step === commands.length && 'open'}>
       <summary>${narrate(command)}${joinedSteps(span, id)}${ending(target[nth])}${tags}</summary>
-      <div class="pair">${events('On the reference', across(span, reference))}${events('On the target', across(span, target))}</div>
+      <div class="pair">${events('On the reference', across(span, reference, weigh))}${events('On the target', across(span, target, weigh))}</div>
       ${listingTables(target[nth]?.outcome)}${course && rowsAfter(step, course, topic)}</details></li>`;
   });
   const left = shown.reduce((rest, { first, last }) => rest - (last - first + 1), commands.length);
@@ -50,10 +52,10 @@ function joinedSteps({ first, last }: Span, id: string): Content {
 }
 
 /** The last step of a span, with the events of all its steps. */
-function across({ first, last }: Span, trace: readonly TraceStep[]): TraceStep | undefined {
+function across({ first, last }: Span, trace: readonly TraceStep[], weigh: Weigh): TraceStep | undefined {
   const steps = trace.slice(first, last + 1);
   const end = steps.at(-1);
-  return end && { ...end, changes: steps.flatMap(({ changes }) => changes) };
+  return end && abridged({ ...end, changes: steps.flatMap(({ changes }) => changes) }, last + 1, MOST_EVENTS, weigh);
 }
 
 function ending(step: TraceStep | undefined): Content {
@@ -67,7 +69,7 @@ function ending(step: TraceStep | undefined): Content {
 function events(side: string, step: TraceStep | undefined): Content {
   if (step === undefined) return false;
   const { changes, outcome, nowMs } = step;
-  const lines = [...abridged(changes, MOST_EVENTS), `at ${timeText(nowMs)}, ${narrateOutcome(outcome)}`];
+  const lines = [...changes, `at ${timeText(nowMs)}, ${narrateOutcome(outcome)}`];
   return html`<div><b>${side}</b><ul>${lines.map((line) => html`<li>${plain(line)}</li>`)}</ul></div>`;
 }
 

@@ -31,7 +31,7 @@ test('the slots that a real frontend has leaked give a bug report and a picture'
   expect(text).toContain('Frontends: 4.1.0-main-de0fe4a');
   expect(text).toContain('tablet_sched_slot_num_per_path = 8');
   expect(text).not.toMatch(/chaos\.|_key|password|611_1`/);
-  expect(reportPage(findings)).toContain('3/6 used');
+  expect(reportPage(findings)).toContain('3/6 free');
 });
 
 test('a recording without statements gives no bug report', async () => {

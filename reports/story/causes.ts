@@ -23,9 +23,11 @@ export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<To
   return [...fresh, ...connected(sorted.filter(isKnown))];
 }
 
-/** The heading of a cause whose clearest finding follows in full, for example `one finding with 7 probable consequences`. */
-export function causeHeading({ length }: Cause): string {
-  return length === 1 ? 'one finding' : `one finding with ${counted(length - 1, 'probable consequence')}`;
+/** The heading of a cause whose clearest finding follows in full, for example `1 probable cause, 4 failures in 3 properties`. */
+export function causeHeading(cause: Cause): string {
+  const { size } = new Set(cause.map(({ counterexample }) => counterexample.property));
+  const properties = size === 1 ? '1 property' : `${size} properties`;
+  return cause.length === 1 ? '1 failure' : `1 probable cause, ${counted(cause.length, 'failure')} in ${properties}`;
 }
 
 /** A cause in one sentence, for where its findings are only named. */

@@ -31,6 +31,16 @@ export function eventsByStep(timeline: Timeline | undefined): ReadonlyMap<number
   return events;
 }
 
+/** How much one of these lines matters to a finding, given the number of its step. */
+export type Weigh = (change: string, step: number) => 'essential' | 'usual' | 'unrelated';
+
+/** Whether one of these lines is about a row, and names no other time than `atMs` if that is given. */
+export function isEventOf(line: string, name: string, atMs?: number): boolean {
+  const [, time, event = ''] = /^(?:at ([\d.]+ s), )?(.*)/s.exec(line) ?? [];
+  const isThen = time === undefined || atMs === undefined || time === timeText(atMs);
+  return isThen && (event.startsWith(`${name}: `) || event === `${name} is gone`);
+}
+
 function changeOf(was: Row | undefined, { subject, cells }: Row): string[] {
   if (was === undefined && subject === 'score') return [];
   const columns = Object.keys({ ...cells, ...was?.cells }).filter(

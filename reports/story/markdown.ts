@@ -9,7 +9,7 @@ import type { Citation } from './citations.ts';
 import { type Cells, cellsText } from './comparison.ts';
 import { isCompared } from './course.ts';
 import { measuredOf } from './harm.ts';
-import { partingCaveat, partingText } from './parting.ts';
+import { partingCaveat, partingText, weighing } from './parting.ts';
 import type { Proof } from './proof.ts';
 import { sidesOf } from './sides.ts';
 import { harmText, originText, type Story, topicOf } from './story.ts';
@@ -34,7 +34,7 @@ export function traceMarkdown(story: Story): string {
     ...proofBlocks(story),
     '## On the target',
     originText(counterexample),
-    ...traceBlocks(counterexample.evidence, markdownStyle),
+    ...traceBlocks(counterexample.evidence, markdownStyle, weighing(course, topicOf(story))),
     ...(course === undefined || !isCompared(course) ? [] : steps('On the reference', course.expected)),
     ...(worst === undefined ? [] : steps(`Worst case: ${harmText(worst.harm)}`, worst)),
     '',
@@ -49,7 +49,7 @@ export function storyBlocks(story: Story): string[] {
     ...exceptionBlocks(story),
     ...proofBlocks(story),
     originText(story.counterexample),
-    ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }),
+    ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }, weighing(story.course, topicOf(story))),
     ...(worst === undefined
       ? []
       : [`Worst case: ${harmText(worst.harm)}, in ${counted(worst.scenario.commands.length, 'command')}.`]),

@@ -1,8 +1,8 @@
 import { narrate } from '../narrate.ts';
 import { type Comparison, differenceText, differs } from './comparison.ts';
 import type { ComparedFrame, Course } from './course.ts';
-import { timeText } from './events.ts';
-import { mostRelevant, type Topic } from './relevance.ts';
+import { isEventOf, timeText, type Weigh } from './events.ts';
+import { bearsOn, mostRelevant, type Topic } from './relevance.ts';
 
 /** What differs where target and reference part, the most telling first. */
 export function firstDifferences({ parting }: Course, topic: Topic): readonly Comparison[] {
@@ -21,18 +21,35 @@ export function partingText(course: Course, topic: Topic): string | undefined {
 }
 
 /** What has just happened on both sides: a command, or within a wait, a task or job that changed its state. */
-export function occasionOf({ seen, frames }: Course, frame: ComparedFrame): string {
-  const command = seen.scenario.commands[frame.step - 1];
+export function occasionOf(course: Course, frame: ComparedFrame): string {
+  const command = course.seen.scenario.commands[frame.step - 1];
   if (command === undefined) return 'at the start';
   if (command.do !== 'advance') return `on "${narrate(command)}"`;
+  const moved = movedIn(course, frame);
+  return moved === undefined ? 'while time passes' : `when ${moved.name} becomes ${moved.seen?.State}`;
+}
+
+function movedIn({ frames }: Course, frame: ComparedFrame): Comparison | undefined {
   const before = frames[frames.indexOf(frame) - 1]?.rows;
-  const moved = frame.comparisons.find(
+  return frame.comparisons.find(
     ({ subject, name, seen: cells, expected }) =>
       ['task', 'job', 'backend'].includes(subject) &&
       cells?.State === expected?.State &&
       cells?.State !== before?.get(name)?.cells.State,
   );
-  return moved === undefined ? 'while time passes' : `when ${moved.name} becomes ${moved.seen?.State}`;
+}
+
+/** Weighs the changes of the steps: the first difference and its occasion are essential, and load scores matter only where they are the topic. */
+export function weighing(course: Course | undefined, topic: Topic): Weigh {
+  const parting = course?.parting;
+  if (course === undefined || parting === undefined) return () => 'usual';
+  const essential = [...firstDifferences(course, topic), movedIn(course, parting) ?? []].flat();
+  const unrelated = parting.comparisons.filter((row) => row.subject === 'score' && !bearsOn(row, topic));
+  return (change, step) => {
+    if (step === parting.step && essential.some(({ name }) => isEventOf(change, name, parting.atMs)))
+      return 'essential';
+    return unrelated.some(({ name }) => isEventOf(change, name)) ? 'unrelated' : 'usual';
+  };
 }
 
 /** What a reader must know before taking a difference for a bug. */

@@ -5,14 +5,19 @@ import type { Command, Scenario } from '../../model/scenario.ts';
 import { properties } from '../../properties/catalog.ts';
 import { clauses } from '../../properties/clauses.ts';
 import { basisOf } from '../../properties/questions/index.ts';
+import { reportPage } from '../html/page.ts';
+import { reportMarkdown } from '../markdown.ts';
+import { plainStyle } from '../style.ts';
 import { planted, told } from '../testing/planted.ts';
+import { traceBlocks } from '../trace.ts';
 import { causesOf, causeText } from './causes.ts';
 import { citationsFor, citationsOf } from './citations.ts';
 import { courseOf } from './course.ts';
 import { questionsOf } from './laws.ts';
 import { naming } from './names.ts';
+import { weighing } from './parting.ts';
 import { topicFor } from './relevance.ts';
-import type { Story } from './story.ts';
+import { type Story, topicOf } from './story.ts';
 
 function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario {
   const commands: Command[] = [
@@ -84,11 +89,30 @@ test('a citation links to the heading of its basis, also as a stored report name
   ]);
 });
 
+test('the first difference is never folded, however few changes are told', async () => {
+  const { stories } = told(await planted('slot-kept-on-timeout', timeout));
+  expect(stories).not.toEqual([]);
+  for (const story of stories) {
+    const weigh = weighing(story.course, topicOf(story));
+    const [, steps] = traceBlocks(story.counterexample.evidence, { ...plainStyle, changes: 1 }, weigh);
+    expect(steps).toMatch(/changes more, then\n +- at 201 s, task 1 .*TIMEOUT/);
+  }
+});
+
+test('the reports of a leaked slot begin with it, count free slots, and fail only its clause', async () => {
+  const findings = told(await planted('slot-kept-on-timeout', timeout));
+  const page = reportPage(findings);
+  expect(page).toMatch(/<h2>Findings.*1\/2 free.*<h2>Subjects/s);
+  expect(page.match(/(?<=fail<\/span> <a [^>]+>)R\d+/g)).toEqual(['R29']);
+  expect(page).toMatch(/R10<\/t[dh]><td><span class="tag idle">related/);
+  expect(reportMarkdown(findings, 0)).toMatch(/## Failed.*\| subject/s);
+});
+
 test('a leaked slot is one cause, told at the second of the timeout', async () => {
   const { causes, stories } = told(await planted('slot-kept-on-timeout', timeout));
   expect(causes.map(causeText)).toEqual([
     expect.stringMatching(
-      /^one finding with \d+ probable consequences?: when task 1 .* TIMEOUT, disk 0 of b\d has 1 of 2 slots free instead of 2/,
+      /^1 probable cause, \d+ failures in \d+ propert\w+: when task 1 .* TIMEOUT, disk 0 of b\d has 1 of 2 slots free instead of 2/,
     ),
   ]);
   for (const { seen, proof, course } of stories) {

@@ -115,9 +115,8 @@ export function originText({
   repetition,
 }: Counterexample): string {
   if (evidence.form === 'law') return 'Found by asking the target for one decision.';
-  const source = foundSource === undefined ? '' : ` (source: ${foundSource})`;
   const again = foundSource === undefined ? 'an earlier run' : `the fixture ${foundSource}`;
-  const run = foundRun === 0 ? `Found again from ${again}` : `Found in run ${foundRun}${source}`;
+  const run = foundRun === 0 ? `Found again from ${again}` : `Found in run ${foundRun}`;
   const shrunk = shrinkExecutions === 0 ? `, ${notShrunk}` : `, shrunk in ${counted(shrinkExecutions, 'execution')}`;
   const origin = `${counted(evidence.scenario.commands.length, 'command')}. ${run} with ${counted(foundCommands, 'command')}${shrunk}.`;
   if (repetition === undefined) return origin;

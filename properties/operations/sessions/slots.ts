@@ -1,3 +1,4 @@
+import { counted } from '../../../model/util/words.ts';
 import { cases, type Say } from '../../questions/index.ts';
 import { type Shown, shownRows, wholeNumber } from '../results.ts';
 import { type Answer, hasAllRows, type SessionCheck } from './answer.ts';
@@ -77,7 +78,8 @@ function judgeSlots(answer: Answer, looks: readonly Clones[], suspects: Readonly
     }
     say.exercised();
     const path = pathOf(row, 'BeId', 'PathHash');
-    if (free > total) say.violated('slots do not add up', `${path ?? 'a path'}: ${total} slots, but ${free} free`);
+    if (free > total)
+      say.violated('slots do not add up', `${path ?? 'a path'}: ${counted(total, 'slot')}, but ${free} free`);
     say.endCase?.();
     if (path === undefined || looks.length === 0) {
       say.skipped?.('the clones on the path are not known');
@@ -88,7 +90,10 @@ function judgeSlots(answer: Answer, looks: readonly Clones[], suspects: Readonly
     if (excess <= 0) continue;
     unexplained.add(path);
     if (free < 0 || (looks.length === 2 && (excess > MOST_UNSEEN || suspects.has(path))))
-      say.violated('slots do not add up', `${path}: ${total} slots, ${clones} clones, but ${free} free`);
+      say.violated(
+        'slots do not add up',
+        `${path}: ${counted(total, 'slot')}, ${counted(clones, 'clone')}, but ${free} free`,
+      );
   }
   return unexplained;
 }
