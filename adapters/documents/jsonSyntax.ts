@@ -53,6 +53,7 @@ export function syntaxFlawIn(source: string): TextFlaw | undefined {
 function foundAt(source: string, offset: number): string {
   const rest = source.slice(offset);
   if (rest === '') return source.trim() === '' ? 'the file is empty' : 'the file ends here';
+  if (rest.startsWith('```')) return 'a Markdown code fence stands here';
   if (wholeText.test(rest)) return 'a text stands here';
   if (rest.startsWith('"')) return 'a text has a line break, an unknown escape or no closing quote';
   return /^(?:\/[/*]|#)/.test(rest) ? 'a comment stands here' : `${JSON.stringify(rest[0])} stands here`;

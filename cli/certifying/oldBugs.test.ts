@@ -82,7 +82,8 @@ test.each([
   ['fixture.json', '"version": 1,\n>>>>>>> nightly', /merge\s+conflict/],
   ['bug.json', '"version": 1, "note": "ours", "note": "theirs",', /stands\s+twice/],
   ['fixture.json', '"version": 1, "story": "theirs",', /stands\s+twice/],
-])('an unfinished merge of %s is named (%#)', async (file, merged, said) => {
+  ['bug.json', '```json', /Markdown\s+code\s+fence/],
+])('what a merge or a paste has left in %s is named (%#)', async (file, merged, said) => {
   const { edit, night } = folderWith();
   edit(file, '"version": 1,', merged);
   expect(await night()).toMatchObject({ code: 65, err: expect.stringMatching(said) });
