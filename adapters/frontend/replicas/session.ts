@@ -180,7 +180,7 @@ export class SteppedSession {
     const tables = this.#look.tables.map(({ name }) => name);
     return {
       views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables),
-      orders: await withSentFields(this.#orders.splice(0), this.#jvm.simulation),
+      orders: await withSentFields(this.#orders.splice(0), this.#jvm.simulation, this.#requests.ids),
       requests: await this.#requests.news(this.#jvm.simulation),
     };
   }

@@ -103,7 +103,7 @@ export class SteppedCluster implements SharedCluster {
     if (simulation === undefined) return { views: [], orders };
     return {
       views: [],
-      orders: await withSentFields(orders, simulation),
+      orders: await withSentFields(orders, simulation, this.#requests.ids),
       requests: await this.#requests.news(simulation),
     };
   }

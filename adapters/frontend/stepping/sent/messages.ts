@@ -20,7 +20,7 @@ export interface Message {
 
 const validate = validatorOf(mapOf(record({ name: words, type: words })), 'the fields of a struct');
 
-/** Ids, addresses and moments. Another free choice gives them other values, so only whether they have one is compared. */
+/** Ids, addresses and moments. Another free choice gives them other values, so only whether they have one is compared, and what `IdNames` makes of them. */
 const INCIDENTAL =
   /[._](u?ids?|gtid|signature|hash|host|port|time|timestamp|timestamp_ms|now_string|trace_parent|label|hi|lo|tablets|indexes|partitions)$|[a-z]Ids?$/;
 const BLANK: ReadonlySet<string> = new Set([UNSET, 'empty', '', '0', '-1']);

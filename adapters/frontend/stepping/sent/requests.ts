@@ -6,6 +6,7 @@ import { execRequest } from '../../wire/messages/plans.ts';
 import { isCall, readHead } from '../../wire/thriftCalls.ts';
 import { SET, UNSET } from '../../wire/thriftFields.ts';
 import type { Simulation } from '../simulation.ts';
+import { IdNames } from './idNames.ts';
 import { cellOf, comparedOf, type Message, valuesIn } from './messages.ts';
 
 /** The structs of Thrift that follow a request of bRPC, by its method. */
@@ -24,6 +25,8 @@ const UNIQUE = /[\da-f]{8}(?:[-_][\da-f]{4}){3}[-_][\da-f]{12}|(?<=\D)1\d{12}(?!
  * each field is compared by the values that it has had in a scenario.
  */
 export class Requests {
+  /** The orders of the scenario use the same names. */
+  readonly ids = new IdNames();
   readonly #unread: Buffer[] = [];
   /** Heartbeats repeat, and are read once. */
   readonly #read = new Set<string>();
@@ -44,7 +47,8 @@ export class Requests {
   #add(method: string, fields: ReadonlyMap<string, ReadonlySet<string>>): Record<string, string> {
     const [known, changed] = [this.#values.get(method) ?? new Map<string, Set<string>>(), new Map<string, string>()];
     this.#values.set(method, known);
-    for (const [path, values] of fields) {
+    this.ids.learn(fields);
+    for (const [path, values] of [...fields, ...this.ids.namedIn(fields)]) {
       const all = known.get(path) ?? new Set<string>();
       const { size } = all;
       for (const value of values) if (!all.has(value)) all.add(steadyPartOf(path, value));

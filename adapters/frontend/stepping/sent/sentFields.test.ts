@@ -4,6 +4,7 @@ import { needed } from '../../wire/fields.ts';
 import { taskType } from '../../wire/messages/agent.ts';
 import { decode, encode, i32, i64, list, struct } from '../../wire/thrift.ts';
 import { type Definition, remembering } from '../../wire/thriftFields.ts';
+import { IdNames } from './idNames.ts';
 import { withSentFields } from './sentFields.ts';
 
 const named = (name: string, type = '') => ({ name, type });
@@ -19,9 +20,13 @@ test('an order has the fields that no backend reads, without their order and wit
     remembering(taskType),
     encode(sent, { type: 1, signature: -1, drop: { tabletId: 77, delays: [5, 4] } }),
   );
-  const [order] = await withSentFields([orderOf(task, 1)], {
-    order: async (_, name = '') => JSON.stringify(definitions[name] ?? {}),
-  });
+  const [order] = await withSentFields(
+    [orderOf(task, 1)],
+    {
+      order: async (_, name = '') => JSON.stringify(definitions[name] ?? {}),
+    },
+    new IdNames(),
+  );
   expect(order?.fields).toEqual({
     ...{ 'task.task_type': '1', 'task.signature': '-1', 'task.drop': 'set' },
     ...{ 'task.drop.tablet_id': 'set', 'task.drop.force': 'unset', 'task.drop.delays': '4, 5' },
