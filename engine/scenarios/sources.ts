@@ -13,10 +13,16 @@ import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
 import { steppedDrill, steppedDrillCount, unequalDrill } from './scripts/steppedDrills.ts';
 import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.ts';
 import { hasFullVacuum } from './sharedData/stepped/fullVacuum.ts';
-import { steppedFullVacuum, steppedGarbage, steppedRestore, steppedWalk } from './sharedData/stepped/stepped.ts';
+import {
+  steppedDamage,
+  steppedFullVacuum,
+  steppedGarbage,
+  steppedRestore,
+  steppedWalk,
+} from './sharedData/stepped/stepped.ts';
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { combination, combinationCount } from './swarm/combinations.ts';
-import { EVERY_STATEMENT, everyStatement } from './swarm/everyStatement.ts';
+import { EVERY_STATEMENT, everyClause, everyStatement } from './swarm/everyStatement.ts';
 import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
 import { monitoredScenario } from './swarm/inspected/monitored.ts';
 import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
@@ -124,9 +130,11 @@ function forInspection({ options, change }: Drawing): readonly Row[] {
 function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): readonly Source[] {
   const restoring = atRuns(restoresFirst ? [1, 2, 3, 4] : [2, 6, 10, 21], 50);
   const [canRestore, hasGrammar] = [options.capabilities.has('restore'), options.capabilities.has('statement')];
+  const damagesAll = canRestore && restoresFirst && options.capabilities.has('damageSnapshot');
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['restore',            canRestore,               restoring,       (nth, random) => steppedRestore(nth, options, random)],
+    ['damaged-restore',    damagesAll,               share(2, 3, 10), (nth, random) => steppedDamage(nth, options, random)],
     ['garbage',            true,                     share(1, 8),     (nth, random) => steppedGarbage(nth, options, random)],
     ['statements-restore', canRestore && hasGrammar, atRuns([5], 60), (_, random) => statementsWithRestore(options, random)],
     ['statements',         hasGrammar,               share(1, 7),     (nth, random) => statementsWithRestart(nth, options, random)],
@@ -148,6 +156,7 @@ function ofComparison({ options, change }: Drawing): readonly Source[] {
     [EVERY_STATEMENT, sql,  share(1, 2, subjectsToCompare.length), whileUnentered],
     ['variation',     true, share(1, 2),                           (_, random) => variationAmong(change.prefixes(), topics, options, random)],
     ...forInspection({ options, change }),
+    ['clauses',       sql,  share(1, 3, 2),                        (nth, random) => everyClause(nth, options, random)],
     ['subject',       sql,  share(1, 8),                           (nth, random) => everyStatement(nth, options, random)],
     ['focused',       true, share(2, 3),                           (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
     ['combination',   true, share(1, 3, combinationCount),         (nth, random) => combination(nth, options, random)],

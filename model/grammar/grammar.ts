@@ -1,5 +1,6 @@
 import { memoized } from '../util/memo.ts';
 import { privileges, resourceGroups, users } from './access.ts';
+import { partitionClauses, tableClauses } from './clauses.ts';
 import { catalogs, loadJobs, tasks, volumes } from './external.ts';
 import { names, values } from './names.ts';
 import { derives, type Pattern, parsed, type Rules } from './patterns.ts';
@@ -20,8 +21,16 @@ export const commonOpening = ['CREATE DATABASE g_db', 'CREATE TABLE g_db.a (<col
 /** It is of no subject, since a frontend takes it only while nothing lies on that volume. */
 export const DROP_BUILTIN_VOLUME = 'DROP STORAGE VOLUME builtin_storage_volume';
 
-/** The first four are drawn only by a comparison, which needs no list of the bugs that they meet in unchanged builds. */
-const all: readonly Subject[] = [writes, alterJobs, tableKinds, placement, ...Object.values(subjects)];
+/** The first six are drawn only by a comparison, which needs no list of the bugs that they meet in unchanged builds. */
+const all: readonly Subject[] = [
+  writes,
+  alterJobs,
+  tableKinds,
+  placement,
+  partitionClauses,
+  tableClauses,
+  ...Object.values(subjects),
+];
 
 /** What a comparison of frontends with backends draws. */
 export const subjectsToCompare = all.filter(({ onlyWith }) => onlyWith !== 'sharedData');

@@ -1,3 +1,4 @@
+import { partitionClauses, tableClauses } from '../../../model/grammar/clauses.ts';
 /** The search of a comparison for changed code that only some statement reaches: first every form in turn, then variations of the hits. */
 
 import { changeLeader, createTable, load, times, wait } from '../../../model/commands/script.ts';
@@ -35,6 +36,11 @@ export function everyStatement(nth: number, { profile, suite }: WalkOptions, ran
     ...election,
   ];
   return { profile: profile.name, suite, topology: plainCluster(3), commands, choices: commands.map(() => []) };
+}
+
+/** The same for the nth subject of optional clauses. A clause mostly adds a branch to a method that other statements enter too. */
+export function everyClause(nth: number, options: WalkOptions, random: Random): Scenario {
+  return everyStatement(subjectsToCompare.indexOf(inTurn([partitionClauses, tableClauses], nth)), options, random);
 }
 
 /** How many commands come before the first statement that takes an object away; undefined if none does. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { carriesOut } from '../../../../adapters/adapter.ts';
 import { sharedDataAbilities } from '../../../../adapters/frontend/sharedData/stepped/abilities.ts';
 import { profiles } from '../../../../model/profile.ts';
+import { snapshotParts } from '../../../../model/snapshot/commands.ts';
 import { seededFor } from '../../seeded.ts';
 import { sourcesFor, turnOf } from '../../sources.ts';
 
@@ -26,7 +27,14 @@ test('only a few runs have restores', () => {
 test('restores can go first, and no scenario is lost', () => {
   const usual = [2, 6, 10, 21, 1, 3].map((run) => commandsOf(run));
 
-  expect(runs.slice(0, 6).map((run) => commandsOf(run, true))).toEqual(usual);
+  expect([1, 2, 3, 4, 7, 10].map((run) => commandsOf(run, true))).toEqual(usual);
+});
+
+test('then each part of a snapshot is damaged in both ways', () => {
+  const commands = runs.flatMap((run) => commandsOf(run, true));
+  const damages = commands.flatMap((each) => (each.do === 'damageSnapshot' ? `${each.how} ${each.part}` : []));
+
+  expect(new Set(damages).size).toBe(2 * snapshotParts.length);
 });
 
 test.each([1, 12])('in run %i no job can finish until the recycle bin is due', (run) => {

@@ -17,7 +17,7 @@ import { settling } from '../settling.ts';
 import { followed } from '../walk.ts';
 import { fullVacuumEpisode } from './fullVacuum.ts';
 import { garbageEpisode } from './steppedGarbage.ts';
-import { restoreEpisode } from './steppedRestores.ts';
+import { damageEpisode, restoreEpisode } from './steppedRestores.ts';
 
 const { crash, crashBusy, restart } = faultLetters;
 const { createTable, writeTable, dropTable } = objectLetters;
@@ -35,6 +35,11 @@ const untilErased = [intoJob(25), intoJob(25), wait(310), wait(1)];
 export function steppedRestore(nth: number, options: WalkOptions, random: Random): Scenario {
   const episode = restoreEpisode(nth, random).map(adapting(nth, random));
   return scripted(episode, clusterOf(options, nth % 4 === 3), options, random);
+}
+
+/** The nth scenario that restores a damaged snapshot on such a frontend. */
+export function steppedDamage(nth: number, options: WalkOptions, random: Random): Scenario {
+  return scripted(damageEpisode(nth, random).map(adapting(nth, random)), clusterOf(options, false), options, random);
 }
 
 /** The nth scenario about garbage for such a frontend. */

@@ -1,4 +1,9 @@
-import { type ClusterObject, type Restore, snapshotParts } from '../../../../model/snapshot/commands.ts';
+import {
+  type ClusterObject,
+  type Restore,
+  type SnapshotPart,
+  snapshotParts,
+} from '../../../../model/snapshot/commands.ts';
 import { inTurn, oneIn, oneOf, type Random } from '../../random.ts';
 import { just } from '../../walking/alphabet.ts';
 import { objectLetters, openingObjects } from '../draws/objects.ts';
@@ -96,17 +101,32 @@ const secondGeneration: Episode = (random) => [
   ...[just({ do: 'crashFrontend' }), just({ do: 'restartFrontend' }), readTable],
 ];
 
-/** Which job has made the snapshot depends on the release, so each is damaged. */
 const damaged = (random: Random, isFirst: boolean): readonly SharedDataLetter[] => {
   const drawn = oneOf(random, snapshotParts);
   // Without that image a frontend may come up too broken to be observed, and a certificate needs a verdict from the first run.
   const part = drawn === 'starmgrImage' && isFirst ? 'VERSION' : drawn;
+  return withDamage(part, 'remove', random);
+};
+
+/** Which job has made the snapshot depends on the release, so each is damaged. */
+function withDamage(part: SnapshotPart, how: 'remove' | 'truncate', random: Random): readonly SharedDataLetter[] {
   return [
     ...snapshotted(random),
-    ...[1, 2, 3, 4].map((job) => just({ do: 'damageSnapshot', job, part, how: 'remove' })),
+    ...[1, 2, 3, 4].map((job) => just({ do: 'damageSnapshot', job, part, how })),
     just(byName),
   ];
-};
+}
+
+/** The images come first, since most code reads those. */
+const damages = (['feImage', 'starmgrImage', 'checksum', 'VERSION', 'ROLE'] as const).flatMap((part) =>
+  (['truncate', 'remove'] as const).map((how) => ({ part, how })),
+);
+
+/** A restore after the nth of all kinds of damage, from 0. */
+export function damageEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
+  const { part, how } = inTurn(damages, nth);
+  return withDamage(part, how, random);
+}
 
 const episodes = [twice, elsewhere, damaged, secondGeneration];
 
