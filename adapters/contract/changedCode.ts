@@ -6,6 +6,8 @@ export interface ChangedMethod {
   readonly method: Method;
   /** Those that are new or edited. Where the other build only has more, the line after that gap. */
   readonly lines: readonly SourceLine[];
+  /** Those of them that the other build has too, and that only stand beside an added or deleted line, or jump there. */
+  readonly bordering?: readonly SourceLine[];
 }
 
 /** What `code` has that `other` has not. */
@@ -36,11 +38,16 @@ function changedAmong(own: readonly Method[], others: readonly Method[]): readon
 }
 
 function againstNearest(method: Method, candidates: readonly Method[]): ChangedMethod {
-  const [lines = method.lines] = candidates
-    .map((other) => changedLines(method.lines, other.lines))
-    .sort((one, other) => one.length - other.length);
+  const [nearest] = candidates
+    .map((other) => ({ other, lines: changedLines(method.lines, other.lines) }))
+    .sort((one, other) => one.lines.length - other.lines.length);
+  if (nearest === undefined) return { method, lines: method.lines };
   // A modifier, or the extent of a `try`, belongs to no line.
-  return { method, lines: lines.length > 0 ? lines : method.lines.slice(0, 1) };
+  const lines = nearest.lines.length > 0 ? nearest.lines : method.lines.slice(0, 1);
+  const partners = aligned(method.lines, nearest.other.lines);
+  const kept = method.lines.filter((_, nth) => partners[nth] !== undefined);
+  const hasSameLines = kept.length === Math.max(method.lines.length, nearest.other.lines.length);
+  return { method, lines, bordering: hasSameLines ? [] : lines.filter((line) => kept.includes(line)) };
 }
 
 function changedLines(own: readonly SourceLine[], others: readonly SourceLine[]): readonly SourceLine[] {

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import { type ComparisonResult, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
+import { type ComparisonResult, isUnchecked, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import { fixedBugs } from '../../fixtures/fixedBugs.ts';
+import { bugScenarios } from '../../fixtures/fixedBugs.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suites } from '../../properties/questions/index.ts';
 import {
@@ -44,6 +44,7 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
   readonly out: string;
   readonly time?: number;
   readonly bail?: true;
+  readonly failUnchecked?: true;
   readonly upgrade?: true;
   readonly confirm: boolean;
   readonly fixedBugs: boolean;
@@ -77,18 +78,19 @@ export function defineCompare(command: Command, context: Context): void {
       '--target <target>',
       'the build with the change: frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
     )
-    .addOption(recording.conflicts(['target', 'accept', 'bail']))
+    .addOption(recording.conflicts(['target', 'accept', 'bail', 'failUnchecked']))
     .addOption(
       new Option(
         '--upgrade',
         'only try the upgrade from one frontend to the other, and the way back (by default 20 scenarios, and 3 with shared data)',
-      ).conflicts(['record', 'length']),
+      ).conflicts(['record', 'length', 'failUnchecked']),
     )
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
+    .option('--fail-unchecked', 'end with exit code 2 if none of the changed code of two frontends has run')
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
-    .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first')
+    .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
@@ -141,13 +143,14 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     publish(soFar, logs, options, context);
   };
   const session = new Session(
-    { ...request, fixedBugs: options.fixedBugs ? fixedBugs() : [], env: context.env, onInterrupt },
+    { ...request, fixedBugs: options.fixedBugs ? bugScenarios() : [], env: context.env, onInterrupt },
     progress,
   );
   const found = await progress.during(() => session.run());
   // An interrupt ends the builds, which the search takes for their failure.
   if (!isInterrupted) publish(found, session.logs, options, context);
-  context.exitWith(isInterrupted ? exits.interrupted : exitCodes[found.verdict]);
+  const verdict = options.failUnchecked === true && isUnchecked(found) ? 'unknown' : found.verdict;
+  context.exitWith(isInterrupted ? exits.interrupted : exitCodes[verdict]);
 }
 
 function publish(
@@ -175,7 +178,7 @@ async function record(file: string, options: CompareOptions, context: Context): 
     recordBase(await builds.open(spec, 'base'), {
       ...options,
       suites: options.suite,
-      fixedBugs: options.fixedBugs ? fixedBugs() : [],
+      fixedBugs: options.fixedBugs ? bugScenarios() : [],
       timeLimitMs: timeLeft(options.time, progress),
       onProgress,
     });

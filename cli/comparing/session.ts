@@ -20,13 +20,14 @@ import { counted } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import type { TargetSpec } from '../targets/target.ts';
 import { Builds, isFrontend } from './builds.ts';
+import { differingFiles } from './jars.ts';
 import type { Progress } from './progress.ts';
 
 /**
  * Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the
- * search gets its least. Where snapshots follow, replicas end after their share.
+ * search gets its least. Where another kind of cluster follows, the first ends after its share.
  */
-const shares = { ending: 0.04, least: 0.3, replicas: 0.55 };
+const shares = { ending: 0.04, least: 0.3, first: 0.55 };
 
 /** The ending takes no longer after a long search. */
 const MOST_ENDING_MS = 4_000;
@@ -65,8 +66,10 @@ export class Session {
   readonly #request: Request;
   readonly #progress: Progress;
   readonly #remarks: string[] = [];
-  /** The result with replicas, once snapshots are compared. */
+  /** The result with the first kind of cluster, once the second is compared. */
   #earlier: ComparisonResult | undefined;
+  /** How long the builds took to start the first time. */
+  #startMs = 0;
   #soFar: ((reason: string) => ComparisonResult) | undefined;
 
   constructor(request: Request, progress: Progress) {
@@ -79,31 +82,48 @@ export class Session {
     const { base, target, suites } = this.#request;
     const hasSharedData = suites?.every(isSharedDataSuite) === true;
     const mayChoose = 'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData;
-    const result = await (mayChoose ? this.#byCluster() : this.#with(hasSharedData, (opened) => this.#compare(opened)));
+    const result = await (mayChoose
+      ? this.#byCluster(base)
+      : this.#with(hasSharedData, (opened) => this.#compare(opened)));
     return { ...result, remarks: [...new Set([...result.remarks, ...this.#remarks])] };
   }
 
-  async #byCluster(): Promise<ComparisonResult> {
-    const { kinds, first } = await this.#with(false, async (opened) => {
+  async #byCluster(base: TargetSpec): Promise<ComparisonResult> {
+    const [one, other] = this.#orderFor(base);
+    const { kinds, first } = await this.#with(one === 'snapshots', async (opened) => {
       const kinds = await this.#clustersOf(opened);
-      const share = kinds.length > 1 ? shares.replicas : 1;
-      return { kinds, first: kinds.includes('replicas') ? await this.#compare(opened, 'replicas', share) : undefined };
+      const share = kinds.length > 1 ? shares.first : 1;
+      return { kinds, first: kinds.includes(one) ? await this.#compare(opened, one, share) : undefined };
     });
     [this.#earlier, this.#soFar] = [first, undefined];
-    const snapshots = () => this.#with(true, (opened) => this.#compare(opened, 'snapshots'));
-    if (first === undefined) return snapshots();
-    if (!kinds.includes('snapshots')) return first;
-    if (first.reason !== undefined || (this.#request.bail === true && first.changes.length > 0)) {
-      this.#remarks.push('the search ended before snapshots were compared');
+    const second = () => this.#with(other === 'snapshots', (opened) => this.#compare(opened, other));
+    if (first === undefined) return second();
+    if (!kinds.includes(other)) return first;
+    if (first.reason !== undefined || (first.changes.length > 0 && !this.#goesOnAfterFinding())) {
+      this.#remarks.push(`the search ended before ${other} were compared`);
       return first;
     }
     try {
-      return mergedResults(first, await snapshots());
+      return mergedResults(first, await second());
     } catch (error) {
       if (!(error instanceof TargetError)) throw error;
-      const reason = `with shared data, ${error.message}`;
+      const reason = `with ${other === 'snapshots' ? 'shared data' : other}, ${error.message}`;
       return { ...first, reason, verdict: verdictOf(first.changes, reason) };
     }
+  }
+
+  /** Only builds that run tell exactly what has changed. If that may be code of shared data alone, a start with replicas could be in vain. */
+  #orderFor(base: TargetSpec): readonly [ClusterKind, ClusterKind] {
+    const { target, suites, upgrade } = this.#request;
+    const folderOf = ({ name }: TargetSpec): string => name.replace(/^frontend:|\?.*/gs, '');
+    const files = suites === undefined && upgrade !== true ? differingFiles(folderOf(base), folderOf(target)) : [];
+    const hasSharedData = files.some((file) => !clustersFor([file]).includes('replicas'));
+    return hasSharedData ? ['snapshots', 'replicas'] : ['replicas', 'snapshots'];
+  }
+
+  #goesOnAfterFinding(): boolean {
+    const { bail, timeMs = Number.POSITIVE_INFINITY } = this.#request;
+    return bail !== true && this.#progress.elapsedMs + this.#startMs < (1 - shares.least) * timeMs;
   }
 
   async #clustersOf(opened: Opened): Promise<readonly ClusterKind[]> {
@@ -129,6 +149,7 @@ export class Session {
         async () => {
           const [base, target] =
             'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
+          this.#startMs ||= this.#progress.elapsedMs;
           return work({ base, target });
         },
         () => this.#save(builds),

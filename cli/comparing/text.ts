@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { type ComparisonResult, isUnchecked } from '../../engine/comparing/index.ts';
 import { entriesOf } from '../../reports/comparison/entries.ts';
 import { entryText } from '../../reports/comparison/plainText.ts';
 import { scopeLines, verdictLine } from '../../reports/comparison/words.ts';
@@ -21,6 +21,6 @@ export function comparisonText(result: ComparisonResult, out: string, colors: Co
     `report: ${join(out, 'comparison.html')}`,
     ...(result.verdict === 'changed' ? [accepting] : []),
   ];
-  const verdict = colors[tones[result.verdict]](wrapped(plain(verdictLine(result))));
+  const verdict = colors[isUnchecked(result) ? 'yellow' : tones[result.verdict]](wrapped(plain(verdictLine(result))));
   return inert([...changes, lines.map((line) => wrapped(plain(line))).join('\n'), verdict].join('\n\n'));
 }

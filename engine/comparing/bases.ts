@@ -4,21 +4,22 @@ import type { Scenario } from '../../model/scenario.ts';
 import { propertiesWithSafety } from '../../properties/catalog.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
 import { untriedRemarks } from '../running/checker/pauses.ts';
-import { endAfter } from '../running/pacing/timeLimit.ts';
+import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
 import { EVERY_STATEMENT } from '../scenarios/swarm/everyStatement.ts';
 import { shrinking } from '../shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
-import { distinct } from './examining/counterparts.ts';
+import { distinct, newCyclesIn } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
 import type { Budget } from './examining/shrink.ts';
 import { Outcomes } from './outcomes/outcomes.ts';
+import { BugFixtures } from './scenarios/bugFixtures.ts';
 import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
-import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { type Drawn, runNumbers, scenariosFor } from './scenarios/draw.ts';
 import { type BrokenLaw, brokenLaws } from './scenarios/laws.ts';
 import { Pauses } from './scenarios/pauses.ts';
-import { RACE_SOURCE, RaceSearch } from './scenarios/raceSearch.ts';
+import { RaceSearch } from './scenarios/raceSearch.ts';
 import { Build } from './traces/build.ts';
 import { OtherKit } from './traces/otherKit.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
@@ -42,8 +43,8 @@ export interface Sides {
   readonly seed: number;
   /** How many runs there are, unless the options say so. */
   readonly runs?: number;
-  /** How many come before those. */
-  readonly replayed?: number;
+  /** Absent if the base was recorded. Its file has the fixtures among its runs. */
+  readonly live?: LiveRuns;
   readonly examiner: Examiner;
   /** Absent if the base was recorded. */
   readonly outcomes?: Outcomes;
@@ -57,38 +58,26 @@ export interface Sides {
   run(number: number, coverage?: ChangeCoverage): Promise<Run | 'incomparable' | undefined>;
 }
 
-type Time = Required<Pick<Budget, 'endMs' | 'leastMs'>>;
+type Time = Required<Pick<Budget, 'endMs' | 'leastMs' | 'isHurried'>>;
 
 /** @param time that of shrinking */
 export function sidesOf(options: ComparisonOptions, time: Time): Sides {
   return 'mode' in options.base ? running(options.base, options, time) : recorded(options.base, options.target);
 }
 
-function running(adapter: Adapter, options: ComparisonOptions, { endMs, leastMs }: Time): Sides {
+function running(adapter: Adapter, options: ComparisonOptions, time: Time): Sides {
   const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
   const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
   const pair = new Pair(base, target);
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
-  const budget = { strategy, endMs, leastMs, executions: options.shrinkExecutions ?? executions };
-  const first = replayedFirst(base, options);
-  const remarks: string[] = [];
-  const races = new RaceSearch(pair, seed, endMs, options.onExtra);
-  const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed), races);
+  const budget = { ...time, strategy, executions: options.shrinkExecutions ?? executions };
+  const live = new LiveRuns(pair, { ...options, seed }, time.endMs);
   return {
-    ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
-    outcomes: new Outcomes(pair, endMs),
+    ...{ base, target, seed, live, examiner: new LiveExaminer(pair, budget), remarks: live.remarks },
+    outcomes: new Outcomes(pair, time.endMs),
     ...(pair.isStepped && { upgrades: new Upgrades(pair, budget, options.accepted) }),
     lawsOfBase: () => brokenLaws(base, seed),
-    run: async (number, coverage) => {
-      const fixed = first[number - 1];
-      if (fixed === undefined) return search(number, coverage);
-      options.onExtra?.(`replaying fixed bug ${number} of ${first.length}`);
-      const traces = await races.measure(expectAble(target, fixed.scenario), coverage, (side, hits) =>
-        coverage?.note(side, hits),
-      );
-      remarks.push(...untriedIn(fixed.source ?? `run ${number}`, traces.target));
-      return { ...fixed, number, ...traces };
-    },
+    run: (number, coverage) => live.search(number, coverage),
   };
 }
 
@@ -99,22 +88,72 @@ function untriedIn(name: string, { looks }: Trace): readonly string[] {
   );
 }
 
-function runsOn(
-  pair: Pair,
-  nextScenario: ReturnType<typeof scenariosFor>,
-  pauses: Pauses,
-  races: RaceSearch,
-): Sides['run'] {
-  let paused: Drawn | undefined;
-  return async (number, coverage) => {
-    const drawn = paused ?? (await races.next()) ?? nextScenario(coverage);
-    const scenario = expectAble(pair.target, drawn.scenario);
-    const traces = await races.measure(scenario, coverage, (side, hits) => coverage?.add(side, drawn, hits));
+/** Runs scenarios on two builds that both run. */
+class LiveRuns {
+  readonly fixtures: BugFixtures;
+  readonly remarks: string[] = [];
+  /** How many fixtures both builds have run. */
+  replayed = 0;
+  readonly #pair: Pair;
+  readonly #options: ComparisonOptions;
+  readonly #nextScenario: ReturnType<typeof scenariosFor>;
+  readonly #pauses: Pauses;
+  readonly #races: RaceSearch;
+  #hangs = 0;
+
+  constructor(pair: Pair, options: ComparisonOptions & { readonly seed: number }, endMs: number) {
+    this.#pair = pair;
+    this.#options = options;
+    this.fixtures = new BugFixtures(pair.base, options.fixedBugs);
+    this.#nextScenario = scenariosFor(pair.base, options, pair.target.adapter);
+    this.#pauses = new Pauses(pair.target.adapter, options.seed);
+    this.#races = new RaceSearch(pair, options.seed, endMs, options.onExtra);
+  }
+
+  /** How often the search has held a thread. */
+  get races(): number {
+    return this.#races.count + this.#hangs;
+  }
+
+  /** The next scenario of the search, after the races that are due. */
+  async search(number: number, coverage?: ChangeCoverage): Promise<Run> {
+    const drawn = (await this.#races.next()) ?? this.#nextScenario(coverage);
+    const scenario = expectAble(this.#pair.target, drawn.scenario);
+    const traces = await this.#races.measure(scenario, coverage, (side, hits) => coverage?.add(side, drawn, hits));
     // Races wait until all statements have shown where they lead.
-    if (drawn.source !== EVERY_STATEMENT) races.earn(scenario);
-    if (drawn.source !== RACE_SOURCE) paused = pauses.after({ scenario, ...traces });
+    if (drawn.source !== EVERY_STATEMENT) this.#races.earn(scenario);
     return { ...drawn, number, scenario, ...traces };
-  };
+  }
+
+  /** The next fixture; undefined if it is no regression test for this base. */
+  async replay(coverage?: ChangeCoverage): Promise<Run | undefined> {
+    this.#options.onExtra?.(`replaying fixture ${this.fixtures.done + 1} of ${this.fixtures.due}`);
+    const drawn = await this.fixtures.take();
+    if (drawn === undefined) return undefined;
+    const scenario = expectAble(this.#pair.target, drawn.scenario);
+    const traces = await this.#races.measure(scenario, coverage, (side, hits) => coverage?.note(side, hits));
+    this.replayed += 1;
+    this.#options.onExtra?.(`examining ${drawn.source}`);
+    this.remarks.push(...untriedIn(drawn.source ?? 'a fixture', traces.target));
+    return { ...drawn, number: 0, ...traces };
+  }
+
+  /** The attempts to make the new cycles of a run hang: the fixtures of deadlocks, and then the run itself with pauses. */
+  async *hangsAfter(run: Run, coverage?: ChangeCoverage): AsyncGenerator<Run> {
+    while (newCyclesIn(run).length > 0 && this.fixtures.preferDeadlocks() > 0) {
+      const known = await this.replay(coverage);
+      if (known !== undefined) yield known;
+    }
+    const attempts = this.#pauses.after(run);
+    for (let next = attempts.next(); !next.done; ) {
+      const scenario = next.value;
+      this.#options.onExtra?.('trying to make a cycle of locks hang');
+      const traces = await this.#pair.both((build) => build.judge(scenario));
+      this.#hangs += 1;
+      yield { ...run, ...(run.number > 0 && { source: 'cycle' }), scenario, ...traces };
+      next = attempts.next(traces.target.incidents);
+    }
+  }
 }
 
 function recorded(recording: RecordedBase, adapter: Adapter): Sides {
@@ -166,14 +205,12 @@ function expectAble({ adapter }: Build, scenario: Scenario): Scenario {
 export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
   const { seed = campaignDefaults.seed, suites = allSuites } = options;
   const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
-  const [first, nextScenario] = [replayedFirst(build, options), scenariosFor(build, options)];
   const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
   const code = await adapter.stepping?.code?.();
   const runs: RecordedRun[] = [];
-  for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs, first.length)) {
-    const { scenario } = first[number - 1] ?? nextScenario();
+  for await (const { scenario } of scenariosToRecord(build, options, endMs)) {
     const trace = await build.judge(scenario);
-    if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
+    if (runs.length < REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
     const incidents = distinct(trace.incidents);
     runs.push({
       scenario,
@@ -192,4 +229,13 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
     ...(code && { code }),
     runs,
   };
+}
+
+async function* scenariosToRecord(build: Build, options: SearchOptions, endMs: number): AsyncGenerator<Drawn> {
+  const [fixtures, nextScenario] = [new BugFixtures(build, options.fixedBugs), scenariosFor(build, options)];
+  while (fixtures.done < fixtures.due && !isOver(endMs)) {
+    const fixture = await fixtures.take();
+    if (fixture !== undefined) yield fixture;
+  }
+  for (const _ of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) yield nextScenario();
 }

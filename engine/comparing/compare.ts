@@ -1,5 +1,5 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
-import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
+import { isOver } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
@@ -7,6 +7,7 @@ import type { Run } from './examining/examiner.ts';
 import { Findings } from './examining/findings.ts';
 import { holdingOf, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
+import { Deadlines, Enough } from './results/deadlines.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
@@ -15,13 +16,8 @@ import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 import { isAboutUpgrade } from './upgrades/upgrades.ts';
 
-/** The ends of the time limit that are kept for the last scenario: to shrink and check its differences, to check them, or just to run it. */
-const reserves = {
-  search: { share: 0.15, mostMs: 30_000 },
-  shrinking: { share: 0.06, mostMs: 10_000 },
-  alike: { share: 0.06, mostMs: 2_000 },
-};
-
+/** So many fixtures come before each scenario, so that they and the search share the first minutes. */
+const FIXTURES_AT_ONCE = 8;
 /** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
 /** And so many before the large cluster, which costs about as much as they do. */
@@ -37,7 +33,7 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
   const comparison = new Comparison(options);
   options.onStart?.((reason) => comparison.result(new TargetError('unable', reason)));
   try {
-    await (options.upgrade === true ? comparison.tryUpgrades() : comparison.search());
+    await comparison.find();
     await comparison.confirm();
     return comparison.result();
   } catch (error) {
@@ -48,9 +44,7 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
 
 class Comparison {
   readonly #options: ComparisonOptions;
-  readonly #endMs: number;
-  /** Builds that have never differed are searched until then, since they are unlikely to need the reserve. */
-  readonly #latestEndMs: number;
+  readonly #deadlines: Deadlines;
   readonly #sides: Sides;
   readonly #hasSharedData: boolean;
   #findings: Findings;
@@ -60,22 +54,45 @@ class Comparison {
   readonly #announced = new Set<Example | Symptom>();
   readonly #workloads = { due: 0, done: 0 };
   readonly #upgrades = { due: 0, done: 0 };
+  #scenarios = 0;
+  #wasBrokenOff = false;
   /** Set once the search has ended. */
   #changes: readonly Change[] | undefined;
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
     this.#hasSharedData = options.target.topology?.sharedData !== undefined;
-    this.#endMs = endOf(options, reserves.search);
-    // With shared data, one scenario can outlast the whole reserve.
-    this.#latestEndMs = this.#hasSharedData ? this.#endMs : endOf(options, reserves.alike);
-    const leastMs = msOf(options, reserves.search) - msOf(options, reserves.shrinking);
-    this.#sides = sidesOf(options, { endMs: endOf(options, reserves.shrinking), leastMs });
+    this.#deadlines = new Deadlines(options);
+    const { shrinkingMs: endMs, leastShrinkingMs: leastMs } = this.#deadlines;
+    this.#sides = sidesOf(options, { endMs, leastMs, isHurried: () => this.#deadlines.endsShrinking() });
     this.#findings = new Findings(this.#sides.examiner, []);
   }
 
-  async search(): Promise<void> {
-    const [options, sides, yieldNowAndThen] = [this.#options, this.#sides, yielding()];
+  get #replayed(): number {
+    return this.#sides.live?.replayed ?? 0;
+  }
+
+  /** Searches until the runs or the time are used up, or enough is found. */
+  async find(): Promise<void> {
+    const builds = [this.#sides.target, this.#sides.base ?? []].flat();
+    for (const build of builds)
+      build.beforeRun = () => {
+        // A broken law stands from the start, and the first scenario shows what follows from it.
+        if (this.#scenarios + this.#replayed + this.#upgrades.done === 0) return;
+        if (this.#deadlines.endsExamination(this.#announce())) throw new Enough();
+      };
+    try {
+      await (this.#options.upgrade === true ? this.#tryUpgrades() : this.#search());
+    } catch (error) {
+      if (!(error instanceof Enough)) throw error;
+      this.#wasBrokenOff = true;
+    }
+    for (const build of builds) build.beforeRun = undefined;
+    this.#announce();
+  }
+
+  async #prepare(): Promise<void> {
+    const [options, sides] = [this.#options, this.#sides];
     this.#coverage = await changeCoverageOf(options);
     sides.target.changed = this.#coverage?.ofTarget ?? [];
     sides.target.onHits = (hits) => this.#coverage?.note('target', hits);
@@ -83,41 +100,58 @@ class Comparison {
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
-    if (this.#coverage !== undefined)
-      await this.#runUpgrades(upgradePaceFor(this.#coverage, this.#hasSharedData).first);
-    if (this.#upgrades.done > 0 && this.#hasFoundEnough()) return;
-    for (const number of runNumbers(
-      { ...options, runs: options.runs ?? sides.runs },
-      this.#latestEndMs,
-      sides.replayed,
-    )) {
+    sides.live?.fixtures.prefer(this.#coverage?.files ?? []);
+  }
+
+  async #search(): Promise<void> {
+    const [options, sides, yieldNowAndThen] = [this.#options, this.#sides, yielding()];
+    await this.#prepare();
+    for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#deadlines.alikeMs)) {
+      await this.#replayFixtures(FIXTURES_AT_ONCE);
+      if (this.#replayed > 0 && this.#hasFoundEnough()) return;
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       if (run === 'incomparable') continue;
+      this.#scenarios += 1;
+      options.onActivity?.('examining');
       await this.#examine(run);
-      await this.#runExtras(number - (sides.replayed ?? 0), run);
+      await this.#runExtras(number, run);
       if (this.#hasFoundEnough()) return;
-      if (this.#findings.counts.freeChoices > 0 && isOver(this.#endMs)) break;
+      if (this.#findings.counts.freeChoices > 0 && isOver(this.#deadlines.searchMs)) break;
       await yieldNowAndThen();
     }
+    await this.#replayFixtures(Number.POSITIVE_INFINITY);
     await this.#runExtras(Number.POSITIVE_INFINITY);
   }
 
+  async #replayFixtures(most: number): Promise<void> {
+    const { live } = this.#sides;
+    if (live === undefined) return;
+    const end = Math.min(live.fixtures.due, live.fixtures.done + most);
+    while (live.fixtures.done < end && this.#goesOn()) {
+      const run = await live.replay(this.#coverage);
+      if (run !== undefined) await this.#examine(run);
+    }
+  }
+
   /** In place of the search. */
-  async tryUpgrades(): Promise<void> {
+  async #tryUpgrades(): Promise<void> {
     const { runs, timeLimitMs, accepted = [] } = this.#options;
     if (this.#sides.upgrades === undefined) throw new TargetError('unable', 'an upgrade needs two frontends');
     this.#holding = accepted.filter(({ kind }) => isAboutUpgrade(kind));
     const usual = UPGRADE_RUNS[this.#hasSharedData ? 'sharedData' : 'replicas'];
     await this.#runUpgrades(runs ?? (timeLimitMs === undefined ? usual : Number.POSITIVE_INFINITY));
-    this.#announce();
   }
 
   async #examine(run: Run): Promise<void> {
-    const { onActivity, bail } = this.#options;
-    if (run.number > (this.#sides.replayed ?? 0)) onActivity?.('examining');
-    await this.#findings.add(run, () => !(this.#announce().some(isViolation) && bail === true));
-    if (!this.#findings.haveParted || run.scenario.topology.sharedData !== undefined) return;
+    const findings = this.#findings;
+    const goesOn = (): boolean => !(this.#announce().some(isViolation) && this.#options.bail === true);
+    await findings.add(run, goesOn);
+    const { haveParted } = findings;
+    for await (const attempt of this.#sides.live?.hangsAfter(run, this.#coverage) ?? [])
+      await findings.add(attempt, goesOn);
+    await findings.incidents.followCycles();
+    if (!haveParted || run.scenario.topology.sharedData !== undefined) return;
     await this.#runWorkloads();
     if (this.#goesOn()) await this.#sides.outcomes?.add(run);
   }
@@ -125,12 +159,15 @@ class Comparison {
   /** Runs what the changed code calls for after so many scenarios of the search, whether the builds have differed or not. */
   async #runExtras(runs: number, last?: Run): Promise<void> {
     if (this.#coverage === undefined) return;
+    const pace = upgradePaceFor(this.#coverage, this.#hasSharedData);
+    if (runs < pace.after) return;
+    if (this.#upgrades.done < pace.first) await this.#runUpgrades(pace.first);
     for (const steps of last === undefined ? [] : upgradePointsIn(last, this.#coverage))
       if (this.#goesOn()) await this.#runUpgrades(this.#upgrades.done + 1, last, steps);
     if (runs < AIMED_RUNS) return;
     if (needsWorkloads(this.#coverage)) await this.#runWorkloads();
     if (runs >= RUNS_BEFORE_LARGE && needsWorkloads(this.#coverage)) await this.#runLarge();
-    if (last !== undefined && runs % upgradePaceFor(this.#coverage, this.#hasSharedData).every === 0 && this.#goesOn())
+    if (last !== undefined && runs % pace.every === 0 && this.#goesOn())
       await this.#runUpgrades(this.#upgrades.done + 1, last);
   }
 
@@ -165,19 +202,20 @@ class Comparison {
   }
 
   #hasFoundEnough(): boolean {
-    return this.#announce().length > 0 && (this.#options.bail === true || isOver(this.#endMs - this.#confirmationMs()));
+    return this.#deadlines.endsSearch(this.#announce());
   }
 
   #goesOn(): boolean {
-    return !this.#hasFoundEnough() && !isOver(this.#endMs);
+    return !this.#hasFoundEnough() && !isOver(this.#deadlines.searchMs);
   }
 
-  /** Runs the first change on fresh processes in any case, and the other violations while there is time. */
+  /** Runs the first violation on fresh processes in any case. While there is time, so does it with the others, or with the first change. */
   async confirm(): Promise<void> {
     if (this.#sides.target.adapter.stepping === undefined || this.#options.confirm === false) return;
     this.#changes = this.#found();
     for (const [nth, change] of this.#changes.entries()) {
-      if (nth > 0 && (change.severity !== 'violation' || isOver(this.#endMs))) return;
+      const [isGrave, hasTime] = [change.severity === 'violation', this.#deadlines.allowsConfirmation()];
+      if (!(nth === 0 ? isGrave || hasTime : isGrave && hasTime && this.#options.bail !== true)) return;
       this.#options.onActivity?.('confirming');
       const [first, ...others] = change.symptoms;
       const tried = await triedAfresh(first, this.#sides).catch((error: unknown) => {
@@ -192,7 +230,7 @@ class Comparison {
   result(error?: TargetError): ComparisonResult {
     const { base, target, accepted = [] } = this.#options;
     const { counts } = this.#findings;
-    const { cycles, remarks } = this.#findings.incidents;
+    const { cycles, setAside } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : (this.#changes ?? this.#found());
     const { incomparable = 0, remarks: ofKit = [] } = this.#sides.otherKit ?? {};
     const reason = (error && withoutRealTime(error.message)) ?? this.#whyIdle();
@@ -201,6 +239,7 @@ class Comparison {
       verdict: verdictOf(changes, reason),
       ...(reason === undefined ? {} : { reason }),
       ...{ base: base.target, target: target.target, profile: this.#sides.target.profile.name, seed: this.#sides.seed },
+      runs: this.#scenarios + this.#replayed,
       ...counts,
       ...this.#extraCounts(),
       ...(incomparable > 0 && { incomparable }),
@@ -210,13 +249,20 @@ class Comparison {
         code: this.#coverage.summary(this.#sides.base === undefined ? ['target'] : ['target', 'base']),
       }),
       ...(cycles.length > 0 && { cycles }),
+      ...(setAside.length > 0 && { setAside }),
       remarks: [
         ...this.#sides.remarks,
         ...this.#shortfalls(),
         ...(this.#sides.upgrades?.remarks ?? []),
         ...(this.#sides.outcomes?.remarks ?? []),
         ...ofKit,
-        ...remarks,
+        ...(this.#wasBrokenOff && changes[0]?.severity !== 'violation'
+          ? ['the last scenario was not examined to its end, so a change may still break a promise']
+          : []),
+        ...setAside.map(
+          (each) =>
+            `${each.incident.kind} is not held against the target: ${each.reason}; comparison.html has its steps and stacks`,
+        ),
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],
     };
@@ -232,11 +278,12 @@ class Comparison {
       : 'no command was run';
   }
 
-  #extraCounts(): Pick<ComparisonResult, 'replayed' | 'workloads' | 'upgrades'> {
+  #extraCounts(): Pick<ComparisonResult, 'replayed' | 'races' | 'workloads' | 'upgrades'> {
     const upgrades = this.#sides.upgrades?.counts;
-    const replayed = Math.min(this.#findings.counts.runs, this.#sides.replayed ?? 0);
+    const [replayed, races] = [this.#replayed, this.#sides.live?.races ?? 0];
     return {
       ...(replayed > 0 && { replayed }),
+      ...(races > 0 && { races }),
       ...(this.#workloads.done > 0 && { workloads: this.#workloads.done }),
       ...(upgrades !== undefined && upgrades.readings > 0 && { upgrades: { ...upgrades } }),
     };
@@ -244,21 +291,20 @@ class Comparison {
 
   /** What the time limit has left undone. */
   #shortfalls(): string[] {
-    if (!isOver(this.#endMs - this.#confirmationMs())) return [];
-    const { runs: recorded, replayed = 0, otherKit } = this.#sides;
+    if (!isOver(this.#deadlines.searchMs - this.#deadlines.confirmationMs)) return [];
+    const { runs: recorded, live, otherKit } = this.#sides;
     const due = Math.min(this.#options.runs ?? recorded ?? 0, recorded ?? Number.POSITIVE_INFINITY);
-    const done = Math.max(0, this.#findings.counts.runs + (otherKit?.incomparable ?? 0) - replayed);
+    const done = this.#scenarios + (otherKit?.incomparable ?? 0);
     return Object.entries({
-      scenarios: { due: this.#options.upgrade === true ? 0 : due, done },
+      ...(this.#options.upgrade !== true && {
+        scenarios: { due, done },
+        fixtures: live?.fixtures ?? { due: 0, done: 0 },
+      }),
       workloads: this.#workloads,
       upgrades: this.#upgrades,
     })
       .filter(([, count]) => count.done < count.due)
       .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`);
-  }
-
-  #confirmationMs(): number {
-    return this.#options.confirm === false ? 0 : (this.#sides.target.adapter.stepping?.startMs ?? 0);
   }
 
   #found(): Change[] {
@@ -281,20 +327,12 @@ class Comparison {
 
   #symptoms(): Symptom[] {
     return [
-      ...this.#findings.symptoms,
+      ...this.#findings.symptoms.filter(({ isRare, kind }) => !(isRare && this.#sides.live?.fixtures.mayBeOld(kind))),
       ...(this.#sides.outcomes?.symptoms ?? []),
       ...(this.#sides.upgrades?.symptoms ?? []),
       ...this.#laws,
     ].filter((symptom) => !isAccepted(symptom, this.#holding));
   }
-}
-
-function endOf(options: ComparisonOptions, reserve: typeof reserves.search): number {
-  return endAfter(options.timeLimitMs && options.timeLimitMs - msOf(options, reserve));
-}
-
-function msOf({ timeLimitMs = 0 }: ComparisonOptions, { share, mostMs }: typeof reserves.search): number {
-  return Math.min(mostMs, share * timeLimitMs);
 }
 
 function isViolation({ breaks }: Symptom): boolean {

@@ -10,7 +10,7 @@ import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
 import { changesOf } from './examining/causes.ts';
 import { LiveExaminer } from './examining/examiner.ts';
 import { Findings } from './examining/findings.ts';
-import { Build, compareBuilds, recordBase } from './index.ts';
+import { type Acceptance, acceptanceOf, Build, compareBuilds, recordBase } from './index.ts';
 import { Pair } from './traces/pair.ts';
 
 const profile = profiles['documented-3.4'];
@@ -19,6 +19,7 @@ const election: Command = { do: 'changeLeader' };
 const heal: Command = { do: 'heal' };
 const sound: Reporting = () => [];
 const throwing = upon('changeLeader', nullPointer);
+const cyclic = upon('changeLeader', lockCycle);
 const renamed = { ...nullPointer, kind: 'NullPointerException in Reports.compare' };
 const harmless: Incident = { check: 'follower', kind: 'Replica.size differs', message: 'sizes', isHarmless: true };
 const under =
@@ -34,6 +35,7 @@ async function severities(base: Adapter, target: Adapter, ...scenarios: Command[
   for (const commands of scenarios) {
     const scenario = { profile: profile.name, suite: 'replication', topology: plainCluster(3), commands, choices: [] };
     await findings.add({ number: 1, scenario, ...(await pair.both((build) => build.judge(scenario))) });
+    await findings.incidents.followCycles();
   }
   return changesOf(findings.symptoms).map(({ severity }) => severity);
 }
@@ -52,6 +54,22 @@ test.each<[string, Reporting, Reporting, string[]]>([
   ['the base under another schedule', under(5, throwing), throwing, []],
   ['the base a moment later', (now) => (now.earlier.includes(election) ? [nullPointer] : []), throwing, []],
   ['the target, and the base in another scenario', upon('heal', nullPointer), throwing, ['violation']],
+  [
+    'the target, behind an old one',
+    under(1, throwing),
+    upon('changeLeader', nullPointer, { ...nullPointer, kind: 'ClassCastException in Bin.erase' }),
+    ['violation'],
+  ],
+  ['the target, if it is a cycle', sound, cyclic, ['change']],
+  ['the base, if it is a cycle', cyclic, sound, []],
+  ['both, if it is a cycle', cyclic, cyclic, []],
+  [
+    'both, if it is a cycle of renamed locks',
+    upon('changeLeader', { ...lockCycle, kind: 'Trash, Database' }),
+    cyclic,
+    [],
+  ],
+  ['the base under another schedule, if it is a cycle', under(5, cyclic), cyclic, []],
   ['the target by luck', sound, under(0, throwing), ['violation']],
   ['the target by luck, and the base in another scenario', upon('heal', nullPointer), under(0, throwing), []],
   ['the target, if it is harmless', upon('heal', harmless), upon('changeLeader', harmless), ['change']],
@@ -60,6 +78,20 @@ test.each<[string, Reporting, Reporting, string[]]>([
   expect(await severities(inspectedAdapter(base), inspectedAdapter(target), [wait, election], [heal])).toEqual(
     expected,
   );
+});
+
+test.each([
+  ['an exception', nullPointer, ['change']],
+  ['a difference of a follower', harmless, []],
+])('%s that the target seldom shows, after a free choice', async (_, { check, kind, message }, expected) => {
+  const target = inspectedAdapter(
+    under(0, ({ command, earlier }) =>
+      command.do === 'changeLeader' && earlier.includes(heal) ? [{ check, kind, message }] : [],
+    ),
+    ({ command, schedule }) =>
+      command.do === 'heal' && schedule === 0 ? { kind: 'refused', message: 'busy' } : undefined,
+  );
+  expect(await severities(inspectedAdapter(sound), target, [heal, election])).toEqual(expected);
 });
 
 describe('under a pause', () => {
@@ -124,10 +156,10 @@ describe('against a second actor', () => {
 });
 
 describe.each(['running', 'recorded'])('against a %s base', (how) => {
-  async function compare(ofBase: Reporting, ofTarget: Reporting) {
+  async function compare(ofBase: Reporting, ofTarget: Reporting, accepted: Acceptance[] = []) {
     const [options, adapter] = [{ suites: ['replication'], runs: 2, length: 12 } as const, inspectedAdapter(ofBase)];
     const base = how === 'running' ? adapter : await recordBase(adapter, options);
-    return compareBuilds({ ...options, base, target: inspectedAdapter(ofTarget) });
+    return compareBuilds({ ...options, accepted, base, target: inspectedAdapter(ofTarget) });
   }
 
   test('a new incident is one violation, with its stacks', async () => {
@@ -140,12 +172,22 @@ describe.each(['running', 'recorded'])('against a %s base', (how) => {
   test('one that counts as renamed is named in a remark', async () => {
     const result = await compare(upon('advance', nullPointer), upon('advance', renamed));
     expect([result.verdict, result.remarks.at(-1)]).toEqual(['unchanged', expect.stringContaining(renamed.kind)]);
+    expect(result.setAside).toMatchObject([{ incident: { stacks: renamed.stacks } }]);
+    expect(result.setAside?.[0]?.scenario.commands.at(-1)?.do).toBe('advance');
   });
 
-  test('an old one is none, and a new cycle is a remark', async () => {
-    const result = await compare(upon('advance', nullPointer), upon('advance', nullPointer, lockCycle));
-    expect(result).toMatchObject({ verdict: 'unchanged', cycles: [{ stacks: lockCycle.stacks }] });
-    expect(result.remarks.join()).toContain(lockCycle.kind);
+  test('an old one is none, and a new cycle is a change that can be accepted', async () => {
+    const [base, target] = [upon('advance', nullPointer), upon('advance', nullPointer, lockCycle)];
+    const result = await compare(base, target);
+    expect(result).toMatchObject({
+      verdict: 'changed',
+      changes: [{ symptoms: [{ incident: { property: 'LK-4', stacks: lockCycle.stacks } }] }],
+      cycles: [{ stacks: lockCycle.stacks }],
+    });
+    const accepted = result.changes.flatMap(({ symptoms }) => symptoms.map(acceptanceOf));
+    expect((await compare(base, target, accepted)).verdict).toBe('unchanged');
+    const further = upon('advance', nullPointer, lockCycle, { ...lockCycle, kind: 'Bin, Table' });
+    expect((await compare(base, further, accepted)).verdict).toBe('changed');
   });
 });
 

@@ -9,7 +9,7 @@ export { schedulesFor } from './examining/schedules.ts';
 export { excessOver, sampled } from './outcomes/sampling.ts';
 export { acceptanceOf } from './results/acceptances.ts';
 export { mergedResults } from './results/merge.ts';
-export { verdictOf, withoutRealTime } from './results/verdict.ts';
+export { isUnchecked, verdictOf, withoutRealTime } from './results/verdict.ts';
 export { changeCoverageOf } from './scenarios/changeCoverage.ts';
 export { type ClusterKind, clustersFor } from './scenarios/clusters.ts';
 export { ANSWER } from './traces/answers.ts';

@@ -132,6 +132,8 @@ export interface Example extends Both<Conduct> {
   readonly step: number;
   /** Those of that step, the most telling first. */
   readonly differences: readonly Difference[];
+  /** Where they first differ in a count: the first order to create or drop a tablet that only one build gives from then on. */
+  readonly order?: Difference;
   /** How long both builds were given to recover after the last step; absent if they were not. */
   readonly recoverySeconds?: number;
   /** What only the target has not recovered from, the worst first. */
@@ -146,7 +148,7 @@ export interface Example extends Both<Conduct> {
 export interface Symptom {
   /** What differs first, without names and numbers. */
   readonly kind: string;
-  /** In which run it was found; 0 outside the search, as for a law. */
+  /** In which scenario of the search it was found; 0 outside the search, as for a law or a fixture. */
   readonly run: number;
   /** The name of the source that has made the scenario of that run; absent for a law, and against a recorded base. */
   readonly source?: string;
@@ -154,6 +156,8 @@ export interface Symptom {
   readonly incident?: Broken;
   /** The incident needs a pause at a point which the base does not have. */
   readonly baseLacksPoint?: true;
+  /** The incident came after the builds had parted, and under few schedules, so chance may have kept it from the base. */
+  readonly isRare?: true;
   /** What the target achieves less well, where that is the symptom. */
   readonly regression?: Regression;
   /** What fails in an upgrade or a downgrade, where that is the symptom. */
@@ -241,6 +245,24 @@ export interface CodeChange {
   readonly partlyRan: readonly string[];
   /** The same by method, and for a base that runs too. */
   readonly byMethod?: readonly MethodCoverage[];
+  /** The code differs, and no changed line is known to have run in a scenario. The verdict `unchanged` then says nothing about the change. */
+  readonly noneRan?: true;
+}
+
+/** A scenario that shows a bug on a build which has it. */
+export interface BugScenario {
+  readonly id: string;
+  readonly scenario: Scenario;
+  /** How it fails there. A base that fails in this way has the bug, and the scenario is left out. Absent if it is always compared. */
+  readonly failure?: Pick<Broken, 'property' | 'kind'>;
+}
+
+/** An incident that only the target has shown in the search, and that is no finding. */
+export interface SetAside {
+  readonly incident: Broken;
+  /** Up to the incident, and not shrunk. */
+  readonly scenario: Scenario;
+  readonly reason: string;
 }
 
 /** Which scenarios are run. A recorded base brings its own profile, suites and scenarios. */
@@ -253,10 +275,10 @@ export interface SearchOptions {
   readonly runs?: number | undefined;
   /** The most commands that a scenario has. */
   readonly length?: number | undefined;
-  /** A difference that has been met is still checked after this time, though no longer shrunk. */
+  /** Only what decides the verdict goes on after this time: the check of a first difference, and the confirmation of a first violation. */
   readonly timeLimitMs?: number | undefined;
-  /** Scenarios of bugs that were fixed. Stepped frontends run them first. */
-  readonly fixedBugs?: readonly { readonly id: string; readonly scenario: Scenario }[] | undefined;
+  /** Stepped frontends run them between the first scenarios of the search. */
+  readonly fixedBugs?: readonly BugScenario[] | undefined;
   /** Called after each scenario. */
   readonly onProgress?: (runs: number) => void;
 }
@@ -280,7 +302,7 @@ export interface ComparisonOptions extends SearchOptions {
   readonly onStart?: (soFar: (reason: string) => ComparisonResult) => void;
   /** Told when other work than the search begins. */
   readonly onActivity?: (activity: 'examining' | 'confirming') => void;
-  /** Told in words of each scenario that does not belong to the search, such as `replaying fixed bug 3 of 28`. */
+  /** Told in words of each scenario that does not belong to the search, such as `replaying fixture 3 of 28`. */
   readonly onExtra?: (doing: string) => void;
 }
 
@@ -295,8 +317,10 @@ export interface ComparisonResult extends Both<string> {
   readonly profile: string;
   readonly seed: number;
   readonly runs: number;
-  /** How many of them were fixtures of fixed bugs. */
+  /** How many of them were fixtures of bugs. */
   readonly replayed?: number;
+  /** How often a thread was held: against a second actor, or to make a cycle of locks hang. */
+  readonly races?: number;
   /** How many further scenarios were run to measure repair and balancing. */
   readonly workloads?: number;
   /** How often one build has read the other's journal and image, and how often it has then taken over as the leader or restored a snapshot. */
@@ -316,8 +340,10 @@ export interface ComparisonResult extends Both<string> {
   readonly accepted: readonly Acceptance[];
   /** Only where both builds tell their code, as frontends do. */
   readonly code?: CodeChange;
-  /** Cycles in the order of locks that only the target has shown. They are no changes. */
+  /** Cycles in the order of locks that only the target has shown. */
   readonly cycles?: readonly Broken[];
+  /** Each is also named in a remark. */
+  readonly setAside?: readonly SetAside[];
   /** What else a reader must know, one sentence each. */
   readonly remarks: readonly string[];
 }

@@ -4,6 +4,7 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { compareBuilds, recordBase } from '../../engine/comparing/index.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
+import { comparisonJobReport } from './github.ts';
 import { scopeLines, verdictLine } from './words.ts';
 
 const profile = profiles['documented-3.4'];
@@ -50,17 +51,17 @@ test('"no change" says which changed lines have not run, also against a recorded
   for (const base of [running, await recordBase(running, search)]) {
     const result = await compareBuilds({ base, target: build(edited), ...search });
     expect(verdictLine(result)).toMatch(
-      /^no change; 1 of 2 changed lines ran, but .* never went both ways and 1 changed file went unmeasured$/,
+      /^no change; (2 of 3 changed lines|1 of 1 changed line) ran, but .* never went both ways and 1 changed file went unmeasured$/,
     );
     expect(scopeLines(result).slice(2, 5)).toEqual([
       'changed code: A.run',
-      expect.stringMatching(/^A.run: new line 2 ran with a branch untaken; new line 4 never ran/),
+      expect.stringMatching(/^A.run: new line 2 ran with a branch untaken(; old .* old line 4 never ran)?$/),
       'other files that differ, and are not measured: B.java',
     ]);
   }
 });
 
-test('a deleted guard that never struck is named, although all changed lines of the target ran', {
+test('a deleted guard that never struck is named', {
   tags: 'long',
 }, async () => {
   const guarded = build(codeOf(1, 2, 3, 4, 5));
@@ -68,9 +69,23 @@ test('a deleted guard that never struck is named, although all changed lines of 
   const bare = methods.map((method) => ({ ...method, lines: method.lines.map((line) => ({ ...line, branches: [] })) }));
   const result = await compareBuilds({ base: guarded, target: build({ methods: bare, others: {} }), ...search });
   expect(verdictLine(result)).toBe(
-    'no change; 1 of 1 changed line ran, but 1 edited or deleted condition never went both ways',
+    'no change; 1 of 3 changed lines ran, but 1 edited or deleted condition never went both ways',
   );
   expect(scopeLines(result)).toContain('A.run: old line 2 ran with a branch untaken; old lines 3-4 never ran');
+});
+
+test.each([
+  ['an edited line', codeOf(1, 2, 3), codeOf(1, 2, 7), 'the 2 changed lines ran in no scenario'],
+  ['a deleted line', codeOf(1, 2, 3), codeOf(1, 2), 'the changed line ran in no scenario'],
+  ['a file without probes', codeOf(1), { ...codeOf(1), others: { 'B.java': 1 } }, 'the changed code is not measured'],
+])('%s that is not seen to run is not checked', { tags: 'long' }, async (_, base, target, words) => {
+  const result = await compareBuilds({ base: build(base), target: build(target), ...search });
+  expect(result).toMatchObject({ verdict: 'unchanged', code: { noneRan: true } });
+  expect(verdictLine(result)).toBe(`not checked: ${words}`);
+  expect(comparisonJobReport(result, 'out')).toEqual({
+    summary: expect.stringMatching(/^## tabletproof: not checked/),
+    annotations: [expect.stringMatching(/^::warning .*not checked/)],
+  });
 });
 
 test('what runs only at the start is named apart', { tags: 'long' }, async () => {

@@ -7,16 +7,34 @@ import { counted, plain } from '../text.ts';
 const MOST_NAMED = 12;
 const WIDEST_GAP = 4;
 
-/** How much of the changed code has run, to stand beside "no change". */
-export function codeShare({ methods, otherFiles, lines, neverRan, byMethod = [] }: CodeChange): string {
+/** How much of the changed code has run, to stand beside "no change" or "not checked". */
+export function codeShare(code: CodeChange): string {
+  const { methods, otherFiles, byMethod = [] } = code;
+  const { lines, ran } = lineCounts(code);
+  if (lines > 0 && ran === 0) {
+    const unmeasured =
+      otherFiles.length > 0 ? `, and ${counted(otherFiles.length, 'changed file')} went unmeasured` : '';
+    return `${lines === 1 ? 'the changed line' : `the ${lines} changed lines`} ran in no scenario${unmeasured}`;
+  }
   const untaken = byMethod.flatMap((each) => each.untaken).length;
   const doubts = [
     ...(untaken > 0 ? [`${counted(untaken, 'edited or deleted condition')} never went both ways`] : []),
     ...(otherFiles.length > 0 ? [`${counted(otherFiles.length, 'changed file')} went unmeasured`] : []),
   ];
   const but = doubts.length === 0 ? '' : `, but ${doubts.join(' and ')}`;
-  if (lines > 0) return `${lines - neverRan.length} of ${counted(lines, 'changed line')} ran${but}`;
+  if (lines > 0) return `${ran} of ${counted(lines, 'changed line')} ran${but}`;
   return methods.length + otherFiles.length === 0 ? 'no method differs' : 'the changed code is not measured';
+}
+
+/** As in a diff, old and new lines both count. */
+function lineCounts({ lines, neverRan, byMethod = [] }: CodeChange): { lines: number; ran: number } {
+  const old = byMethod.filter(({ side }) => side === 'base');
+  const count = (linesOf: (method: MethodCoverage) => readonly number[]): number =>
+    new Set(old.flatMap((each) => linesOf(each).map((line) => `${each.file}:${line}`))).size;
+  return {
+    lines: lines + count((each) => each.lines),
+    ran: lines - neverRan.length + count((each) => each.lines.filter((line) => !each.neverRan.includes(line))),
+  };
 }
 
 /** Where the code of two builds differs, and what of that has not run. */

@@ -20,6 +20,7 @@ import type { DiskSpec, Topology } from '../../model/scenario.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { bytesText } from '../../model/util/words.ts';
 import { allProperties } from '../../properties/catalog.ts';
+import { isCycle } from '../../properties/incidents.ts';
 import type { ShellCommand } from '../findings.ts';
 import { kitCommand, namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';
@@ -89,8 +90,8 @@ export function entriesOf(result: ComparisonResult, out: string | undefined): En
 function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 'commands'> {
   const { example, breaks, fixes, incident } = symptom;
   const promises = [
-    ...breaks.map((each) => promiseText('target', each, example)),
-    ...fixes.map((each) => promiseText('base', each, example)),
+    ...breaks.map((each) => promiseText('target', each, symptom)),
+    ...fixes.map((each) => promiseText('base', each, symptom)),
     ...doubtfulIncident(symptom),
   ];
   const words = { sentence: titleOf(symptom), summary: summaryOf(symptom), promises, stacks: stacksOf(symptom) };
@@ -146,17 +147,19 @@ function messagesOf({ differences }: Example, states: Both<State>): string[] {
 }
 
 /** An incident that is no violation, and why. */
-function doubtfulIncident({ incident, breaks, fixes, baseLacksPoint }: Symptom): string[] {
+function doubtfulIncident({ incident, breaks, fixes, baseLacksPoint, isRare }: Symptom): string[] {
   if (incident === undefined || breaks.length + fixes.length > 0) return [];
-  return [
-    `Only the target shows this at step ${incident.index + 1}: ${incident.message}`,
-    baseLacksPoint
-      ? 'The base has no such point to hold a thread at, so it may have the same bug in another place.'
-      : 'Sound builds show this kind in other scenarios, so it need not be a bug.',
-  ];
+  if (isCycle(incident)) return ['The cycle has not hung in these steps. If its threads can meet, it is a deadlock.'];
+  const shown = `Only the target shows this at step ${incident.index + 1}.`;
+  if (baseLacksPoint)
+    return [shown, 'The base has no such point to hold a thread at, so it may have the same bug in another place.'];
+  if (isRare)
+    return [shown, 'The builds had parted before, and it seldom recurs, so chance may have kept the base from it.'];
+  return [shown, 'Sound builds show this kind in other scenarios, so it need not be a bug.'];
 }
 
-function stepsOf({ scenario: { commands, topology } }: Pick<Example, 'scenario'>): string[] {
+/** The commands of a scenario in words. */
+export function stepsOf({ scenario: { commands, topology } }: Pick<Example, 'scenario'>): string[] {
   const place =
     topology.sharedData === undefined
       ? `on ${counted(topology.backends.length, 'backend')}${disksText(topology)}`
@@ -175,9 +178,10 @@ function disksText({ backends }: Topology): string {
   return ` (${groups.map(([text, same]) => `${owners(same)}: ${text}`).join('; ')})`;
 }
 
-function promiseText(side: Side, { property, kind, message, index }: Broken, example: Example | undefined): string {
-  const title = titleOfPromise({ property, kind });
-  return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${named(message, example, side)}`;
+/** The summary has the message of an incident. */
+function promiseText(side: Side, { property, kind, message, index }: Broken, { example, incident }: Symptom): string {
+  const claim = `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${titleOfPromise({ property, kind })}")`;
+  return message === incident?.message ? `${claim}.` : `${claim}: ${named(message, example, side)}`;
 }
 
 function tableOf({ step, differences, base, target }: Example, states: Both<State>): Told['table'] {
@@ -186,10 +190,11 @@ function tableOf({ step, differences, base, target }: Example, states: Both<Stat
       ? [name, briefOf(states.base.get(name)), briefOf(states.target.get(name))]
       : [`${name}: ${column}`, ...valueTexts(values)];
   const [ofBase, ofTarget] = [base.ending.join('; '), target.ending.join('; ')];
+  const ending: Told['table'] = [['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget]];
   return [
     [step === 0 ? 'from the start' : `after step ${step}`, 'base', 'target'],
     ...differences.slice(0, ROWS_SHOWN).map(row),
-    ['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget],
+    ...(ofBase === '' && ofTarget === '' ? [] : ending),
   ];
 }
 

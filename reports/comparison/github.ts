@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { type ComparisonResult, isUnchecked } from '../../engine/comparing/index.ts';
 import { annotation, type JobReport } from '../formats/github.ts';
 import { plain } from '../text.ts';
 import { entriesOf } from './entries.ts';
@@ -8,13 +8,14 @@ import { verdictLine } from './words.ts';
 
 const levels = { violation: 'error', change: 'warning', fix: 'notice' } as const;
 
-/** A comparison for GitHub Actions: an annotation for each entry, and one if there is no verdict. */
+/** A comparison for GitHub Actions: an annotation for each entry, and one if there is no verdict or the change was not checked. */
 export function comparisonJobReport(result: ComparisonResult, out: string): JobReport {
   const entries = entriesOf(result, out);
   const annotations = [
     ...(result.verdict === 'unknown'
       ? [annotation('error', { title: 'tabletproof' }, plain(verdictLine(result)))]
       : []),
+    ...(isUnchecked(result) ? [annotation('warning', { title: 'tabletproof' }, plain(verdictLine(result)))] : []),
     ...entries.map((entry) => annotation(levels[entry.severity], { title: plain(entry.heading) }, entryText(entry))),
   ];
   return { annotations, summary: comparisonMarkdown(result, entries) };

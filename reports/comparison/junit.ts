@@ -1,9 +1,9 @@
-import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { type ComparisonResult, isUnchecked } from '../../engine/comparing/index.ts';
 import { forCdata, junitText, newJunit } from '../formats/junit.ts';
 import { plain } from '../text.ts';
 import type { Entry } from './entries.ts';
 import { entryText } from './plainText.ts';
-import { scopeLines } from './words.ts';
+import { scopeLines, verdictLine } from './words.ts';
 
 /** `junit.xml`: a test case for the run, and one that fails for each change, with its severity as the type. */
 export function comparisonJunit(result: ComparisonResult, entries: readonly Entry[]): string {
@@ -18,6 +18,7 @@ export function comparisonJunit(result: ComparisonResult, entries: readonly Entr
     ),
   );
   if (result.reason !== undefined) run.error(plain(result.reason), 'unknown');
+  if (isUnchecked(result)) testCase(verdictLine(result)).skipped();
   for (const entry of entries)
     testCase(entry.heading)
       .failure(plain(entry.sentence), entry.severity)

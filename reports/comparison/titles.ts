@@ -38,7 +38,7 @@ export function titleOf(symptom: Symptom): string {
   if (worst !== undefined && !isLossHidden)
     return `only on the target, ${worst.text}${incident === undefined ? '' : `, after ${incident.kind}`}`;
   if (incident !== undefined) return `${incident.kind} (${incident.property}), only on the ${side}`;
-  if (promise === undefined) return (example && firstDifference(example)) ?? symptom.kind;
+  if (promise === undefined) return (example && (differingOrder(example) ?? firstDifference(example))) ?? symptom.kind;
   const title = `only the ${side} breaks ${promise.property} (${promise.kind})`;
   return example === undefined ? title : `${title}: ${named(promise.message, example, side)}`;
 }
@@ -57,7 +57,7 @@ export function summaryOf(symptom: Symptom): string[] {
   const [title, first] = [titleOf(symptom), firstDifference(example)];
   return [
     incident !== undefined &&
-      named(incident.message, example, fixes.length > 0 ? 'base' : 'target').replace(
+      named(withoutStackTitle(incident), example, fixes.length > 0 ? 'base' : 'target').replace(
         /^\w+ in \S+ (?=ends |is caught )/,
         'It ',
       ),
@@ -71,10 +71,21 @@ export function summaryOf(symptom: Symptom): string[] {
   ].filter((line) => line !== false);
 }
 
+/** The message of an exception ends with the first line of its stack, which is shown too. */
+function withoutStackTitle({ message, stacks = [] }: Broken): string {
+  const end = `: ${stacks[0]?.title}`;
+  return message.endsWith(end) ? `${message.slice(0, -end.length)}.` : message;
+}
+
+function differingOrder(example: Example): string | undefined {
+  return example.order && sentenceOf(example.order, partedStates(example), undefined);
+}
+
 function recoveryOf({ consequences = [], recoverySeconds, base, target }: Example, title: string): string | false {
   if (consequences.length === 0)
     return (
       recoverySeconds !== undefined &&
+      base.ending.length > 0 &&
       base.ending.join() === target.ending.join() &&
       `${recoverySeconds} s after the faults ended, queries and the health of tables are as on the base.`
     );

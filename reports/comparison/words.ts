@@ -1,9 +1,11 @@
-import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { type ComparisonResult, isUnchecked } from '../../engine/comparing/index.ts';
 import { counted } from '../text.ts';
 import { codeLines, codeShare } from './code.ts';
 
 /** The verdict in one line. */
-export function verdictLine({ verdict, changes, accepted, reason, code, runs, upgrades }: ComparisonResult): string {
+export function verdictLine(result: ComparisonResult): string {
+  const { verdict, changes, accepted, reason, code, runs, upgrades } = result;
+  if (code !== undefined && isUnchecked(result)) return `not checked: ${codeShare(code)}`;
   const nothing = runs === 0 && upgrades !== undefined ? 'no incompatibility' : 'no change';
   const lines = {
     unchanged: accepted.length === 0 ? nothing : `${nothing} but what is accepted`,
@@ -28,6 +30,7 @@ export function scopeLines(result: ComparisonResult): string[] {
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
     (runs > 0 || upgrades === undefined) &&
       `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
+    result.races !== undefined && `a thread was held in ${counted(result.races, 'race')}`,
     result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
     upgrades !== undefined &&
       `one build read the other's journal and image ${counted(upgrades.readings, 'time')}, and took over as the leader in ${upgrades.takeOvers} of them`,

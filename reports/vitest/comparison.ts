@@ -1,6 +1,11 @@
 import { beforeAll, describe, test } from 'vitest';
 import type { Adapter } from '../../adapters/adapter.ts';
-import { type ComparisonOptions, type ComparisonResult, compareBuilds } from '../../engine/comparing/index.ts';
+import {
+  type ComparisonOptions,
+  type ComparisonResult,
+  compareBuilds,
+  isUnchecked,
+} from '../../engine/comparing/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
 import { entriesOf } from '../comparison/entries.ts';
 import { writeComparison } from '../comparison/folder.ts';
@@ -24,6 +29,8 @@ export interface ComparisonSettings extends Omit<ComparisonOptions, 'base' | 'ta
   readonly accept?: string;
   /** The folder for the report; none is written when absent. */
   readonly out?: string;
+  /** Adds a test that fails if none of the changed code of two frontends has run. */
+  readonly failUnchecked?: boolean;
   readonly timeoutMs?: number;
 }
 
@@ -42,6 +49,10 @@ export function comparison(settings: ComparisonSettings): void {
       expectNone(result, true, settings.out),
     );
     test('no other behaviour has changed', { retry: 0 }, () => expectNone(result, false, settings.out));
+    if (settings.failUnchecked === true)
+      test('the change was checked', { retry: 0 }, () => {
+        if (isUnchecked(result)) throw new Violation(plain(verdictLine(result)));
+      });
   });
 }
 

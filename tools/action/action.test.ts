@@ -93,6 +93,11 @@ describe('the inputs', () => {
     expect(argumentsOf({ command: 'certify', target, seed: '2' })).toContain('--time=5m');
   });
 
+  test.each(['true', 'false'])('pass on fail-unchecked: %s', (value) => {
+    const words = argumentsOf({ base, target, 'fail-unchecked': value });
+    expect(String(words.includes('--fail-unchecked'))).toBe(value);
+  });
+
   test('of a night name a baseline that is not the target', () => {
     const night = { command: 'certify', target, baseline: base, 'old-bugs': 'old' };
     expect(mistakesIn(night)).toEqual([]);

@@ -47,6 +47,7 @@ export const inputChecks = {
   command: oneOf(['compare', 'certify']),
   accept: onlyFor('compare', checkFile),
   'fail-on-change': oneOf(['true', 'false']),
+  'fail-unchecked': onlyFor('compare', oneOf(['true', 'false'])),
   deviations: onlyFor('certify', (value) =>
     releases.some((release) => value === `starrocks-${release}`) ? undefined : checkFile(value),
   ),
@@ -116,7 +117,12 @@ export function argumentsOf(inputs) {
     time: inputs.time ?? (runs === undefined && !runsTheList(inputs) ? '5m' : undefined),
     ...{ accept, deviations, runs, seed, suite, out: reportOf(inputs) },
   };
-  return [command, ...Object.entries(options).flatMap(([name, value]) => (value ? [`--${name}=${value}`] : []))];
+  const flags = inputs['fail-unchecked'] === 'true' ? ['--fail-unchecked'] : [];
+  return [
+    command,
+    ...flags,
+    ...Object.entries(options).flatMap(([name, value]) => (value ? [`--${name}=${value}`] : [])),
+  ];
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   type Point,
   type RecordedRun,
   type Regression,
+  type SetAside,
   type Symptom,
   severities,
 } from '../../engine/comparing/index.ts';
@@ -104,6 +105,10 @@ const example = closed<Example>({
   scenario,
   step: described('After which command the builds first differ, from 1; 0 before the first.', count),
   differences: described('Those of that step, the most telling first.', listOf(difference)),
+  order: optional(
+    'Where they first differ in a count: the first order to create or drop a tablet that only one build gives.',
+    difference,
+  ),
   recoverySeconds: optional('How long both builds were given to recover after the last step.', count),
   consequences: optional(
     'What only the target has not recovered from, the worst first.',
@@ -143,10 +148,14 @@ const incompatibility = closed<Incompatibility>({
 
 const symptom = closed<Symptom>({
   kind,
-  run: described('In which run it was found; 0 outside the search, as for a law.', count),
+  run: described(
+    'In which scenario of the search it was found; 0 outside the search, as for a law or a fixture.',
+    count,
+  ),
   source: optional('The source that has made the scenario of that run.', words),
   incident: optional('What a check inside only one build has reported, where that is the symptom.', broken),
   baseLacksPoint: optional('The incident needs a pause at a point which the base does not have.', exactly(true)),
+  isRare: optional('The incident came after the builds had parted, and under few schedules.', exactly(true)),
   regression: optional('What the target achieves less well, where that is the symptom.', regression),
   incompatibility: optional('What fails in an upgrade or a downgrade, where that is the symptom.', incompatibility),
   breaks: described('Promises that only the target breaks.', promises),
@@ -187,6 +196,7 @@ const codeChange = closed<CodeChange>({
   neverRan: described('Those that ran in no scenario, each as path:number.', listOf(words)),
   partlyRan: described('Those that ran, but have a branch that was never taken.', listOf(words)),
   byMethod: optional(listOf(methodCoverage)),
+  noneRan: optional('The code differs, and no changed line is known to have run in a scenario.', exactly(true)),
 });
 
 const sourceLine = closed<SourceLine>({
@@ -210,7 +220,8 @@ const comparison = closed<ComparisonDocument>({
   profile: words,
   seed: integer(),
   runs: count,
-  replayed: optional('How many of them were fixtures of fixed bugs.', count),
+  replayed: optional('How many of them were fixtures of bugs.', count),
+  races: optional('How often a thread was held: against a second actor, or to make a cycle of locks hang.', count),
   workloads: optional('How many further scenarios were run to measure repair and balancing.', count),
   upgrades: optional(
     "How often one build has read the other's journal and image, and how often it has then taken over as the leader.",
@@ -229,6 +240,10 @@ const comparison = closed<ComparisonDocument>({
   accepted: described('The accepted changes that hold.', acceptances),
   code: optional('Where the code of two frontends differs.', codeChange),
   cycles: optional('Cycles in the order of locks that only the target has shown.', promises),
+  setAside: optional(
+    'Incidents that only the target has shown in the search, and that are no findings.',
+    listOf(closed<SetAside>({ incident: broken, scenario, reason: words })),
+  ),
   remarks: listOf(words),
 });
 

@@ -30,12 +30,21 @@ export function stepsAlike(scenario: Scenario, traces: Both<Trace>): number {
  * the cluster, so they count only while the builds have the same.
  */
 export function shownOnlyBy(side: Side, scenario: Scenario, traces: Both<Trace>): StepIncident[] {
-  const [own, other] = [distinct(traces[side].incidents), traces[opposite[side]]];
-  const [others, steps] = [distinct(other.incidents), stepsWatched(other)];
-  const only = own.filter((each) => each.check !== 'cycle' && each.index < steps && !hasCounterpart(each, own, others));
+  const only = withoutCounterpart(side, traces).filter(({ check }) => check !== 'cycle');
   const harmless = side === 'target' ? only.filter(({ isHarmless }) => isHarmless) : [];
   const alike = harmless.length === 0 ? 0 : stepsAlike(scenario, traces);
   return [...only.filter(({ isHarmless }) => !isHarmless), ...harmless.filter(({ index }) => index < alike)];
+}
+
+/** The cycles in the order of locks that only the target shows in a scenario. */
+export function newCyclesIn(traces: Both<Trace>): StepIncident[] {
+  return withoutCounterpart('target', traces).filter(({ check }) => check === 'cycle');
+}
+
+function withoutCounterpart(side: Side, traces: Both<Trace>): StepIncident[] {
+  const [own, other] = [distinct(traces[side].incidents), traces[opposite[side]]];
+  const [others, steps] = [distinct(other.incidents), stepsWatched(other)];
+  return own.filter((each) => each.index < steps && !hasCounterpart(each, own, others));
 }
 
 /** Nothing is reported after a deadlock. */

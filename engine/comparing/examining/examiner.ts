@@ -20,6 +20,7 @@ import { isTie } from './ties.ts';
 
 /** A scenario of the search, and what both builds did in it. */
 export interface Run extends Both<Trace> {
+  /** From 1; 0 for a fixture. */
   readonly number: number;
   /** The name of the source that has made the scenario; absent if it was recorded. */
   readonly source?: string;

@@ -5,8 +5,8 @@ import { consequencesFor } from '../recovery/consequences.ts';
 import { acknowledgedIn } from '../recovery/damage.ts';
 import type { Recovery } from '../recovery/recovery.ts';
 import { ANSWER } from '../traces/answers.ts';
-import { aspectOf } from '../traces/differences.ts';
-import { divergenceOf } from '../traces/divergence.ts';
+import { aspectOf, differencesOf, EXISTS } from '../traces/differences.ts';
+import { divergenceOf, isPaused, statesAt, stepsBeforePause } from '../traces/divergence.ts';
 import { digestOf } from '../traces/state.ts';
 import { type Trace, timelineOf } from '../traces/trace.ts';
 import type { Both, CanonicalRow, Conduct, Difference, Example, State } from '../types.ts';
@@ -14,6 +14,9 @@ import { shownOnlyBy } from './counterparts.ts';
 
 const MOST_DIFFERENCES = 12;
 const MOST_CONSEQUENCES = 6;
+
+/** The columns that count tablets, or what has them. */
+const COUNT = /^(Tablet|Replica|Index|Partition|Table)(Num|Count)$/;
 
 /** What both builds did in a scenario, and in the recovery after it if they were given one. */
 export function exampleOf(scenario: Scenario, traces: Both<Trace> | Recovery, ignored: readonly string[]): Example {
@@ -26,10 +29,12 @@ export function exampleOf(scenario: Scenario, traces: Both<Trace> | Recovery, ig
     digest: digestOf(trace.at(steps), kind),
     aliases: aliasesIn(trace),
   });
+  const order = COUNT.test(differences[0]?.column ?? '') ? orderFrom(step, whole, traces) : undefined;
   return {
     scenario,
     step,
     differences: oneOfEachFirst(differences).slice(0, MOST_DIFFERENCES),
+    ...(order && { order }),
     ...('seconds' in traces && {
       recoverySeconds: traces.seconds,
       consequences: consequencesFor('target', traces).slice(0, MOST_CONSEQUENCES),
@@ -41,6 +46,19 @@ export function exampleOf(scenario: Scenario, traces: Both<Trace> | Recovery, ig
     base: conduct(traces.base),
     target: conduct(traces.target),
   };
+}
+
+/** A tablet that no view lists shows only in counts, until a backend is told to create or drop it. */
+function orderFrom(first: number, scenario: Scenario, traces: Both<Trace>): Difference | undefined {
+  const last = Math.min(stepsBeforePause(scenario), traces.base.steps, traces.target.steps);
+  for (let step = first; step <= last; step += 1) {
+    const order = differencesOf(statesAt(traces, step)).find(
+      ({ subject, name, column }) =>
+        subject === 'order' && / to (create|drop|delete) /.test(name) && [EXISTS, 'Sent'].includes(column),
+    );
+    if (order !== undefined) return order;
+  }
+  return undefined;
 }
 
 /** Many rows that differ alike must not crowd out one that tells something else. */
@@ -61,7 +79,10 @@ function aliasesIn({ looks }: Trace): readonly Alias[] {
   return names.all;
 }
 
-function endingOf(trace: Trace, { commands, topology }: Scenario, steps: number): string[] {
+/** Empty where the views do not tell: they may stay unread after a pause, and never have the tables that statements create. */
+function endingOf(trace: Trace, scenario: Scenario, steps: number): string[] {
+  const { commands, topology } = scenario;
+  if (isPaused(scenario)) return [];
   const end = trace.at(Math.min(trace.steps, commands.length));
   const tables = rowsIn(end, 'table');
   if (topology.sharedData !== undefined) {
@@ -69,7 +90,7 @@ function endingOf(trace: Trace, { commands, topology }: Scenario, steps: number)
     const snapshots = `intact in the bucket: ${intact.map(({ owners }) => owners[0]).join(', ') || 'no snapshot'}`;
     return [snapshots, ...tables.map(({ name, cells }) => `rows of ${name}: ${cells.Rows}`)];
   }
-  if (tables.length === 0) return ['there is no table'];
+  if (tables.length === 0) return commands.some((each) => each.do === 'statement') ? [] : ['no table is listed'];
   return tables.map(({ owners: [table = ''] }) => {
     const place = commands.findLastIndex((command) => command.do === 'query' && command.table === table);
     return `${table} has ${healthOf(end, table)}${place < steps ? '' : readOf(trace, place + 1, table)}`;

@@ -26,7 +26,7 @@ const promisesOf = { base: 'fixes', target: 'breaks' } as const;
 
 /** What the runs of a comparison have shown so far. */
 export class Findings {
-  readonly counts = { runs: 0, commands: 0, compared: 0, cosmetic: 0, freeChoices: 0 };
+  readonly counts = { commands: 0, compared: 0, cosmetic: 0, freeChoices: 0 };
   readonly incidents: IncidentFindings;
   /** Whether the builds have differed in the latest run, if only by a free choice. */
   haveParted = false;
@@ -42,7 +42,7 @@ export class Findings {
   constructor(examiner: Examiner, accepted: readonly Acceptance[]) {
     this.#examiner = examiner;
     this.#accepted = accepted;
-    this.incidents = new IncidentFindings(examiner);
+    this.incidents = new IncidentFindings(examiner, accepted);
   }
 
   /** All that stand and are not accepted. */
@@ -79,7 +79,6 @@ export class Findings {
 
   #count(run: Run, first: Divergence | undefined): void {
     this.haveParted = first !== undefined;
-    this.counts.runs += 1;
     this.counts.commands += run.target.steps;
     if (first === undefined && differsCosmetically(run.scenario, run)) this.counts.cosmetic += 1;
     this.#noteBroken(run);
@@ -130,7 +129,10 @@ export class Findings {
   /** The example of a change ends with its first difference. Its worst consequence may need the whole run, and time after that. */
   async #followRecovery(run: Run, first: Divergence, kinds: readonly string[]): Promise<void> {
     const times = this.#attempt(`recovery ${kinds[0] ?? 'after a choice'}`);
-    const own = (): Symptom[] => this.symptoms.filter((each) => kinds.includes(each.kind) || each.run === run.number);
+    const own = (): Symptom[] =>
+      this.symptoms.filter(
+        (each) => kinds.includes(each.kind) || (each.run === run.number && each.source === run.source),
+      );
     const isOpen = (): boolean =>
       own().every(({ breaks }) => breaks.every(({ property }) => property === comparedPromises.harm.id));
     const worstKnown = (): number => Math.min(rankOf(), ...own().map(({ example }) => rankOf(example?.consequences)));

@@ -1,10 +1,12 @@
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { failureOf, type StepIncident } from '../../running/checker/incidents.ts';
+import { findingKey } from '../../running/findings.ts';
+import { cutAfter } from '../../scenarios/edits.ts';
 import { isPaused } from '../traces/divergence.ts';
-import { type Broken, opposite, type Side, type Symptom } from '../types.ts';
-import { covers, incidentKey, shownOnlyBy } from './counterparts.ts';
+import { type Acceptance, type Broken, opposite, type SetAside, type Side, type Symptom } from '../types.ts';
+import { covers, hasCounterpart, incidentKey, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import type { Examiner, Run } from './examiner.ts';
-import type { Upheld } from './incidents.ts';
+import { isOfThread, type Upheld } from './incidents.ts';
 
 /** So often an incident is followed up in vain, before it counts as one that both builds can show. */
 const ATTEMPTS = 3;
@@ -15,16 +17,25 @@ interface Finding extends Upheld {
   readonly symptom: Symptom;
 }
 
+/** The first occurrence of an incident. */
+interface Sighting extends Pick<Run, 'scenario'> {
+  readonly incident: StepIncident;
+  readonly isRenamed: boolean;
+}
+
 /** What the checks inside two builds have shown so far. It needs no list: in each scenario, one build is the measure of the other. */
 export class IncidentFindings {
   readonly #examiner: Examiner;
   readonly #findings: Finding[] = [];
   readonly #attempts = new Map<string, number>();
-  /** The first of each kind in any run. */
-  readonly #shown = { base: new Map<string, StepIncident>(), target: new Map<string, StepIncident>() };
+  readonly #shown = { base: new Map<string, Sighting>(), target: new Map<string, Sighting>() };
+  readonly #accepted: readonly Acceptance[];
+  /** The runs whose cycles are still to be followed up. */
+  readonly #withCycles: Run[] = [];
 
-  constructor(examiner: Examiner) {
+  constructor(examiner: Examiner, accepted: readonly Acceptance[]) {
     this.#examiner = examiner;
+    this.#accepted = accepted;
   }
 
   get symptoms(): readonly Symptom[] {
@@ -33,32 +44,49 @@ export class IncidentFindings {
 
   /** The cycles in the order of locks that the base has shown in no run. */
   get cycles(): readonly Broken[] {
-    const { base, target } = this.#shown;
-    return [...target].flatMap(([key, each]) => (each.check === 'cycle' && !base.has(key) ? [failureOf(each)] : []));
+    return this.#onlyOfTarget().flatMap(({ incident }) => (incident.check === 'cycle' ? [failureOf(incident)] : []));
   }
 
   /** What only the target has shown, and is no finding all the same. */
-  get remarks(): readonly string[] {
-    const { base, target } = this.#shown;
-    const own = [...target].flatMap(([key, each]) =>
-      base.has(key) || each.isHarmless || this.#isTold(each) ? [] : [each],
-    );
-    return own.map(({ check, kind }) =>
-      check === 'cycle'
-        ? `only the target has shown this order of locks: ${kind}`
-        : `only the target has shown this, but the base may have the same bug: ${kind}`,
-    );
+  get setAside(): readonly SetAside[] {
+    return this.#onlyOfTarget()
+      .filter(({ incident }) => !incident.isHarmless && !this.#isTold(incident) && !this.#isAcceptedCycle(incident))
+      .map((each) => ({
+        incident: failureOf(each.incident),
+        scenario: cutAfter(each.scenario, each.incident.index),
+        reason: this.#reasonFor(each),
+      }));
   }
 
-  /** Follows up the first new incident of each build. */
+  #onlyOfTarget(): readonly Sighting[] {
+    return [...this.#shown.target].flatMap(([key, each]) => (this.#shown.base.has(key) ? [] : [each]));
+  }
+
+  #reasonFor({ incident, isRenamed }: Sighting): string {
+    if (!this.#attempts.has(incidentKey(incident)))
+      return isRenamed ? 'the base shows it under other names' : 'it came beside another failure, and was not examined';
+    const shared = 'the base shows it too, later or under another schedule or pause';
+    return isOfThread(incident) ? shared : `it seldom recurs, or ${shared}`;
+  }
+
+  /** Follows up the new incidents of each build until one stands. Cycles wait for `followCycles`. */
   async add(run: Run): Promise<void> {
-    for (const side of ['target', 'base'] as const)
-      for (const each of run[side].incidents)
-        if (!this.#shown[side].has(incidentKey(each))) this.#shown[side].set(incidentKey(each), each);
+    for (const side of ['target', 'base'] as const) this.#note(run, side);
+    if (newCyclesIn(run).length > 0) this.#withCycles.push(run);
     await this.#follow(run, 'target');
     // A race that the target has lost has fixed nothing.
     if (isPaused(run.scenario) && shownOnlyBy('target', run.scenario, run).some((each) => this.#isTold(each))) return;
     await this.#follow(run, 'base');
+  }
+
+  /** Follows up the new cycles of the runs so far. One that has hung meanwhile needs no example of its own. */
+  async followCycles(): Promise<void> {
+    for (const run of this.#withCycles.splice(0)) {
+      const areAlike = stepsAlike(run.scenario, run) === run.scenario.commands.length;
+      for (const cycle of newCyclesIn(run))
+        if (this.#isOpen('target', cycle) && (areAlike || !this.#shown.base.has(incidentKey(cycle))))
+          await this.#examine(run, 'target', cycle);
+    }
   }
 
   /** Whether a reported violation has struck a thread of the target within so many steps. What differs from then on is its effect. */
@@ -69,32 +97,57 @@ export class IncidentFindings {
     );
   }
 
-  async #follow(run: Run, side: Side): Promise<void> {
-    const { scenario, number, source } = run;
-    const incident = shownOnlyBy(side, scenario, run).find((each) => this.#isOpen(side, each));
-    if (incident === undefined) return;
-    const key = incidentKey(incident);
-    this.#attempts.set(key, (this.#attempts.get(key) ?? 0) + 1);
-    const upheld = await this.#examiner.incidentOf({ side, incident, scenario, traces: run });
-    if (upheld !== undefined)
-      this.#findings.push({
-        ...upheld,
-        side,
-        key,
-        symptom: { ...upheld.symptom, run: number, ...(source && { source }) },
+  #note(run: Run, side: Side): void {
+    const [own, others] = [run[side].incidents, run[opposite[side]].incidents];
+    for (const incident of own) {
+      const key = incidentKey(incident);
+      if (this.#shown[side].has(key)) continue;
+      this.#shown[side].set(key, {
+        incident,
+        scenario: run.scenario,
+        isRenamed: hasCounterpart(incident, own, others),
       });
+    }
   }
 
-  /** Beside a violation, harmless incidents are most likely its effects. */
+  /** An old bug must not hide a new exception behind it. Of the other incidents, which come in crowds, only the first is examined. */
+  async #follow(run: Run, side: Side): Promise<void> {
+    const open = shownOnlyBy(side, run.scenario, run).filter((each) => this.#isOpen(side, each));
+    for (const incident of open.filter((each, nth) => nth === 0 || (side === 'target' && isOfThread(each))))
+      if ((await this.#examine(run, side, incident))?.symptom.breaks.length) return;
+  }
+
+  async #examine(run: Run, side: Side, incident: StepIncident): Promise<Upheld | undefined> {
+    const [{ scenario, number, source }, key] = [run, incidentKey(incident)];
+    const upheld = await this.#examiner.incidentOf({ side, incident, scenario, traces: run });
+    this.#attempts.set(key, (this.#attempts.get(key) ?? 0) + 1);
+    if (upheld === undefined || (upheld.symptom.isRare && this.#isTold(incident))) return undefined;
+    this.#findings.push({
+      ...upheld,
+      side,
+      key,
+      symptom: { ...upheld.symptom, run: number, ...(source && { source }) },
+    });
+    return upheld;
+  }
+
+  /** Beside a violation, harmless incidents and cycles most likely have its cause. A rare incident may still prove to be a violation. */
   #isOpen(side: Side, incident: StepIncident): boolean {
     const [key, standing] = [incidentKey(incident), this.#standing()];
     if ((this.#attempts.get(key) ?? 0) >= ATTEMPTS || (side === 'base' && this.#shown.target.has(key))) return false;
-    if (incident.isHarmless && standing.some(({ symptom }) => symptom.breaks.length > 0)) return false;
-    return !this.#isTold(incident);
+    const isMinor = incident.isHarmless === true || incident.check === 'cycle';
+    if (isMinor && standing.some(({ symptom }) => symptom.breaks.length > 0)) return false;
+    const settled = standing.filter(({ symptom }) => !symptom.isRare);
+    return !this.#isAcceptedCycle(incident) && !this.#isTold(incident, settled);
   }
 
-  #isTold(incident: StepIncident): boolean {
-    return this.#standing().some(({ incidents }) => incidents.some((each) => covers(each, incident)));
+  /** The kind of a cycle names its locks, so its acceptance holds in any scenario. */
+  #isAcceptedCycle(incident: StepIncident): boolean {
+    return incident.check === 'cycle' && this.#accepted.some(({ kind }) => kind === findingKey(failureOf(incident)));
+  }
+
+  #isTold(incident: StepIncident, findings = this.#standing()): boolean {
+    return findings.some(({ incidents }) => incidents.some((each) => covers(each, incident)));
   }
 
   /** Nothing is fixed that the target still shows elsewhere. */

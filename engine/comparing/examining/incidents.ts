@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../model/scenario.ts';
+import { isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
 import { blocksForGood, failureOf, type StepIncident } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
@@ -11,7 +12,7 @@ import { raceIn, withoutRace } from '../traces/holds/otherWindows.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
-import { covers, distinct, hasCounterpart, shownOnlyBy, stepsAlike } from './counterparts.ts';
+import { covers, distinct, hasCounterpart, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import { exampleOf } from './example.ts';
 import { schedulesFor } from './schedules.ts';
 import { type Budget, shrunk } from './shrink.ts';
@@ -42,6 +43,9 @@ export interface Upheld {
   readonly isUsual: boolean;
 }
 
+/** Why nobody knows whether the base keeps the promise. */
+type Doubts = Pick<Symptom, 'baseLacksPoint' | 'isRare'>;
+
 /** Shrinks the scenario of an incident, and tries to make the other build show it. Undefined if that may have the same bug. */
 export async function examined(pair: Pair, budget: Budget, given: Suspicion): Promise<Upheld | undefined> {
   const best = await shortest(pair, budget, given);
@@ -54,14 +58,21 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   if (times === undefined) return undefined;
   // A race needs its schedule. Anything else that seldom recurs may follow from a free choice at which the builds have parted.
   const isFair = isRace || stepsAlike(scenario, traces) >= incident.index;
-  if (times < RECURRENCES && (incident.isHarmless === true || !isFair)) return undefined;
+  const isRare = times < RECURRENCES && (incident.isHarmless === true || !isFair);
+  if (isRare && !(best.side === 'target' && isOfThread(incident))) return undefined;
   const isUnmatched = chances.every((trace) => refusedPauses(trace).length > 0);
   if (isUnmatched && best.side === 'base') return undefined;
   const recovery = await recoveryFor(pair, best);
   if (best.side === 'base' && !(await isFixedIn(pair, best, recovery))) return undefined;
   const example = exampleOf(scenario, recovery ?? (await pair.both((build) => build.measure(scenario))), []);
   const isHeldAlike = refusedPauses(traces[opposite[best.side]]).length === 0;
-  return { ...told(best, example, isUnmatched), isUsual: times >= RECURRENCES && isHeldAlike };
+  const doubts: Doubts = { ...(isUnmatched && { baseLacksPoint: true }), ...(isRare && { isRare }) };
+  return { ...told(best, example, doubts), isUsual: times >= RECURRENCES && isHeldAlike };
+}
+
+/** An exception or a wrong use of locks names its place in the code. Other incidents have many causes, of which the base has some. */
+export function isOfThread({ check, isHarmless }: StepIncident): boolean {
+  return isHarmless !== true && !isAboutReplay(check) && !isCorePromise(check);
 }
 
 async function isFixedIn(pair: Pair, suspicion: Suspicion, recovery: Recovery | undefined): Promise<boolean> {
@@ -85,14 +96,15 @@ export function asRecorded(suspicion: Suspicion): Upheld | undefined {
   const scenario = cutAfter(suspicion.scenario, incident.index);
   if (suspicion.side === 'base' && stepsAlike(scenario, traces) < incident.index) return undefined;
   return {
-    ...told({ ...suspicion, scenario }, exampleOf(scenario, traces, []), false),
+    ...told({ ...suspicion, scenario }, exampleOf(scenario, traces, []), {}),
     isUsual: stepsAlike(scenario, traces) > incident.index,
   };
 }
 
 async function shownIn(pair: Pair, { side, incident }: Suspicion, scenario: Scenario): Promise<Suspicion | undefined> {
   const traces = await pair.both((build) => build.inspect(scenario));
-  const again = shownOnlyBy(side, scenario, traces).find((each) => covers(each, incident));
+  const own = incident.check === 'cycle' ? newCyclesIn(traces) : shownOnlyBy(side, scenario, traces);
+  const again = own.find((each) => covers(each, incident));
   return again && { side, incident: again, scenario: cutAfter(scenario, again.index), traces };
 }
 
@@ -158,26 +170,33 @@ async function recoveryFor(pair: Pair, { scenario, incident, traces }: Suspicion
   return blocksForGood(incident) || hasEnded ? undefined : recoveryAfter(pair, scenario);
 }
 
-/** @param isUnmatched the base could not be held anywhere, so nobody knows whether it keeps the promise. */
+/** A cycle may never hang, so it breaks no promise. */
 function told(
   { side, incident, scenario, traces }: Suspicion,
   example: Example,
-  isUnmatched: boolean,
+  doubts: Doubts,
 ): Omit<Upheld, 'isUsual'> {
   const others = shownOnlyBy(side, scenario, traces).filter(
     (each) => each.index <= incident.index && !covers(each, incident),
   );
-  const incidents = [incident, ...others];
-  const broken = isUnmatched ? [] : incidents.filter(({ isHarmless }) => !isHarmless).map(failureOf);
+  const isCertain = incident.check !== 'cycle' && !doubts.baseLacksPoint && !doubts.isRare;
+  const incidents = isCertain ? [incident, ...others] : [incident];
+  const broken = isCertain ? incidents.filter(({ isHarmless }) => !isHarmless).map(failureOf) : [];
   const kind = findingKey(failureOf(incident));
   const symptom = {
     kind,
     incident: failureOf(incident),
-    ...(isUnmatched && { baseLacksPoint: true as const }),
+    ...doubts,
     breaks: side === 'target' ? broken : [],
     fixes: side === 'base' ? broken : [],
-    aspects: [...new Set([kind, ...example.differences.map(aspectOf)])],
+    aspects: [...new Set([kind, ...hangOf(incident), ...example.differences.map(aspectOf)])],
     example,
   };
   return { symptom, incidents };
+}
+
+/** The kind of the deadlock into which a cycle can lead, so that both share an entry. */
+function hangOf(incident: StepIncident): readonly string[] {
+  const kind = incident.kind.replace('cycle', 'deadlock');
+  return incident.check === 'cycle' ? [findingKey(failureOf({ ...incident, check: 'deadlock', kind }))] : [];
 }

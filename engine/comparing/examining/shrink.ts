@@ -11,6 +11,8 @@ export interface Budget {
   readonly endMs: number;
   /** The first finding gets so long, also beyond that end. */
   readonly leastMs?: number;
+  /** Whether shrinking must end before that. */
+  readonly isHurried?: () => boolean;
 }
 
 /** A scenario that is cut where it shows something. */
@@ -31,7 +33,8 @@ export async function shrunk<T extends Showing>(
   let best = start;
   let candidates = budget.strategy(start.scenario);
   let next = candidates.next();
-  for (let left = budget.executions; !next.done && left > 0 && !isOver(budget.endMs); left -= 1) {
+  const hasTime = (): boolean => !isOver(budget.endMs) && budget.isHurried?.() !== true;
+  for (let left = budget.executions; !next.done && left > 0 && hasTime(); left -= 1) {
     const { length } = next.value.commands;
     const shown =
       length > 0 && usesOnly(next.value, start.scenario) ? await show(next.value).catch(skipIfRefused) : undefined;
@@ -44,8 +47,8 @@ export async function shrunk<T extends Showing>(
   return best;
 }
 
-/** A candidate may ask for a cluster that a build cannot make, such as one whose built-in volume has another name. */
-function skipIfRefused(error: unknown): undefined {
+/** A scenario may ask for a cluster that a build cannot make, such as one whose built-in volume has another name. */
+export function skipIfRefused(error: unknown): undefined {
   if (error instanceof TargetError && error.fault === 'unable' && !(error instanceof GoneError)) return undefined;
   throw error;
 }

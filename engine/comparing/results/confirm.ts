@@ -81,8 +81,9 @@ function failuresIn(trace: Trace | undefined): Broken[] {
 
 /** What is logged once the kit has freed a lock is the kit's doing. */
 function loggedOnlyBy(trace: Trace, known: readonly Stack[]): Stack[] {
-  const types = known.map(typeOf);
-  return trace.incidents.some(blocksForGood) ? [] : loggedBy(trace).filter((each) => !types.includes(typeOf(each)));
+  const types = new Set(known.map(typeOf));
+  const isNew = (stack: Stack): boolean => types.size < types.add(typeOf(stack)).size;
+  return trace.incidents.some(blocksForGood) ? [] : loggedBy(trace).filter(isNew);
 }
 
 function loggedBy({ logged = [] }: Trace): Stack[] {

@@ -9,12 +9,15 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     (left, right) => severities.indexOf(left.severity) - severities.indexOf(right.severity),
   );
   const [reason, cycles] = [one.reason ?? other.reason, [...(one.cycles ?? []), ...(other.cycles ?? [])]];
+  const setAside = [...(one.setAside ?? []), ...(other.setAside ?? [])];
   return {
     ...one,
     verdict: verdictOf(changes, reason),
     ...(reason !== undefined && { reason }),
     runs: one.runs + other.runs,
     ...(other.replayed && { replayed: (one.replayed ?? 0) + other.replayed }),
+    ...(other.races && { races: (one.races ?? 0) + other.races }),
+    ...(other.workloads && { workloads: (one.workloads ?? 0) + other.workloads }),
     commands: one.commands + other.commands,
     compared: one.compared + other.compared,
     cosmetic: one.cosmetic + other.cosmetic,
@@ -24,6 +27,7 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     accepted: [...new Map([...one.accepted, ...other.accepted].map((each) => [JSON.stringify(each), each])).values()],
     ...(one.code && other.code && { code: mergedCode(one.code, other.code) }),
     ...(cycles.length > 0 && { cycles }),
+    ...(setAside.length > 0 && { setAside }),
     remarks: [...new Set([...one.remarks, ...other.remarks])],
   };
 }

@@ -7,6 +7,11 @@ export function verdictOf([worst]: readonly Change[], reason: string | undefined
   return worst === undefined ? 'unchanged' : 'changed';
 }
 
+/** Whether the builds have behaved alike, but none of the changed code is known to have run. */
+export function isUnchecked({ verdict, code, accepted }: ComparisonResult): boolean {
+  return verdict === 'unchanged' && code?.noneRan === true && accepted.length === 0;
+}
+
 /** A frontend that cannot be stepped advises real time, in which nothing can be compared. */
 export function withoutRealTime(message: string): string {
   const rest = message.replace(/(?:, so use|\. Use|, or) \?clock=real/, '');

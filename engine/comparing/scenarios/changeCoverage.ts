@@ -1,5 +1,6 @@
 import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
+import { loopsAround, writersFor } from '../../scenarios/pauses/neighbours.ts';
 import { withUsersOfFields } from '../../scenarios/pauses/windows.ts';
 import { EVERY_STATEMENT } from '../../scenarios/swarm/everyStatement.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
@@ -15,12 +16,15 @@ export class ChangeCoverage implements Guide {
   readonly otherFiles: readonly string[];
   /** The methods of the target in which a race may be new. */
   readonly racing: readonly ChangedMethod[];
+  /** Those in which that is less likely. */
+  readonly nearby: readonly ChangedMethod[];
   readonly #edits: Both<Edits>;
 
   constructor(base: Code, target: Code) {
     this.#edits = { base: new Edits(base, target), target: new Edits(target, base) };
     this.changed = [...this.#edits.target.changed, ...this.#edits.base.changed];
-    this.racing = withUsersOfFields(this.ofTarget, target);
+    this.racing = [...withUsersOfFields(this.ofTarget, target), ...writersFor(this.ofTarget, target)];
+    this.nearby = loopsAround(this.ofTarget, target);
     this.otherFiles = otherChangedFiles(target, base);
   }
 
@@ -86,6 +90,8 @@ export function codeChangeOf(
   const all = places(({ lines }) => lines);
   const ran = new Set(places(({ lines, neverRan }) => lines.filter((line) => !neverRan.includes(line))));
   const partlyRan = places(({ untaken }) => untaken).filter((place) => ran.has(place));
+  const noneRan =
+    methods.length + otherFiles.length > 0 && byMethod.every((each) => each.neverRan.length === each.lines.length);
   return {
     methods,
     otherFiles,
@@ -93,6 +99,7 @@ export function codeChangeOf(
     neverRan: all.filter((place) => !ran.has(place)),
     partlyRan,
     byMethod,
+    ...(noneRan && { noneRan }),
   };
 }
 

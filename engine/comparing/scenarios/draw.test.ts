@@ -7,7 +7,7 @@ import { derives } from '../../../model/grammar/patterns.ts';
 import { profiles } from '../../../model/profile.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
 import { EVERY_STATEMENT } from '../../scenarios/swarm/everyStatement.ts';
-import { type Guide, guidedScenarios, runNumbers } from './draw.ts';
+import { type Guide, guidedScenarios } from './draw.ts';
 import { seedsToward } from './seeds.ts';
 
 const profile = profiles['starrocks-main'];
@@ -59,10 +59,6 @@ test('variations repeat with the seed, and give no load a name twice', () => {
   }
 });
 
-test('what is replayed first takes no run from the search', () => {
-  expect([...runNumbers({ runs: 2 }, Number.POSITIVE_INFINITY, 3)]).toEqual([1, 2, 3, 4, 5]);
-});
-
 function statementsFrom(source: string, guide: Partial<Guide>): string[] {
   const capabilities = new Set([...options.capabilities, 'statement'] as const);
   const whole = { changed: [], otherFiles: [], prefixes: () => [], ...guide };
@@ -86,4 +82,10 @@ test('a statement that has reached the change is sent in its other forms', () =>
   const sent = statementsFrom('variation', { prefixes: () => prefixes });
   expect(sent).toContain('TRUNCATE TABLE g_db.u');
   expect(sent.filter((sql) => !isDerivable(sql))).toEqual([]);
+});
+
+test('optional clauses are sent although all changed methods have run', () => {
+  expect(statementsFrom('clauses', { hasUnentered: () => false })).toEqual(
+    expect.arrayContaining([expect.stringContaining('DROP PARTITIONS WHERE'), 'ALTER TABLE g_db.b DROP ROLLUP s, q']),
+  );
 });

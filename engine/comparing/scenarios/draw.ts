@@ -28,6 +28,8 @@ import { withFlips, withShortIntervals } from './switches.ts';
 const STEPPED_LENGTH = 60;
 /** A source that keeps missing the change gets one in so many of its turns. */
 const ASTRAY_TURNS = 3;
+/** The code that finds, fetches, checks or loads a snapshot. */
+const RESTORING = /restor|SnapshotConfig|ImageLoader|loadImage|checksum|MetaBlockReader|persist\/Storage\./i;
 
 /** What is known of the code in which two builds differ. */
 export interface Guide {
@@ -92,15 +94,6 @@ export function scenariosFor(
   };
 }
 
-/** The fixtures of fixed bugs that a frontend can run. They come before the search, and neither steer it nor count among its runs. */
-export function replayedFirst({ adapter, profile }: Build, { fixedBugs = [] }: SearchOptions): readonly Drawn[] {
-  if (adapter.stepping?.seeds === undefined) return [];
-  const hasTablets = adapter.topology?.sharedData === undefined;
-  return fixedBugs
-    .filter(({ scenario }) => fits(scenario, adapter) && (scenario.topology.sharedData === undefined) === hasTablets)
-    .map(({ id, scenario }) => ({ source: id, scenario: { ...scenario, profile: profile.name } }));
-}
-
 /** The scenarios of successive runs. A source that has nothing in its turn is passed over. */
 export function* guidedScenarios(
   drawing: Drawing,
@@ -111,7 +104,7 @@ export function* guidedScenarios(
   const sources = sourcesFor({
     ...drawing,
     ...(corpus && { change: changeOf(corpus, drawing.options, guide) }),
-    restoresFirst: codeOf(guide).some((name) => /restor|SnapshotConfig/i.test(name)),
+    restoresFirst: codeOf(guide).some((name) => RESTORING.test(name)),
   });
   for (let turn = 1; ; turn += 1) {
     const { source, nth } = turnOf(sources, turn);
@@ -145,15 +138,11 @@ function lengthFor({ stepping }: Adapter): number {
   return stepping === undefined ? campaignDefaults.length : STEPPED_LENGTH;
 }
 
-/** The numbers of the runs that the options and the time allow, beside those that are `replayed` first. There is always a first one. */
-export function* runNumbers(
-  { runs, timeLimitMs, onProgress }: SearchOptions,
-  endMs: number,
-  replayed = 0,
-): Generator<number> {
+/** The numbers of the runs that the options and the time allow. There is always a first one. */
+export function* runNumbers({ runs, timeLimitMs, onProgress }: SearchOptions, endMs: number): Generator<number> {
   const most = runs ?? (timeLimitMs === undefined ? campaignDefaults.runs : Number.POSITIVE_INFINITY);
-  for (let run = 1; run <= replayed + most && (run === 1 || performance.now() < endMs); run += 1) {
+  for (let run = 1; run <= most && (run === 1 || performance.now() < endMs); run += 1) {
     yield run;
-    onProgress?.(Math.max(0, run - replayed));
+    onProgress?.(run);
   }
 }

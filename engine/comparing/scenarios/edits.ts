@@ -132,7 +132,7 @@ export class Edits {
   coverage(): Omit<MethodCoverage, 'side'>[] {
     const namesakes = grouped(this.changed, ({ method }) => `${method.file} ${method.name}`);
     return [...namesakes.values()].flatMap((group) => {
-      const [method, all] = [group[0]?.method, group.flatMap(withoutRethrows)];
+      const [method, all] = [group[0]?.method, group.flatMap(editedLinesOf)];
       const numbers = (isMeant: (line: SourceLine) => boolean): number[] =>
         [...new Set(all.filter(isMeant).map(({ number }) => number))].sort((one, other) => one - other);
       const ran = new Set(numbers(({ probe }) => this.#ran.has(probe)));
@@ -151,6 +151,10 @@ export class Edits {
 
 function probesOf({ probe, branches }: SourceLine): readonly number[] {
   return [probe, ...branches];
+}
+
+function editedLinesOf(changed: ChangedMethod): readonly SourceLine[] {
+  return withoutRethrows(changed).filter((line) => changed.bordering?.includes(line) !== true);
 }
 
 /** The compiler copies a `finally` block for exceptions, and gives their rethrow the line of its closing brace. Nobody has written that. */

@@ -13,18 +13,19 @@ export function needsWorkloads({ files }: ChangeCoverage): boolean {
   return files.some((file) => SCHEDULING.test(file));
 }
 
-/** When upgrades are tried: so many before the search, and then one after so many of its scenarios. */
+/** When upgrades are tried: the `first` ones `after` so many scenarios of the search, and then one for `every` so many. */
 export interface UpgradePace {
+  readonly after: number;
   readonly first: number;
   readonly every: number;
 }
 
 /** Any edit can change what is journaled. With shared data an upgrade costs far more. */
 export function upgradePaceFor(coverage: ChangeCoverage, hasSharedData: boolean): UpgradePace {
-  if (concernsMetadata(coverage)) return { first: hasSharedData ? 1 : 3, every: 8 };
+  if (concernsMetadata(coverage)) return { after: 1, first: hasSharedData ? 1 : 3, every: 8 };
   return coverage.changed.length > 0
-    ? { first: hasSharedData ? 0 : 1, every: 30 }
-    : { first: 0, every: Number.POSITIVE_INFINITY };
+    ? { after: 5, first: hasSharedData ? 0 : 1, every: 30 }
+    : { after: 0, first: 0, every: Number.POSITIVE_INFINITY };
 }
 
 /**

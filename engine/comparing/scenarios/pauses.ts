@@ -2,8 +2,8 @@ import type { Abilities, Incident } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { CycleAttempts } from '../../scenarios/pauses/attempts.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
+import { isPaused } from '../traces/divergence.ts';
 import type { Both } from '../types.ts';
-import type { Drawn } from './draw.ts';
 
 /** What each run without a pause earns for each new cycle. */
 const ATTEMPTS_PER_RUN = 1;
@@ -18,7 +18,6 @@ export class Pauses {
   readonly #target: Abilities;
   readonly #seed: number;
   readonly #cycles: CycleAttempts;
-  #due: Generator<Drawn, void, readonly Incident[]> | undefined;
   #runs = 0;
 
   constructor(target: Abilities, seed: number) {
@@ -27,26 +26,16 @@ export class Pauses {
     this.#cycles = new CycleAttempts(target, ATTEMPTS_PER_RUN);
   }
 
-  /** The scenario that follows this run; undefined when it is the turn of the other sources. */
-  after(shown: Shown): Drawn | undefined {
-    if (!this.#target.capabilities.has('pause')) return undefined;
-    this.#due ??= this.#following(shown);
-    const next = this.#due.next(shown.target.incidents);
-    if (!next.done) return next.value;
-    this.#due = undefined;
-    return undefined;
-  }
-
-  *#following(shown: Shown): Generator<Drawn, void, readonly Incident[]> {
+  /** The scenarios that follow a run. Give `next` the target's incidents in the last one. */
+  *after(shown: Shown): Generator<Scenario, void, readonly Incident[]> {
+    if (!this.#target.capabilities.has('pause') || isPaused(shown.scenario)) return;
     const random = seededFor(this.#seed, 'pause', this.#runs);
     this.#runs += 1;
     const old = new Set(shown.base.incidents.map(({ message }) => message));
-    const attempts = this.#cycles.after(
+    yield* this.#cycles.after(
       shown.scenario,
       shown.target.incidents.filter(({ message }) => !old.has(message)),
       random,
     );
-    for (let next = attempts.next(); !next.done; )
-      next = attempts.next(yield { scenario: next.value, source: 'cycle' });
   }
 }

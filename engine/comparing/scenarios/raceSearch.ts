@@ -1,5 +1,6 @@
 import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { isCycle } from '../../../properties/incidents.ts';
 import { failureOf } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
@@ -17,7 +18,7 @@ import type { ChangeCoverage } from './changeCoverage.ts';
 import type { Drawn } from './draw.ts';
 
 /** What a finding calls the source of a race. */
-export const RACE_SOURCE = 'edit-pause';
+const RACE_SOURCE = 'edit-pause';
 
 /** Races get so many times the effort of the other scenarios. Those run on two builds, and read more. */
 const shares = { first: 3.5, later: 1 };
@@ -29,6 +30,8 @@ const MOST_METHODS = 60;
 /** One in so many races runs on both builds whatever the target shows, since only the base can show what was fixed. */
 const ON_BOTH = 8;
 const REQUESTS_AT_ONCE = 4;
+/** One in so many runs records the loops near the change in its place, and their windows get this share of the weight. */
+const nearby = { every: 4, share: 0.5 };
 /** No failure is examined more often. */
 const MOST_SUSPICIONS = 6;
 
@@ -48,6 +51,9 @@ export class RaceSearch {
   #haveParted = false;
   #effort = 0;
   #count = 0;
+  #measured = 0;
+  /** The cycles of locks that the base has shown. Nearly every race has one of them. */
+  readonly #oldCycles = new Set<string>();
 
   constructor(pair: Pair, seed: number, endMs: number, onRace?: (words: string) => void) {
     this.#pair = pair;
@@ -57,21 +63,29 @@ export class RaceSearch {
     this.#races = new Races(pair.target.adapter);
   }
 
+  /** How many races have been tried. */
+  get count(): number {
+    return this.#count;
+  }
+
   /** Runs a scenario on both builds, and notes where the target could be held near its changed code. */
   async measure(
     scenario: Scenario,
-    coverage: Pick<ChangeCoverage, 'racing'> | undefined,
+    coverage: Pick<ChangeCoverage, 'racing' | 'nearby'> | undefined,
     onHits: (side: Side, hits: Hits) => void,
   ): Promise<Both<Trace>> {
     const { target } = this.#pair;
     this.#changed = target.adapter.capabilities.has('pause') ? (coverage?.racing ?? []) : [];
-    const focus = isPaused(scenario) ? focusOn([]) : this.#drawnFocus();
+    this.#measured += 1;
+    const loops = this.#changed.length > 0 && this.#measured % nearby.every === 0 ? (coverage?.nearby ?? []) : [];
+    const focus = isPaused(scenario) ? focusOn([]) : this.#drawnFocus(loops.length > 0 ? loops : this.#changed);
     this.#requests ??= this.#requestsLike(scenario);
     const traces = await this.#pair.both((build) =>
       build === target
         ? build.measure(scenario, (hits) => onHits('target', hits), { methods: [...focus.keys()] })
         : build.measure(scenario, (hits) => onHits('base', hits)),
     );
+    for (const cycle of traces.base.incidents.map(failureOf).filter(isCycle)) this.#oldCycles.add(findingKey(cycle));
     // Builds that have parted would meet different races.
     const alike = focus.size === 0 ? 0 : stepsAlike(scenario, traces);
     this.#haveParted = alike < scenario.commands.length;
@@ -80,6 +94,7 @@ export class RaceSearch {
       traces.target.trails ?? [],
       focus,
       this.#random,
+      loops.length > 0 ? nearby.share : 1,
     );
     return traces;
   }
@@ -104,8 +119,8 @@ export class RaceSearch {
     return undefined;
   }
 
-  #drawnFocus(): Focus {
-    return focusOn(shuffled(this.#random, this.#changed).slice(0, MOST_METHODS));
+  #drawnFocus(methods = this.#changed): Focus {
+    return focusOn(shuffled(this.#random, methods).slice(0, MOST_METHODS));
   }
 
   #requestsLike(scenario: Scenario): Scenario[] {
@@ -124,7 +139,7 @@ export class RaceSearch {
   /** Whether the target fails in a new way, or in one in which the base does not. */
   async #isSuspect(scenario: Scenario): Promise<boolean> {
     const own = failuresIn(scenario, await this.#pair.target.screen(scenario));
-    const open = own.filter((key) => (this.#suspected.get(key) ?? 0) < MOST_SUSPICIONS);
+    const open = own.filter((key) => !this.#oldCycles.has(key) && (this.#suspected.get(key) ?? 0) < MOST_SUSPICIONS);
     const isKnown = open.length > 0 && open.every((key) => this.#suspected.has(key));
     const shared = isKnown ? failuresIn(scenario, await this.#pair.base.screen(scenario)) : [];
     const left = open.filter((key) => !shared.includes(key));
@@ -134,7 +149,7 @@ export class RaceSearch {
 }
 
 function failuresIn(scenario: Scenario, { incidents, broken }: Trace): readonly string[] {
-  const harmful = incidents.filter(({ check, isHarmless }) => check !== 'cycle' && isHarmless !== true).map(failureOf);
+  const harmful = incidents.filter(({ isHarmless }) => isHarmless !== true).map(failureOf);
   return [
     ...new Set([...harmful, ...broken].filter(({ index }) => index >= stepsBeforePause(scenario)).map(findingKey)),
   ];

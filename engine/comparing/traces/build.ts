@@ -16,6 +16,8 @@ export class Build {
   changed: readonly ChangedMethod[] = [];
   /** Told what each measured run has hit, unless its caller takes that. */
   onHits: ((hits: Hits) => void) | undefined;
+  /** Called before each run. It may throw, to end whatever work has asked for the run. */
+  beforeRun: (() => void) | undefined;
   readonly #checked: readonly string[];
 
   /** @throws TargetError if its time passes by itself, so that no two runs are alike */
@@ -70,6 +72,7 @@ export class Build {
   }
 
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
+    this.beforeRun?.();
     const { looks, broken, incidents, hits, trails, logged, handover } = await execute(this.adapter, {
       ...order,
       profile: this.profile,

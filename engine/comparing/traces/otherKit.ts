@@ -70,7 +70,12 @@ export class OtherKit {
     }
     // Before the builds part, both kits have judged the same states.
     const isEarly = ({ index }: { readonly index: number }): boolean => index + 1 < (found?.step ?? 0);
-    return { ...target, broken: [...base.broken.filter(isEarly), ...target.broken.filter((each) => !isEarly(each))] };
+    const incidents = target.incidents.filter(({ check }) => !(mayBeKit && check === 'cycle'));
+    return {
+      ...target,
+      incidents,
+      broken: [...base.broken.filter(isEarly), ...target.broken.filter((each) => !isEarly(each))],
+    };
   }
 
   #asRecorded(trace: Trace): Trace {

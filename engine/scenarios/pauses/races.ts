@@ -48,8 +48,11 @@ export class Races {
     this.#target = target;
   }
 
-  /** Notes the windows of a run. */
-  add(scenario: Scenario, trails: readonly Trail[], focus: Focus, random: Random): void {
+  /**
+   * Notes the windows of a run.
+   * @param share of their weight, if the focus is on code that has not changed
+   */
+  add(scenario: Scenario, trails: readonly Trail[], focus: Focus, random: Random, share = 1): void {
     const windows = trails.flatMap((trail) => windowsIn(trail, isEditIn(focus)));
     for (const [step, own] of grouped(windows, (each) => each.step)) {
       const start = startOf(scenario, step);
@@ -57,7 +60,7 @@ export class Races {
       const moves = movesAfter(start.commands, start.topology, random).filter(({ commands }) =>
         commands.every((each) => carriesOut(this.#target, each)),
       );
-      for (const window of own) this.#offer(window, [byItself, ...moves], start);
+      for (const window of own) this.#offer({ ...window, weight: share * window.weight }, [byItself, ...moves], start);
     }
     if (this.#open.size > MOST_KEPT) this.#open = new Map(this.#ranked().slice(0, MOST_KEPT / 2));
   }
