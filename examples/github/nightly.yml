@@ -6,22 +6,29 @@ on:
 permissions:
   contents: read
 concurrency: tabletproof-nightly
+env:
+  RELEASE: YOUR-LAST-RELEASE
 
 jobs:
   certify:
-    # The image and two builds may need more disk than GitHub's standard runner has.
+    # Two images and two builds may need more disk than GitHub's standard runner has.
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5
         with: { path: target, persist-credentials: false }
       - uses: actions/checkout@v5
-        with: { path: release, ref: YOUR-LAST-RELEASE, persist-credentials: false }
+        with: { path: release, ref: '${{ env.RELEASE }}', persist-credentials: false }
       - name: Build both frontends
         run: |
-          for tree in release target; do
-            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src starrocks/dev-env-ubuntu:latest \
+          # A tree needs the image of its branch: 3.5-latest for branch-3.5 or 3.5.2, and latest for main.
+          build() {
+            local tree=$1 ref=$2 tag=latest
+            if [[ $ref =~ [0-9]+\.[0-9]+ ]]; then tag=${BASH_REMATCH[0]}-latest; fi
+            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src "starrocks/dev-env-ubuntu:$tag" \
               bash -c 'git config --global --add safe.directory /src && ./build.sh --fe'
-          done
+          }
+          build release "$RELEASE"
+          build target "$GITHUB_REF_NAME"
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 17 }
       - name: Let the kit confine the frontends

@@ -17,10 +17,15 @@ jobs:
         run: cp -a target base && git -C base checkout --detach HEAD^1
       - name: Build both frontends
         run: |
-          for tree in base target; do
-            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src starrocks/dev-env-ubuntu:latest \
+          # A tree needs the image of its branch: 3.5-latest for branch-3.5 or 3.5.2, and latest for main.
+          build() {
+            local tree=$1 ref=$2 tag=latest
+            if [[ $ref =~ [0-9]+\.[0-9]+ ]]; then tag=${BASH_REMATCH[0]}-latest; fi
+            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src "starrocks/dev-env-ubuntu:$tag" \
               bash -c 'git config --global --add safe.directory /src && ./build.sh --fe'
-          done
+          }
+          build base "$GITHUB_BASE_REF"
+          build target "$GITHUB_BASE_REF"
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 17 }
       - name: Let the kit confine the frontends
