@@ -1,9 +1,10 @@
 import type { ChildProcess } from 'node:child_process';
+import { killTree } from '../processes.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Leaders of the process groups that must not outlive this process. */
-const leaders = new Set<number>();
+const leaders = new Set<ChildProcess>();
 
 /**
  * Keeps a program that was started as the leader of a group of its own from outliving this process: however this one ends,
@@ -11,13 +12,13 @@ const leaders = new Set<number>();
  *
  * @returns ends the group at once; without effect when it has ended.
  */
-export function endWithUs({ pid }: ChildProcess): () => void {
-  if (pid === undefined) return () => undefined;
+export function endWithUs(child: ChildProcess): () => void {
+  if (child.pid === undefined) return () => undefined;
   if (leaders.size === 0) watch();
-  leaders.add(pid);
+  leaders.add(child);
   return () => {
-    if (!leaders.delete(pid)) return;
-    endGroup(pid);
+    if (!leaders.delete(child)) return;
+    killTree(child);
     if (leaders.size === 0) unwatch();
   };
 }
@@ -41,14 +42,6 @@ function onSignal(signal: NodeJS.Signals): void {
 }
 
 function endAll(): void {
-  for (const leader of leaders) endGroup(leader);
+  for (const leader of leaders) killTree(leader);
   leaders.clear();
-}
-
-function endGroup(leader: number): void {
-  try {
-    process.kill(-leader, 'SIGKILL');
-  } catch {
-    // It has ended by itself.
-  }
 }

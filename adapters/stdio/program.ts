@@ -38,10 +38,21 @@ interface Waiting {
  *
  * @param argv the program and its arguments.
  * @param env its environment.
+ * @throws TargetError when the system refuses at once to start it.
  */
 export function startProgram([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Program {
-  const child = spawn(file, args, { env, stdio: 'pipe', detached: true });
-  return new RunningProgram(file, child);
+  // Windows has no groups. There a detached program would get a console window, and outlive this process.
+  const detached = process.platform !== 'win32';
+  try {
+    return new RunningProgram(file, spawn(file, args, { env, stdio: 'pipe', detached }));
+  } catch (error) {
+    // Node.js throws some failures instead of emitting them, such as that of a batch file on Windows.
+    throw error instanceof Error ? new TargetError('unreachable', notStarted(file, error)) : error;
+  }
+}
+
+function notStarted(file: string, { message }: Error): string {
+  return `${file} cannot be started (${message}); check the path and the permissions`;
 }
 
 class RunningProgram implements Program {
@@ -60,7 +71,7 @@ class RunningProgram implements Program {
     this.#endGroup = endWithUs(child);
     this.#ended = new Promise((resolve) => {
       child.on('error', (error) => {
-        this.giveUp('unreachable', `${file} cannot be started (${error.message}); check the path and the permissions`);
+        this.giveUp('unreachable', notStarted(file, error));
         resolve();
       });
       child.on('exit', (code, signal) => {

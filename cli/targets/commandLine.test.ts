@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { simulateWindows } from '../../adapters/testing/windows.ts';
 import { UsageError } from '../errors.ts';
 import { argvOf } from './commandLine.ts';
 
@@ -19,4 +20,12 @@ it.each([
 ])('%j needs a shell and is refused', (text, named) => {
   expect(() => argvOf(text)).toThrow(UsageError);
   expect(() => argvOf(text)).toThrow(named);
+});
+
+it.each([
+  ['.\\build\\scheduler.exe out\\ -v', ['.\\build\\scheduler.exe', 'out\\', '-v']],
+  ['"C:\\Program Files (x86)\\a.exe" "\\\\host\\a b\\"', ['C:\\Program Files (x86)\\a.exe', '\\\\host\\a b\\']],
+])('%s keeps its backslashes on Windows', (text, argv) => {
+  simulateWindows();
+  expect(argvOf(text)).toEqual(argv);
 });

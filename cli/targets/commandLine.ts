@@ -1,4 +1,4 @@
-import { parse } from 'shell-quote';
+import { wordsOf } from '../../adapters/stdio/words.ts';
 import { UsageError } from '../errors.ts';
 
 /**
@@ -7,7 +7,7 @@ import { UsageError } from '../errors.ts';
  * @throws UsageError when there is no program, or something that only a shell understands.
  */
 export function argvOf(text: string): readonly string[] {
-  const argv = parse(text, (name) => ({ variable: name })).map((word) => {
+  const argv = wordsOf(text).map((word) => {
     if (typeof word === 'string') return word;
     // Without a shell nobody looks for files, so a pattern is a text like any other.
     if ('op' in word && word.op === 'glob') return word.pattern;

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import { parse } from 'shell-quote';
+import { wordsOf } from '../../adapters/stdio/words.ts';
 import type { FiledStory, Findings } from '../findings.ts';
 
 /**
@@ -23,7 +23,7 @@ function candidatesIn(target: string): readonly string[] {
   if (target.startsWith('module:')) return [target.slice('module:'.length).replace(/#\w+$/, '')];
   if (!target.startsWith('stdio:')) return [];
   // The program, or the script that an interpreter runs.
-  return parse(target.slice('stdio:'.length))
+  return wordsOf(target.slice('stdio:'.length))
     .filter((word) => typeof word === 'string')
     .filter((word) => !word.startsWith('-'))
     .slice(0, 2);

@@ -1,4 +1,5 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { killTree } from '../../../processes.ts';
 
 /** How a program ended: well, or why not, with the last that it printed. */
 export type Ending =
@@ -32,7 +33,7 @@ export function runProgram(
     let late = false;
     const timer = setTimeout(() => {
       late = true;
-      killAll(child);
+      killTree(child);
     }, timeoutMs);
     const settle = (why: string | undefined): void => {
       clearTimeout(timer);
@@ -51,14 +52,4 @@ export function runProgram(
       });
     });
   });
-}
-
-/** It leads a process group of its own. */
-function killAll({ pid }: ChildProcess): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // It has just ended by itself.
-  }
 }
