@@ -37,10 +37,12 @@ async function importTypeScript(file: string): Promise<object> {
   const tsx = resolvedFrom(file, 'tsx');
   if (tsx === undefined) {
     const { createJiti } = await import('jiti');
-    // The kit must be loaded once only: a second copy would have a `TargetError` of its own.
-    return createJiti(file, { fsCache: false, interopDefault: false, nativeModules: ['tabletproof'] }).import<object>(
-      file,
-    );
+    // The kit must be loaded once only: a second copy would have a `TargetError` of its own. Its examples still need translating.
+    return createJiti(file, {
+      fsCache: false,
+      interopDefault: false,
+      nativeModules: ['tabletproof/dist'],
+    }).import<object>(file);
   }
   await registerTsx(pathToFileURL(tsx));
   return await import(pathToFileURL(file).href);
