@@ -56,7 +56,10 @@ export async function judgeLaw(
         return true;
       }
     });
-    await fc.check(property_, { seed, numRuns: samples });
+    await fc.assert(property_, { seed, numRuns: samples }).catch((error: unknown) => {
+      // fast-check throws for a wrong answer, which is a result here.
+      if (wrong === undefined) throw error;
+    });
     if (broken instanceof TargetError && broken.fault === 'unable') unanswered = broken.message;
     else if (broken !== undefined) throw broken;
   });

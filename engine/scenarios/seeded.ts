@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { type Shrinks, sample, shrinksOf } from './fastCheck.ts';
 import type { Random } from './random.ts';
 
 /** Gives the source of chance itself. */
@@ -11,8 +12,8 @@ class Chance extends fc.Arbitrary<fc.Random> {
     return false;
   }
 
-  override shrink(): fc.Stream<fc.Value<fc.Random>> {
-    return fc.Stream.nil();
+  override shrink(): Shrinks<fc.Random> {
+    return shrinksOf([].values());
   }
 }
 
@@ -27,7 +28,7 @@ export function seeded(seed: number): Random {
 }
 
 function chanceOf(seed: number): fc.Random {
-  const [random] = fc.sample(new Chance(), { seed, numRuns: 1 });
+  const [random] = sample(new Chance(), { seed, numRuns: 1 });
   if (random === undefined) throw new RangeError('fast-check gave no sample');
   return random;
 }

@@ -5,6 +5,7 @@ import type { Property, Suite } from '../../properties/questions/index.ts';
 import { baseSuitesOf } from '../../properties/subjects.ts';
 import { runCampaign } from '../runCampaign.ts';
 import type { Counterexample } from '../running/findings.ts';
+import { sample } from '../scenarios/fastCheck.ts';
 
 /** How sound variants are judged. */
 export interface Varying {
@@ -33,7 +34,7 @@ export function groupsOf(
   const alone = variants.map((variant) => [variant]);
   if (variants.length < 2 || combinations === 0) return alone;
   const several = fc.subarray([...variants], { minLength: 2, maxLength: Math.min(12, variants.length) });
-  return [...alone, ...fc.sample(several, { seed, numRuns: combinations })];
+  return [...alone, ...sample(several, { seed, numRuns: combinations })];
 }
 
 /** Judges the reference with all of these variants at once. */

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { simplerCommands } from '../../model/commands/definitions.ts';
 import type { Command, OwnCommand, Scenario, Topology } from '../../model/scenario.ts';
 import { replaced, without } from '../scenarios/edits.ts';
+import { type Shrinks, shrinksOf } from '../scenarios/fastCheck.ts';
 import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
 import { sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';
@@ -50,8 +51,8 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
     return hasKeys(value, 'commands', 'topology');
   }
 
-  override shrink(scenario: Scenario, context?: unknown): fc.Stream<fc.Value<Scenario>> {
-    return fc.stream(this.#simpler(context instanceof Turn ? context : new Turn(scenario, this.#strategy)));
+  override shrink(scenario: Scenario, context?: unknown): Shrinks<Scenario> {
+    return shrinksOf(this.#simpler(context instanceof Turn ? context : new Turn(scenario, this.#strategy)));
   }
 
   *#simpler(from: Turn): Generator<fc.Value<Scenario>> {
@@ -86,8 +87,8 @@ export class TopologyArbitrary extends fc.Arbitrary<Topology> {
     return hasKeys(value, 'backends');
   }
 
-  override shrink(topology: Topology): fc.Stream<fc.Value<Topology>> {
-    return fc.stream(simplerTopologies(topology)).map((simpler) => new fc.Value(simpler, undefined));
+  override shrink(topology: Topology): Shrinks<Topology> {
+    return shrinksOf(withoutContext(simplerTopologies(topology)));
   }
 }
 
@@ -113,9 +114,13 @@ export class CommandArbitrary extends fc.Arbitrary<Command> {
     return hasKeys(value, 'do');
   }
 
-  override shrink(command: Command): fc.Stream<fc.Value<Command>> {
-    return fc.stream(simplerCommands(command).values()).map((simpler) => new fc.Value(simpler, undefined));
+  override shrink(command: Command): Shrinks<Command> {
+    return shrinksOf(withoutContext(simplerCommands(command)));
   }
+}
+
+function* withoutContext<T>(values: Iterable<T>): Generator<fc.Value<T>> {
+  for (const value of values) yield new fc.Value(value, undefined);
 }
 
 function hasKeys(value: unknown, ...keys: readonly string[]): boolean {

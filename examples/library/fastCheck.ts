@@ -19,17 +19,23 @@ const timeNeverGoesBack = fc.property(scenarios, ({ topology, commands, choices 
     return isLater;
   });
 });
-console.log(fc.check(timeNeverGoesBack, { numRuns: 10, seed: 1 }).failed); // prints false
+await fc.assert(timeNeverGoesBack, { numRuns: 10, seed: 1 });
 
 // Clusters and single commands are arbitraries too. This property is wrong on purpose, to show how they shrink.
 const drawn = { profile, suite: 'replication', capabilities };
+let smallest = '';
 const nothingIsRefused = fc.property(
   new TopologyArbitrary(drawn),
   fc.array(new CommandArbitrary(drawn)),
   (topology, commands) => {
     const session = adapter.open(topology);
-    return commands.every((command) => session.apply(command, []).kind !== 'refused');
+    const holds = commands.every((command) => session.apply(command, []).kind !== 'refused');
+    if (!holds) smallest = `${topology.backends.length} backend, ${commands.length} command`;
+    return holds;
   },
 );
-const [topology, commands] = fc.check(nothingIsRefused, { seed: 1 }).counterexample ?? [];
-console.log(topology?.backends.length, commands?.length); // prints 1 1
+try {
+  await fc.assert(nothingIsRefused, { seed: 1 });
+} catch {
+  console.log(smallest); // prints 1 backend, 1 command
+}

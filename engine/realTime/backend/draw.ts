@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type BackendTask,
   backendNumbers,
@@ -10,6 +10,7 @@ import {
   type Sequence,
   type Write,
 } from '../../../model/backend/operations.ts';
+import { sample } from '../../scenarios/fastCheck.ts';
 
 /** Few keys, so that loads overwrite and delete each other's rows. */
 const keys = (most: number) => fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { maxLength: most });
@@ -246,5 +247,5 @@ function sequenceAround(shared: readonly Operation[]): fc.Arbitrary<Sequence> {
 /** The sequences of one round of a search, which run side by side. */
 export function drawRound(seed: number, round: number, size: number): readonly Sequence[] {
   const all = events.chain((shared) => fc.array(sequenceAround(shared), { minLength: size, maxLength: size }));
-  return fc.sample(all, { seed, path: String(round), numRuns: 1, unbiased: true }).flat();
+  return sample(all, { seed, skipped: round, numRuns: 1, unbiased: true }).flat();
 }

@@ -1,4 +1,4 @@
-import * as fc from 'fast-check';
+import { sample } from '../../../engine/index.ts';
 import type { LawCase } from '../../../fixtures/documents.ts';
 import type { Profile } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';
@@ -21,7 +21,7 @@ export function lawExercises(
     const { id, title, clauses } = property;
     const numRuns = samples[id];
     if (property.form !== 'law' || numRuns === undefined || !isInSuites(property, suites)) return [];
-    return fc.sample(property.questions(profile), { seed, numRuns }).map((calls, nth) => ({
+    return sample(property.questions(profile), { seed, numRuns }).map((calls, nth) => ({
       id: `exercise-law-${id}-${nth + 1}`,
       law: {
         ...{ kind: 'tabletproof-law', version: 1, property: id, title, clauses, profile: profile.name },
