@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // JavaScript, because it runs before anything is compiled, on releases of Node.js that cannot read TypeScript.
@@ -40,11 +40,7 @@ export async function build() {
   try {
     const status = compile(fresh);
     if (status !== 0) return status;
-    await (await import('./link.js')).link(root, fresh);
-    // The user's JDK compiles the Java.
-    for (const path of sourceFiles()) if (/\.(java|groovy|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
-    // npm makes programs executable for installed packages only.
-    chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
+    await finish(fresh);
     rmSync(stamp, { force: true });
     swapIn(fresh);
     mkdirSync(dirname(stamp), { recursive: true });
@@ -66,6 +62,24 @@ function compile(folder) {
   const { status, error } = spawnSync(process.execPath, [compiler, ...options], { stdio: ['ignore', 2, 2] });
   if (error !== undefined) throw error;
   return status ?? 1;
+}
+
+/**
+ * Turns the compiler's output into what is packed. The tools are loaded only now, since most calls have nothing to build.
+ *
+ * @param {string} fresh
+ */
+async function finish(fresh) {
+  await (await import('./link.js')).link(root, fresh);
+  const { bundle } = await import('./bundle.js');
+  for (const path of sourceFiles()) {
+    if (basename(path) === 'bundled.ts') await bundle(join(root, path), join(fresh, dirname(path), 'bundled.js'));
+    // The user's JDK compiles the Java.
+    if (/\.(java|groovy|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
+  }
+  (await import('./trim.js')).trim(root, fresh);
+  // npm makes programs executable for installed packages only.
+  chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
 }
 
 /** @param {string} fresh */
@@ -103,7 +117,9 @@ function sourceFiles() {
 /** Changes with every source, and with how they are compiled. */
 function fingerprint() {
   const hash = createHash('sha256');
-  for (const path of ['package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'tools/link.js', ...sourceFiles()]) {
+  const settings = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
+  const tools = ['build', 'link', 'bundle', 'trim'].map((name) => `tools/${name}.js`);
+  for (const path of [...settings, ...tools, ...sourceFiles()]) {
     hash
       .update(`${path}\0`)
       .update(readFileSync(join(root, path)))

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -26,10 +26,11 @@ function start(): { readonly code: number | null; readonly out: string; readonly
 }
 
 test('a clone always runs what its sources say now', { tags: 'long' }, () => {
-  for (const tool of ['tools/build.js', 'tools/link.js']) cpSync(join(root, tool), join(folder, tool));
+  for (const tool of ['tools/build.js', 'tools/link.js', 'tools/bundle.js', 'tools/trim.js'])
+    cpSync(join(root, tool), join(folder, tool));
   expect(start()).toMatchObject({ code: 78, err: 'tabletproof: run `npm ci` in this clone first\n' });
   mkdirSync(join(folder, 'node_modules'));
-  for (const name of ['typescript', 'rolldown'])
+  for (const name of ['typescript', 'rolldown', '@jridgewell'])
     symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   write('package-lock.json', '{}');
   write(
@@ -54,4 +55,20 @@ test('a clone always runs what its sources say now', { tags: 'long' }, () => {
 
 test('a package that was installed without being built says how it is installed', () => {
   expect(start()).toMatchObject({ code: 78, err: expect.stringContaining('--ignore-scripts=false') });
+});
+
+test.each([
+  ['cli/targets/commandLine', "argvOf('')", 'must be followed by a command'],
+  ['engine/campaign/modelRun/commands', 'modelCommands({ capabilities: new Set() })', 'fc.commands needs a system'],
+])('a stack trace names the line in %s.ts', { tags: 'long' }, (module, call, message) => {
+  const line =
+    readFileSync(join(root, `${module}.ts`), 'utf8')
+      .split('\n')
+      .findIndex((text) => text.includes(message)) + 1;
+  const script = `import('./dist/${module}.js').then((loaded) => loaded.${call})`;
+  const { stderr } = spawnSync(process.execPath, ['--enable-source-maps', '-e', script], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  expect(/^ +at .*/m.exec(stderr)?.[0]).toContain(`${module}.ts:${line}:`);
 });

@@ -38,6 +38,8 @@ function linkFolders(root, dist, name, folders) {
     output: {
       dir: dist,
       sourcemap: true,
+      sourcemapExcludeSources: true,
+      comments: false,
       minifyInternalExports: false,
       chunkFileNames: '[name].js',
       codeSplitting: { groups: [{ name }] },

@@ -1,5 +1,5 @@
-import { Queue, Worker } from 'bullmq';
 import type { Found } from '../../engine/index.ts';
+import { Queue, Worker } from './bundled.ts';
 import { type CampaignStore, shrinkingId } from './store.ts';
 
 /** One entry of the queue stands for so many numbered jobs. Each is stored as it ends, so a killed worker costs only one. */

@@ -1,6 +1,6 @@
-import { Redis } from 'ioredis';
 import { messageOf } from '../../fixtures/errors.ts';
 import { ConfigurationError, UsageError } from '../errors.ts';
+import { Redis } from './bundled.ts';
 
 /** Where Redis or Valkey is, for whoever wants no password on the command line. */
 export const REDIS_VARIABLE = 'TABLETPROOF_REDIS_URL';

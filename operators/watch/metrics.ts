@@ -33,7 +33,7 @@ const healthHelp: Readonly<Record<keyof TabletHealth | keyof SnapshotHealth, rea
  */
 export async function serveMetrics(host: string, port: number): Promise<Metrics> {
   // Only who asks for metrics pays for loading the library.
-  const { Counter, Gauge, Registry } = await import('prom-client');
+  const { Counter, Gauge, Registry } = await import('./bundled.ts');
   const registry = new Registry<OpenMetricsContentType>();
   registry.setContentType(Registry.OPENMETRICS_CONTENT_TYPE);
   const registers = [registry];

@@ -74,13 +74,10 @@ function resolversBeside(libraries: readonly string[]): readonly string[] {
   return names.map((name) => join(dirname(libc), name));
 }
 
-/** The program is compiled anew, so that no old `dist` is taken for it. */
+/** The build is brought up to date first, so that no old `dist` is taken for the program. */
 function copyPackage(folder: string): void {
-  const compiler = join(root, 'node_modules/typescript/bin/tsc');
-  const project = join(root, 'tsconfig.build.json');
-  const options = ['-p', project, '--noCheck', '--outDir', join(folder, 'dist')];
-  execFileSync(process.execPath, [compiler, ...options], { stdio: 'inherit' });
-  for (const path of ['package.json', ...installedPackages()]) {
+  execFileSync(process.execPath, [join(root, 'tools/build.js')], { stdio: 'inherit' });
+  for (const path of ['package.json', 'dist', ...installedPackages()]) {
     cpSync(join(root, path), join(folder, path), { recursive: true, dereference: true });
   }
   cpSync(join(root, 'tools/containers/store.mjs'), join(folder, 'store.mjs'));

@@ -1,0 +1,25 @@
+// @ts-check
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+// `npm pack` on a copy whose package.json has no scripts. An installation from git needs `prepare`, but npm would warn of it in a tarball too.
+
+const npm = process.env.npm_execpath;
+if (npm === undefined) throw new Error('start this with: npm run package');
+
+/** @type {{ files: string[] }} */
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+const folders = manifest.files
+  .filter((pattern) => !pattern.startsWith('!'))
+  .map((pattern) => pattern.replace(/\/.*/, ''));
+const copy = mkdtempSync(join(tmpdir(), 'tabletproof-pack-'));
+try {
+  for (const name of new Set([...folders, 'README.md', 'LICENSE'])) cpSync(name, join(copy, name), { recursive: true });
+  writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2));
+  process.exitCode =
+    spawnSync(process.execPath, [npm, 'pack', copy, ...process.argv.slice(2)], { stdio: 'inherit' }).status ?? 1;
+} finally {
+  rmSync(copy, { recursive: true, force: true });
+}
