@@ -80,7 +80,6 @@ export { subjects } from './running/timeline/types.ts';
 export { witness, witnessSync } from './running/witness.ts';
 export { campaignDefaults, scenarioList } from './scenarios/defaults.ts';
 export { cutAfter, type Prefix } from './scenarios/edits.ts';
-export { sample } from './scenarios/fastCheck.ts';
 export { oneByWeight, oneOf, type Random } from './scenarios/random.ts';
 export { drillCount } from './scenarios/scripts/drills.ts';
 export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';

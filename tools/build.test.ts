@@ -65,8 +65,8 @@ test.each([
     readFileSync(join(root, `${module}.ts`), 'utf8')
       .split('\n')
       .findIndex((text) => text.includes(message)) + 1;
-  const script = `import('./dist/${module}.js').then((loaded) => loaded.${call})`;
-  const { stderr } = spawnSync(process.execPath, ['--enable-source-maps', '-e', script], {
+  const script = `import * as loaded from './dist/${module}.js'; loaded.${call}`;
+  const { stderr } = spawnSync(process.execPath, ['--enable-source-maps', '--input-type=module', '-e', script], {
     cwd: root,
     encoding: 'utf8',
   });

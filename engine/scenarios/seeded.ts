@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Shrinks, sample, shrinksOf } from './fastCheck.ts';
+import { type Shrinks, sample, shrinksOf } from '../../properties/fastCheck.ts';
 import type { Random } from './random.ts';
 
 /** Gives the source of chance itself. */

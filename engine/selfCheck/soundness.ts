@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { type SoundVariant, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
+import { sample } from '../../properties/fastCheck.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
 import { baseSuitesOf } from '../../properties/subjects.ts';
 import { runCampaign } from '../runCampaign.ts';
 import type { Counterexample } from '../running/findings.ts';
-import { sample } from '../scenarios/fastCheck.ts';
 
 /** How sound variants are judged. */
 export interface Varying {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { simplerCommands } from '../../model/commands/definitions.ts';
 import type { Command, OwnCommand, Scenario, Topology } from '../../model/scenario.ts';
+import { type Shrinks, shrinksOf } from '../../properties/fastCheck.ts';
 import { replaced, without } from '../scenarios/edits.ts';
-import { type Shrinks, shrinksOf } from '../scenarios/fastCheck.ts';
 import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
 import { sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';

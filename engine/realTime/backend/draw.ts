@@ -10,7 +10,7 @@ import {
   type Sequence,
   type Write,
 } from '../../../model/backend/operations.ts';
-import { sample } from '../../scenarios/fastCheck.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 
 /** Few keys, so that loads overwrite and delete each other's rows. */
 const keys = (most: number) => fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { maxLength: most });

@@ -1,7 +1,7 @@
-import { sample } from '../../../engine/index.ts';
 import type { LawCase } from '../../../fixtures/documents.ts';
 import type { Profile } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import type { Suite } from '../../../properties/questions/index.ts';
 import { isInSuites } from '../../../properties/subjects.ts';
 
