@@ -1,4 +1,6 @@
 import type { ProfileName } from '../../model/profile.ts';
+import type { Draft } from '../../model/replication/draft.ts';
+import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import type { Rules } from '../../model/replication/rules.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import { type RestoreFileRules, referenceRestoreFileRules } from '../../model/restore/file/rules.ts';
@@ -32,8 +34,8 @@ export interface Mutant {
 /** Copying an object is a hundred times cheaper than adding members to a copy, and every start makes all mutants. */
 const plantable = withEffects({ ...referenceRules });
 
-/** The reference with these decisions replaced. */
-export function withFault(fault: Partial<Rules>): Rules {
+/** The reference with these decisions or effects replaced. */
+export function withFault(fault: Partial<Rules> & Effects<Draft>): Rules {
   return { ...plantable, ...fault };
 }
 

@@ -1,4 +1,5 @@
 import { referenceRules } from '../../model/replication/rules.ts';
+import { forgetRows, keepRefusedRows, showRefusedRows } from '../planted/storage.ts';
 import { type Mutant, withFault } from './mutant.ts';
 
 /** Faults of loads and write quorum (R02 to R05, R13). */
@@ -159,6 +160,29 @@ export const writeQuorumMutants: readonly Mutant[] = [
     story: 'The failure of a single replica fails the whole load, whatever the quorum.',
     source: 'https://github.com/StarRocks/starrocks/pull/59762',
     rules: withFault({ toleratesFailures: (failed) => failed === 0 }),
+  },
+  {
+    name: 'one-acknowledgement-short',
+    clauses: ['R03'],
+    expected: ['WQ-13', 'WQ-3'],
+    story: 'A load is acknowledged when one replica fewer than its quorum has stored it.',
+    rules: withFault({ quorumSize: (n, quorum) => Math.max(1, referenceRules.quorumSize(n, quorum) - 1) }),
+  },
+  {
+    name: 'rows-only-in-memory',
+    clauses: ['R02'],
+    expected: ['DU-1'],
+    story:
+      'A backend never writes rows to its disk. After a restart it has only those that a running backend can give it.',
+    rules: withFault({ afterRestart: forgetRows }),
+  },
+  {
+    name: 'refused-load-appears-later',
+    clauses: ['R03'],
+    expected: ['WQ-6'],
+    story:
+      'The rows of a refused load stay on the replicas that have stored them, and are read after the next restart.',
+    rules: withFault({ admitsLoad: () => true, afterFailedCommit: keepRefusedRows, afterRestart: showRefusedRows }),
   },
   {
     name: 'quorum-plus-one-admits',
