@@ -16,7 +16,17 @@ export function enterFaults(story: Story, step: SharedDataStep): void {
   if (step.command.do === 'copyVolume') enterCopiedFolders(story, step);
   if (step.after.catalog.loadJobs.length > 0) story.hadLoadJobs = true;
   forgetVisible(story, step);
-  story.mostFiles = Math.max(story.mostFiles, filesAtRest(step.after.bucket.folders));
+  if (!isPilingUp(story, step)) story.mostFiles = Math.max(story.mostFiles, filesAtRest(step.after.bucket.folders));
+}
+
+/** More snapshots than this are no backlog of a clean-up that works. */
+const MOST_SNAPSHOTS = 5;
+
+/** Deadlines grow with the files to delete. At a short interval, a system that deletes nothing would push them ahead of itself for ever. */
+function isPilingUp({ storeBroken, armedDeletes, finished }: Story, { after }: SharedDataStep): boolean {
+  const { folders } = after.bucket;
+  if (folders.length <= MOST_SNAPSHOTS || storeBroken || armedDeletes > 0) return false;
+  return new Set(folders.map(({ name }) => name).filter((name) => finished.has(name))).size > MOST_SNAPSHOTS;
 }
 
 /** Whether the same FE leads throughout the step. Nothing is deleted without one, and a new one begins its pauses anew. */
