@@ -77,7 +77,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
       if (!mustHaveSnapshot(step) || !leaderAnswers(step) || mayListNone(say, step)) return;
       if (isAtRisk(step) || step.after.snapshots.length === 0) say.exercised();
       if (step.after.snapshots.length === 0)
-        say.violated('nothing listed', 'a snapshot was finished since ON, but cluster_snapshots is empty');
+        say.violated('nothing listed', 'a snapshot was finished since ON, but none is listed');
     },
   },
   {
@@ -204,6 +204,6 @@ function judgeListing(step: SharedDataStep, say: Say): void {
   if (Jobs.listed(after, newest.SNAPSHOT_NAME) === undefined)
     about(say, newest).violated(
       'newest not listed',
-      `${Jobs.describe(newest)} is FINISHED, but not in cluster_snapshots`,
+      `${Jobs.describe(newest)} is FINISHED, but its snapshot is not listed`,
     );
 }

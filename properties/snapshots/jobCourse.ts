@@ -162,10 +162,9 @@ function judgeFinished(step: SharedDataStep, say: Say): void {
         `${Jobs.describe(row)} is FINISHED, but has no folder in the bucket`,
       );
     } else if (folders.every((folder) => Folders.missingParts(folder).length > 0)) {
-      const missing = folders.flatMap(Folders.missingParts).join(', ');
       about(say, row).violated(
         'finished too early',
-        `${Jobs.describe(row)} is FINISHED, but its folder lacks ${missing}`,
+        `${Jobs.describe(row)} is FINISHED, but its folder ${Folders.damageText(folders)}`,
       );
     }
   }

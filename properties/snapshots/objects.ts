@@ -221,8 +221,7 @@ function judgeContent(step: SharedDataStep, say: Say): void {
     if (folders.length === 0) continue;
     say.exercised();
     if (!folders.some(Folders.isRestorable)) {
-      const missing = folders.flatMap(Folders.missingParts);
-      const what = missing.length > 0 ? `lacks ${missing.join(', ')}` : 'does not fit its checksum';
+      const what = Folders.damageText(folders);
       about(say, job).violated('finished but not whole', `${Jobs.describe(job)} is FINISHED, but its folder ${what}`);
     }
     // That the folder is whole is judged also where its files tell no ids.

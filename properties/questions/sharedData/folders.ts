@@ -37,6 +37,14 @@ export const missingParts = memoized((folder: SnapshotFolderView): readonly Snap
   return needed.filter(([, path]) => !paths.has(path)).map(([part]) => part);
 });
 
+/** What is wrong with folders that cannot be restored. Files are named only where they are those of StarRocks. */
+export function damageText(folders: readonly SnapshotFolderView[]): string {
+  if (folders.every(({ files }) => files.length === 0)) return 'is empty';
+  if (folders.every(hasOwnLayout)) return 'is not intact';
+  const missing = folders.flatMap(missingParts);
+  return missing.length > 0 ? `lacks ${missing.join(', ')}` : 'does not fit its checksum';
+}
+
 /** Whether a cluster can be restored from a folder. */
 export function isRestorable(folder: SnapshotFolderView): boolean {
   return folder.isIntact && missingParts(folder).length === 0;
