@@ -48,6 +48,7 @@ export function withoutSecrets(result: CampaignResult, redact: Redact): Campaign
   const { interrupted, setAside, remarks, baseline } = result;
   return {
     ...result,
+    ...goalsWithout(result, redact),
     target: redact(result.target),
     ...(baseline && { baseline: baselineWithout(baseline, redact) }),
     ...(remarks === undefined ? {} : { remarks: remarks.map(redact) }),
@@ -63,6 +64,7 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
   const { interrupted } = tally;
   return {
     ...tally,
+    ...goalsWithout(tally, redact),
     unanswered: Object.fromEntries(Object.entries(tally.unanswered).map(([id, why]) => [id, redact(why)])),
     found: tally.found.map((found) => ({
       ...found,
@@ -71,6 +73,11 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
     counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
     ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
   };
+}
+
+function goalsWithout({ goals }: Pick<Tally, 'goals'>, redact: Redact): Pick<Tally, 'goals'> {
+  if (goals === undefined) return {};
+  return { goals: goals.map((goal) => (goal.reason === undefined ? goal : { ...goal, reason: redact(goal.reason) })) };
 }
 
 function baselineWithout({ verdict, target, oldBugs }: NonNullable<CampaignResult['baseline']>, redact: Redact) {

@@ -4,7 +4,7 @@ import type { Profile } from '../model/profile.ts';
 import { inSuites, propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
 import { incidentProperties, isListedFor } from '../properties/incidents.ts';
 import { missingFor, type Property, type Suite } from '../properties/questions/index.ts';
-import { selectedAmong, suitesOf } from '../properties/selection.ts';
+import { selectedAmong, suitesFor } from '../properties/selection.ts';
 import type { Custom } from './customProperties.ts';
 import { UsageError } from './errors.ts';
 
@@ -41,7 +41,7 @@ export function narrowed<Options extends SelectOptions & Custom & { readonly sui
       profile,
     );
     const only = chosen.map(({ id }) => id);
-    return { ...options, suite: takesAnySuite({ only }) ? suite : suitesOf(chosen), only };
+    return { ...options, suite: takesAnySuite({ only }) ? suite : suitesFor(chosen, suite), only };
   } catch (error) {
     throw error instanceof RangeError ? new UsageError(error.message) : error;
   }

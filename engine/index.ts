@@ -4,6 +4,7 @@ export type { ClientSymptom, Played as PlayedStep } from '../properties/core/ind
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
 export { fits } from './campaign/earlier.ts';
+export { tallyFixedScenarios } from './campaign/fixedScenarios.ts';
 export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
 export {
   type AsyncModelCommands,
@@ -80,6 +81,8 @@ export { subjects } from './running/timeline/types.ts';
 export { witness, witnessSync } from './running/witness.ts';
 export { campaignDefaults, scenarioList } from './scenarios/defaults.ts';
 export { cutAfter, type Prefix } from './scenarios/edits.ts';
+export { fixedScenarios } from './scenarios/fixed/catalog.ts';
+export { FIXED_SOURCE } from './scenarios/fixed/definition.ts';
 export { oneByWeight, oneOf, type Random } from './scenarios/random.ts';
 export { drillCount } from './scenarios/scripts/drills.ts';
 export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
@@ -125,6 +128,7 @@ export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
 export { accuses, byList, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
 export { judgedWithList } from './verdict/deviations.ts';
+export type { GoalResult } from './verdict/goals.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/result.ts';
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';

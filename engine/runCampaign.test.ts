@@ -88,7 +88,7 @@ describe('campaign', () => {
     const judged = { suites, properties: propertiesOf(suites), runs: 1, length: 2 };
     const verdictOn = async (adapter: CampaignOptions['adapter']) =>
       (await runCampaign(options({ ...judged, adapter }))).properties.find(({ id }) => id === 'SP-6');
-    expect(await verdictOn(able)).toMatchObject({ verdict: 'vacuous' });
+    expect(await verdictOn(able)).toMatchObject({ verdict: 'pass' });
     expect(await verdictOn({ ...able, capabilities })).toMatchObject({ verdict: 'unknown', unable: faults });
   });
 
@@ -127,7 +127,7 @@ describe('campaign', () => {
     };
     const properties = propertiesOf(['replication']).filter(({ form }) => form !== 'law');
     const result = await runCampaign(options({ adapter, properties, timeLimitMs: 100, shrinkExecutions: 0 }));
-    expect(result.runs).toBeGreaterThan(0);
+    expect(result.commands).toBeGreaterThan(0);
     expect(sessions).toBe(0);
   });
 });

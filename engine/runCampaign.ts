@@ -1,10 +1,10 @@
 import type { SyncAdapter } from '../adapters/adapter.ts';
 import { isCorePromise } from '../properties/incidents.ts';
-import { baseSuitesOf } from '../properties/subjects.ts';
 import { bailing, briefIfBailed, tellingAccusations } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';
 import { addEarlier, tryEarlier } from './campaign/earlier.ts';
 import { fittedToTarget } from './campaign/fitted.ts';
+import { runFixedScenarios } from './campaign/fixedScenarios.ts';
 import { type Jobs, jobsOf, judgedOf } from './campaign/jobs.ts';
 import type { CampaignOptions, Job } from './campaign/options.ts';
 import { keep, shrinkFindings } from './campaign/shrinkFindings.ts';
@@ -18,12 +18,13 @@ import { interruption } from './running/execute.ts';
 import { isInDoubt } from './running/findings.ts';
 import { inLanes } from './running/pacing/lanes.ts';
 import { type EndMs, endAfter, fairEnd, isOver } from './running/pacing/timeLimit.ts';
+import { areSettled } from './verdict/goals.ts';
 import { nothingGathered, resultOf } from './verdict/result.ts';
 import { addTally, putInOrder, tallyOf } from './verdict/tally.ts';
 import type { CampaignResult, Tally } from './verdict/types.ts';
 
 /**
- * Judges a target: its pure decisions, then scenarios until their number or the time is reached; then each failure is
+ * Judges a target: the fixed scenarios of its main promises, its pure decisions, then random scenarios until their number or the time is reached; then each failure is
  * shrunk. A property that fails keeps its first failure of each kind, and the others go on being judged.
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
@@ -38,14 +39,14 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   if (resumed !== undefined) receive(underway, resumed.tally);
   const earlier = await tryEarlier(options, underway.endMs, gathered);
   const jobs = jobsOf(options);
+  const search = reference !== undefined && jobs.count > jobs.laws ? searchInRealTime(underway, reference) : undefined;
+  await openWithFixedScenarios(underway, search instanceof LiveSearch && search.runsFixedScenarios);
   // Where time passes by itself, each scenario depends on all before it, and so they are not cut into jobs.
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
-  const live = { ...underway, options: { ...options, suites: baseSuitesOf(options.suites) } };
-  const search = reference !== undefined && jobs.count > jobs.laws ? searchInRealTime(live, reference) : undefined;
-  if (search !== undefined) gathered.interrupted ??= await interruption(() => openWithAudits(live));
+  if (search !== undefined) gathered.interrupted ??= await interruption(() => openWithAudits(underway));
   // Without `bail` a finding does not end the search: what shrinking leaves of the time goes to more scenarios.
   do {
-    if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
+    if (search !== undefined) gathered.interrupted ??= (await interruption(() => search.run())) ?? gathered.interrupted;
     addEarlier(gathered, earlier);
     await baseline?.conclude(underway, tried);
     await followUp(underway, tried);
@@ -53,6 +54,21 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   await confirmAfresh(underway);
   await examineConfirmed(underway);
   return baseline?.resultOf(gathered) ?? resultOf(options, gathered, search?.account);
+}
+
+/**
+ * The fixed scenarios belong to the first shard, and a campaign that is resumed may have run them already. One of no runs only asks about laws
+ * and replays earlier cases, by which no main promise can pass.
+ */
+async function openWithFixedScenarios(underway: Underway, areLeftToSearch: boolean): Promise<void> {
+  const { options, gathered } = underway;
+  const { shard, resumed = { next: 0, open: [] } } = options;
+  if (options.runs === 0) return;
+  gathered.goals ??= [];
+  if (areLeftToSearch || (shard?.index ?? 1) > 1 || areSettled(gathered.goals)) return;
+  await runFixedScenarios(underway);
+  if (gathered.interrupted === undefined)
+    options.onCheckpoint?.({ next: resumed.next, open: resumed.open, tally: tallyOf(gathered) });
 }
 
 function searchInRealTime(underway: Underway, reference: SyncAdapter): LiveSearch | AuditedSearch {

@@ -19,10 +19,10 @@ const brokenClones = ['stallClones', 'failClones', 'crashBackend', 'dropBackend'
  * So it can fail there, and does not pass. `fixtures/prerequisites.long.test.ts` takes capabilities away to find such properties.
  */
 const forPassing: readonly Prerequisite[] = [
-  [['load'], 'WQ-9 WQ-10 WQ-12 RF-1 RF-2'],
+  [['load'], 'WQ-9 WQ-10 RF-1 RF-2'],
   [['query'], 'WQ-9'],
-  [failedWrites, 'WQ-3 WQ-6 WQ-10 WQ-12 WQ-20 RF-1 RF-2'],
-  [damage, 'CK-2 SC-13 SC-14 SC-20 CL-6 CL-7 DU-3 SL-4 SL-5 SQL-15'],
+  [failedWrites, 'WQ-10 WQ-20 RF-1 RF-2'],
+  [damage, 'CK-2 SC-13 SC-14 SC-20 CL-6 CL-7 DU-3 SL-5 SQL-15'],
   [brokenClones, 'SC-1 SC-9 CL-9 CL-14'],
   [['stallClones'], 'SC-6 SL-12'],
   [['showReplicaStatus'], 'SQL-1'],
@@ -42,7 +42,10 @@ const forPassing: readonly Prerequisite[] = [
   [['holdPublish'], 'SN-24'],
   [['vacuum'], 'SN-24'],
   [['tasks'], 'CK-3'],
-  [['slots'], 'SL-4 SL-5 SL-7 SL-11 SL-13'],
+  [['slots'], 'SL-5 SL-7 SL-11 SL-13'],
+  // Fixed scenarios decide the main promises. These rows guard shards and recordings that were stored without those.
+  [failedWrites, 'WQ-3 WQ-6 WQ-12 SL-4'],
+  [['slots'], 'SL-4'],
 ];
 
 const aboutMoves = 'SL-9 SC-22 LB-8 LB-10 LB-11 LB-12 LB-13 LB-14 LB-15 LB-16 LB-18 LB-21 LB-22 LB-25';
@@ -54,12 +57,11 @@ const aboutRepairs = 'CK-1 CK-5 CK-14 CK-16 SC-21 SC-26 SC-28 SC-31 CL-1 CL-13 S
 
 /** Without these a property has hardly ever a case. They say why it was not exercised, and take no pass away. */
 const forCases: readonly Prerequisite[] = [
-  [['load', 'commitLoad'], 'WQ-3 WQ-6 WQ-7 WQ-8 WQ-13 WQ-19 WQ-20 CL-1 CL-13'],
-  [failedWrites, 'WQ-13'],
+  [['load', 'commitLoad'], 'WQ-7 WQ-8 WQ-19 WQ-20 CL-13'],
   [brokenClones, 'SC-8'],
-  [damage, `${aboutRepairs} SC-24 SL-1 SL-2 SL-3`],
+  [damage, aboutRepairs],
   [newHomes, `${aboutFullClones} ${aboutRemovals} WQ-11`],
-  [['heal', 'restartBackend'], 'SC-24 CL-5'],
+  [['heal', 'restartBackend'], 'CL-5'],
   [['alterReplicationNum'], 'WQ-19'],
   [['beginLoad'], 'SC-19'],
   [['setReplicaStatus', 'loseReplica', 'dropBackend', 'decommissionBackend'], 'SC-25'],
@@ -68,8 +70,8 @@ const forCases: readonly Prerequisite[] = [
   [['showReplicaStatus', ...showKinds], 'RF-3 SQL-2 SQL-6 SQL-14 SQL-16 SQL-24'],
   // In real time a clone of a few rows ends before anybody has seen it run.
   [['stallClones', 'virtualTime'], aboutRunning],
-  [['failStore', 'breakStore', 'unfinished uploads'], 'SN-2 SN-3'],
-  [['failStore', 'breakStore', 'virtualTime'], 'SN-2 SN-3'],
+  [['failStore', 'breakStore', 'unfinished uploads'], 'SN-3'],
+  [['failStore', 'breakStore', 'virtualTime'], 'SN-3'],
   [['failStore'], 'SP-7 SN-10'],
   [['disableSnapshots'], 'SN-8 SN-9 SN-10'],
   [['createSnapshot'], 'SN-15'],

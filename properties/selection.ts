@@ -4,7 +4,8 @@ import { didYouMean } from '../model/util/closest.ts';
 import { allProperties } from './catalog.ts';
 import { clauses } from './clauses.ts';
 import { isCustomId } from './custom/index.ts';
-import type { Property } from './questions/index.ts';
+import type { Property, Suite } from './questions/index.ts';
+import { isBaseSuite, isInSuites } from './subjects.ts';
 
 /** Some properties, by their ids and by those of their clauses. Where both are given, each adds to the other. */
 export interface Selection {
@@ -60,4 +61,10 @@ function propertyId(text: unknown, all: readonly Property[]): string {
 /** The suites to which these properties belong. */
 export function suitesOf(chosen: readonly Property[]): readonly Property['suite'][] {
   return [...new Set(chosen.map(({ suite }) => suite))];
+}
+
+/** The suites that a run of only these properties needs. Subjects stay, since a finding is replayed by the properties of its subject. */
+export function suitesFor(chosen: readonly Property[], given: readonly Suite[]): readonly Suite[] {
+  if (given.every(isBaseSuite)) return suitesOf(chosen);
+  return given.filter((suite) => chosen.some((each) => isInSuites(each, [suite])));
 }

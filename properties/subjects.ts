@@ -99,11 +99,13 @@ export function isInSuites({ id, suite }: Member, chosen: readonly Suite[]): boo
  * were chosen, it asks for its other MUSTs `if possible` on the target.
  *
  * @param among all properties of the run.
+ * @param only those that were asked for by name.
  */
 export function demandOn(
   property: Member,
   chosen: readonly Suite[],
   among: readonly Member[],
+  only: readonly string[] = [],
 ): 'main' | 'usual' | 'if possible' | 'optional' {
   const named = subjectNames.filter((each) => chosen.includes(each));
   const hasPromises = (suite: Suite): boolean =>
@@ -112,7 +114,7 @@ export function demandOn(
     );
   const subjects = named.filter((each) => !isBaseSuite(each) || chosen.every(hasPromises));
   if (subjects.some((each) => subjectDefinitions[each].main.includes(property.id))) return 'main';
-  if (!isInSuites(property, subjects)) return 'usual';
+  if (only.includes(property.id) || !isInSuites(property, subjects)) return 'usual';
   if (!chosen.includes(property.suite)) return 'optional';
   return subjects.some((each) => each === property.suite) ? 'if possible' : 'usual';
 }
@@ -126,4 +128,9 @@ export function clausesOfSubjects(chosen: readonly Suite[]): readonly string[] {
 export function scopeOf({ suite }: Pick<Scenario, 'suite'>): readonly Suite[] | undefined {
   const named = suiteNames.filter((each) => suite.split(',').includes(each));
   return named.every(isBaseSuite) ? undefined : named;
+}
+
+/** The scenario as a run of these suites makes it. By the name of its subject a replay knows what to ask of the target. */
+export function inScopeOf(chosen: readonly Suite[], scenario: Scenario): Scenario {
+  return chosen.every(isBaseSuite) ? scenario : { ...scenario, suite: chosen.join() };
 }

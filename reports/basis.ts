@@ -12,7 +12,7 @@ export function basisText({ is, source, text }: Basis): string {
 /** Which numbers a program can declare, so that it is not measured by those of StarRocks; nothing where there are none. */
 export function declarableLines(basis: Basis | undefined): readonly string[] {
   const names = basis?.declarable;
-  return names === undefined ? [] : [`a program with other numbers can declare them in hello: ${names.join(', ')}`];
+  return names === undefined ? [] : [`a system with other settings can declare them as config: ${names.join(', ')}`];
 }
 
 /** The same as a paragraph of a page. */

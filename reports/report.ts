@@ -82,6 +82,7 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
   readonly reach?: CampaignResult['reach'];
+  readonly goals?: CampaignResult['goals'];
   readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }
@@ -120,6 +121,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
       : { interrupted: { fault: interrupted.fault, message: clip(interrupted.message, MESSAGE_LENGTH) } }),
     ...(deviations === undefined ? {} : { deviations: reportedDeviations(deviations) }),
     ...(result.session === undefined ? {} : { session: result.session }),
+    ...(result.goals && { goals: result.goals }),
     ...(result.situations === undefined ? {} : { situations: result.situations }),
     ...(result.reach === undefined ? {} : { reach: result.reach }),
     ...(result.overlaps && { overlaps: result.overlaps }),

@@ -1,8 +1,8 @@
 import { type CampaignResult, type SubjectResult, subjectResults } from '../engine/index.ts';
 import { subjectDefinitions } from '../properties/subjects.ts';
-import { markdown, markdownTable } from './text.ts';
+import { markdown, markdownTable, plain } from './text.ts';
 
-type Judged = Pick<CampaignResult, 'properties'>;
+type Judged = Pick<CampaignResult, 'properties' | 'goals'>;
 
 /** So many failed properties are named in the line of a subject. */
 const MOST_NAMED = 3;
@@ -16,6 +16,18 @@ export function subjectExtent({ verdict, properties, checked, failed, unchecked 
   return verdict === 'unknown' ? `${extent}, but not its main promise (${unchecked.join(', ')})` : extent;
 }
 
+/** The bugs of a subject that the run would have caught; nothing for a subject that was not part of it. */
+function wouldCatchText({ verdict, wouldCatch }: SubjectResult): string {
+  return verdict === 'not checked' ? '' : plain(wouldCatch?.join('; ') ?? 'no bug for certain');
+}
+
+/** One line for each subject of the run that has not failed, with the bugs that the run would have caught. */
+export function wouldCatchLines(result: Judged): readonly string[] {
+  const told = subjectResults(result).filter(({ verdict }) => verdict !== 'not checked' && verdict !== 'fail');
+  const lines = told.map((each) => `${each.subject.padEnd(10)} ${wouldCatchText(each)}`);
+  return lines.length === 0 ? [] : ['this run would have caught:', ...lines];
+}
+
 /** One line for each subject, in columns. */
 export function subjectLines(result: Judged): readonly string[] {
   return subjectResults(result).map((each) =>
@@ -23,20 +35,21 @@ export function subjectLines(result: Judged): readonly string[] {
   );
 }
 
-/** The same as rows: name, title, verdict and extent. */
-export function subjectRows(result: Judged): readonly (readonly [string, string, string, string])[] {
+/** The same as rows: name, title, verdict, extent, and the bugs that the run would have caught. */
+export function subjectRows(result: Judged): readonly (readonly [string, string, string, string, string])[] {
   return subjectResults(result).map((each) => [
     each.subject,
     subjectDefinitions[each.subject].title,
     each.verdict,
     subjectExtent(each),
+    wouldCatchText(each),
   ]);
 }
 
 /** The same as a table in Markdown. */
 export function subjectsMarkdown(result: Judged): string {
   return markdownTable(
-    ['subject', 'about', 'verdict', 'extent'],
+    ['subject', 'about', 'verdict', 'coverage', 'would have caught'],
     subjectRows(result).map((row) => row.map((cell) => markdown(cell))),
   );
 }

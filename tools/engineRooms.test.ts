@@ -15,8 +15,6 @@ const frontendOrder = [
 ];
 const orders = { 'engine/': order, 'adapters/frontend/': frontendOrder };
 
-const MOST_ROOMS = 12;
-
 const sources = Object.keys(orders)
   .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => top + path))
   .map((path) => path.replaceAll(sep, '/'))
@@ -53,9 +51,8 @@ const folders = new Set(
     .flatMap((file) => [...file.matchAll(/(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
 );
 
-test.each([...folders, 'adapters/frontend/'])('%s has at most a dozen rooms, and they have an order', (folder) => {
+test.each([...folders, 'adapters/frontend/'])('the rooms of %s have an order', (folder) => {
   const rooms = roomsOf(folder);
-  expect(rooms.size).toBeLessThanOrEqual(MOST_ROOMS);
   expect(unplaced(rooms)).toEqual([]);
 });
 

@@ -2,6 +2,7 @@ import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks
 import { renderBugs } from './bugs/render.ts';
 import { renderAction } from './renderAction.ts';
 import { renderContainers } from './renderContainers.ts';
+import { renderFixedScenarios } from './renderFixedScenarios.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
@@ -35,6 +36,7 @@ export interface GeneratedPage {
 export const generatedPages: readonly GeneratedPage[] = [
   { path: 'docs/reference/action.md', render: renderAction },
   { path: 'docs/reference/bugs.md', render: renderBugs },
+  { path: 'docs/reference/fixedScenarios.md', render: renderFixedScenarios },
   { path: 'docs/reference/releases.md', render: renderReleases },
   { path: 'fixtures/deviations/habits/README.md', render: renderRecognition },
   { path: 'docs/reference/internals/mutants.md', render: renderMutants },

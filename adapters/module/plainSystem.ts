@@ -1,9 +1,17 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Topology } from '../../model/scenario.ts';
 import type { Flaw } from '../../model/util/flaw.ts';
-import { type AsyncAdapter, type AsyncSession, type Capability, type LawCall, TargetError } from '../adapter.ts';
+import {
+  type AsyncAdapter,
+  type AsyncSession,
+  type Capability,
+  type LawCall,
+  TargetError,
+  type TargetFault,
+} from '../adapter.ts';
 import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';
+import { declared } from '../stdio/declared.ts';
 import { Observer } from '../stdio/observing.ts';
 import type { WireObservation, WireShown } from '../stdio/wireTypes.ts';
 
@@ -24,6 +32,8 @@ export interface PlainSystem<Shown extends WireShown = WireObservation> {
   /** As it is named in reports. */
   readonly name: string;
   readonly capabilities: readonly Capability[];
+  /** Its own intervals and limits, by the names that `config` has in the answer to `hello`. */
+  readonly config?: Readonly<Record<string, number>>;
   /** It obeys `isSkewed` of `createTable`. */
   readonly takesSkew?: boolean;
   open(topology: Topology): PlainCluster<Shown> | Promise<PlainCluster<Shown>>;
@@ -37,15 +47,18 @@ export interface PlainSystem<Shown extends WireShown = WireObservation> {
  *
  * @param system the system.
  * @param profile what it promises.
+ * @throws TargetError if `config` has an unknown item or a wrong value.
  */
 export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): AsyncAdapter {
   const checks = createChecks();
+  const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
   return {
     mode: 'async',
     target: system.name,
     profile: profile.name,
     capabilities: capabilitiesOf(system.capabilities),
     ...(system.takesSkew === true && { takesSkew: true }),
+    ...(system.config && { inForce: declared({ giveUp }, profile, system.config, system.name) }),
     open: async (topology) => sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,

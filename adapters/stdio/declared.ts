@@ -8,6 +8,15 @@ const positive = { least: 1 };
 export const declarableItems: readonly ConfigItem[] = [
   ...configItems.filter(({ number }) => number !== undefined),
   gives('clone_duration_ms', 'long', times('cloneDurationMs'), positive),
+  gives(
+    'fixed_primary',
+    'int',
+    {
+      read: ({ loadsThrough }) => Number(loadsThrough === 'primaryReplica'),
+      change: (_, value) => ({ loadsThrough: value === 0 ? 'eachReplica' : 'primaryReplica' }),
+    },
+    { least: 0 },
+  ),
   gives('load_statistics_interval_ms', 'long', times('statisticsIntervalMs'), positive),
   gives(
     'priority_look_interval_ms',
@@ -32,6 +41,7 @@ export function declared(
   program: Pick<Program, 'giveUp'>,
   profile: Profile,
   config: Readonly<Record<string, number>>,
+  place = 'hello',
 ): Profile {
   let inForce = profile;
   for (const [name, value] of Object.entries(config)) {
@@ -40,13 +50,13 @@ export function declared(
       const known = declarableItems.map((each) => each.name);
       throw program.giveUp(
         'nonsense',
-        `the config of hello has the unknown item ${name}; there are: ${known.join(', ')}`,
+        `the config of ${place} has the unknown item ${name}; there are: ${known.join(', ')}`,
       );
     }
     if (parsed(item.type, String(value)) === undefined || value < item.least)
       throw program.giveUp(
         'nonsense',
-        `the config of hello has ${name} = ${value}; expected a value of type ${item.type} from ${Math.max(0, item.least)} on`,
+        `the config of ${place} has ${name} = ${value}; expected a value of type ${item.type} from ${Math.max(0, item.least)} on`,
       );
     inForce = { ...inForce, ...item.number.change(inForce, value) };
   }

@@ -50,7 +50,8 @@ export function replicaRow(replica: WireReplica, TabletId: string, CommittedVers
     IsBad: String(replica.IsBad),
     IsSetBadForce: undefined,
     State: replica.State,
-    Status: replica.Status,
+    // To a client, a replica that has not rejoined is as unavailable as a dead one.
+    Status: replica.Status === 'JOINING' ? 'DEAD' : replica.Status,
   };
 }
 

@@ -16,7 +16,7 @@ import { type Cause, causeHeading, causeText, representativeOf } from '../../rep
 import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
-import { subjectLines } from '../../reports/subjects.ts';
+import { subjectLines, wouldCatchLines } from '../../reports/subjects.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
@@ -69,6 +69,7 @@ export function certificateText(findings: Findings, printing: Printing): string 
     ),
     verbose ? alignedTable(columns, result.properties.map(cells)) : '',
     ...notes.map(paragraph),
+    (result.session === undefined ? wouldCatchLines(result) : []).map((line) => wrapped(line, 11)).join('\n'),
     result.session === undefined
       ? subjectLines(result)
           .map((line) => wrapped(line))
@@ -176,8 +177,10 @@ function openLines(
   const open = among.filter(
     (each) => isOpen(each) && (each.reason === undefined || each.reason !== interrupted?.message),
   );
-  const reasonOf = ({ unable, unshown, reason }: PropertyResult): string =>
-    (unable ?? unshown) === undefined || isVerbose ? (reason ?? 'no reason was given') : lackText(lackOf(open));
+  const reasonOf = ({ unable, unshown, reason, isMain }: PropertyResult): string =>
+    (unable ?? unshown) === undefined || isVerbose || isMain
+      ? (reason ?? 'no reason was given')
+      : lackText(lackOf(open));
   return byReason(
     open.map((each) => ({ id: each.id, why: `${each.verdict}: ${plain(reasonOf(each))}` })),
     isVerbose,

@@ -128,11 +128,11 @@ export async function judge(
         ...campaign,
         earlier,
         onUntried: (remark) => untried.push(remark),
-        onScenario: () => recorder?.startScenario(),
+        onScenario: (isFixed) => recorder?.startScenario(isFixed),
       },
       watching,
     );
-    recorder?.end();
+    recorder?.end(result.goals);
     const repeated = target.adapter.stepping?.repeated() ?? 0;
     if (repeated > 0 && !options.quiet)
       stderr.write(`at least ${counted(repeated, 'scenario')} ran twice, with the same result\n`);
@@ -195,6 +195,7 @@ function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget, startMs
     conventions: options.conventions,
     suites: options.suite,
     properties: judgedIn(options.suite, options),
+    only: options.only,
     seed: options.seed,
     runs: options.runs,
     length: options.length,

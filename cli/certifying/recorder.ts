@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import type { Answer, OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
-import type { Finding } from '../../engine/index.ts';
+import type { Finding, GoalResult } from '../../engine/index.ts';
 import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
@@ -30,10 +30,10 @@ export interface Recorder {
   flush(): void;
   /** The search has ended, or pauses: from now on this failure is tried again and shortened; none when it is known. */
   startShrinking(finding: Finding | undefined): void;
-  /** A scenario of the search begins. */
-  startScenario(): void;
+  /** A scenario of the search begins, or a fixed one. */
+  startScenario(isFixed?: boolean): void;
   /** The run is over. */
-  end(): void;
+  end(goals?: readonly GoalResult[]): void;
   /** Removes what is not part of a report. */
   close(): void;
 }
@@ -51,6 +51,12 @@ export function startRecorder(folder: string): Recorder {
   let write = (line: RecordingLine): void => void early.push(line);
   let file: RecordingFile | undefined;
   let isShrinking = false;
+  let isNextFixed = false;
+  const marked = (line: RecordingLine): RecordingLine => {
+    if (!isNextFixed || !('topology' in line)) return line;
+    isNextFixed = false;
+    return { ...line, isFixed: true };
+  };
   const shorten = shortened();
   return {
     path,
@@ -68,18 +74,22 @@ export function startRecorder(folder: string): Recorder {
       for (const line of early) file.write(line);
       file.flush();
       write = file.write;
-      return recordedAdapter(adapter, (line) => write(line));
+      return recordedAdapter(adapter, (line) => write(marked(line)));
     },
     flush: () => file?.flush(),
     startShrinking: (finding) => {
       isShrinking = true;
       write({ phase: 'shrinking', ...(finding === undefined ? {} : { finding }) });
     },
-    startScenario: () => {
+    startScenario: (isFixed = false) => {
+      isNextFixed = isFixed;
       if (isShrinking) write({ phase: 'scenarios' });
       isShrinking = false;
     },
-    end: () => file?.end(),
+    end: (goals) => {
+      if (goals !== undefined) write({ goals });
+      file?.end();
+    },
     close: () => rmSync(scratch, { recursive: true, force: true }),
   };
 }

@@ -25,9 +25,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Too short to find the bug that the report already holds. */
+/** Too short to find the bug that the report already holds, and without a command of the fixed scenarios that would. */
 function certify(more: readonly string[] = [], env = {}) {
-  const drawn = ['--suite', 'replication', '--runs', '1', '--length', '1', '--shrink', '0'];
+  const drawn = ['--suite', 'replication', '--runs', '1', '--length', '1', '--shrink', '0', '--without', 'advance'];
   return tabletproof(['certify', '--target', 'memory:lagging-replica-read', ...drawn, '--out', out, ...more], env);
 }
 

@@ -75,6 +75,7 @@ export function campaignOf(manifest: Manifest, custom?: Custom['custom']): Campa
     profile: profileValue(profile),
     suites,
     properties: judgedIn(suites, { ...manifest, custom }),
+    only: manifest.only,
     seed,
     runs,
   };

@@ -87,11 +87,12 @@ export class CampaignStore {
 
   /** Enters a job. Its findings go first: it must not count as done while a kill could still lose them. */
   async add(job: number, tally: Tally): Promise<void> {
-    const { runs, commands, exercised, counterexamples, unanswered, interrupted, reach } = tally;
+    const { runs, commands, exercised, counterexamples, unanswered, interrupted, reach, goals } = tally;
     await this.addFailures(tally.found);
     if (counterexamples.length + Object.keys(unanswered).length > 0) {
       await this.#keep('findings', `law ${job}`, [job], { counterexamples, unanswered });
     }
+    if (goals !== undefined) await this.#keep('findings', 'goals', [job], { goals });
     if (interrupted !== undefined) await this.#keep('findings', 'interrupted', [job], { interrupted });
     if (reach !== undefined)
       await this.redis.eval(KEEP_MISSED, 2, this.#key('known'), this.#key('missed'), reach.known, ...reach.missed);

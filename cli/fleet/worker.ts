@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
-import { type Job, jobsOf, runJob, type Tally } from '../../engine/index.ts';
+import { type Job, jobsOf, runJob, sumOf, type Tally, tallyFixedScenarios, tallyOf } from '../../engine/index.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { tallyWithoutSecrets } from '../secrets.ts';
@@ -72,7 +72,7 @@ export class CampaignWorker {
     if (numbers === undefined) return this.#shrink(entry);
     for (const number of numbers) {
       if (!(await this.#store.isDone(number)))
-        await this.#store.add(number, await this.#persist(this.#jobs.at(number)));
+        await this.#store.add(number, await this.#persist(this.#jobs.at(number), number === 0));
     }
   }
 
@@ -83,17 +83,21 @@ export class CampaignWorker {
   }
 
   /** A job in which the target breaks off twice is stored as broken off, and forbids a certificate. */
-  async #persist(job: Job): Promise<Tally> {
-    const tally = await this.#run(job);
+  async #persist(job: Job, isFirst: boolean): Promise<Tally> {
+    const tally = await this.#run(job, isFirst);
     if (tally.interrupted === undefined) return tally;
     await this.#store.addFailures(tally.found);
-    return this.#run(job);
+    return this.#run(job, isFirst);
   }
 
-  async #run(job: Job): Promise<Tally> {
+  /** @param isFirst the fixed scenarios of the campaign go with this job. */
+  async #run(job: Job, isFirst = false): Promise<Tally> {
     this.#target ??= await this.#open();
     const target = this.#target;
-    const tally = await runJob(campaignOn(target.adapter, this.#manifest, this.#custom), job);
+    const campaign = campaignOn(target.adapter, this.#manifest, this.#custom);
+    const fixed = isFirst ? await tallyFixedScenarios(campaign) : undefined;
+    const own = await runJob(campaign, job);
+    const tally = fixed === undefined ? own : tallyOf(sumOf([fixed, own]));
     this.#runs += tally.runs;
     if (tally.interrupted !== undefined) {
       this.#target = undefined;

@@ -46,8 +46,8 @@ export interface CampaignOptions extends Campaign {
   /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
   readonly onProgress?: (progress: Progress) => void;
-  /** Called before each scenario that counts as a run, which those of shrinking do not. */
-  readonly onScenario?: () => void;
+  /** Called before each scenario of the search and each fixed one, but not while shrinking. */
+  readonly onScenario?: (isFixed?: boolean) => void;
   /** Where time passes by itself: called at the step that shows a failure, before its scenario has ended and it is checked. */
   readonly onFailure?: (finding: Finding) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */

@@ -1,6 +1,6 @@
 import { type Adapter, type Crowd, UnreliableError, UnrestError } from '../../adapters/adapter.ts';
 import { schemaChangeKinds } from '../../model/commands/kinds.ts';
-import type { Scenario } from '../../model/scenario.ts';
+import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { baseSuitesOf } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
@@ -9,6 +9,7 @@ import { type OnStep, runAsync, runSync } from '../running/execute.ts';
 import type { Found } from '../running/findings.ts';
 import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
 import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
+import { idleMsOf, withoutIdleWaits } from '../running/wallClock/idleWaits.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { type Answered, harmOf, notingIn } from '../shrinking/harm.ts';
 import { isSame } from '../shrinking/minimize.ts';
@@ -114,8 +115,10 @@ export type Played = Pick<Found, 'scenario' | 'run' | 'source'>;
 interface Place {
   readonly adapter?: Adapter;
   readonly crowd?: Crowd;
-  /** It belongs to a run that has been counted. */
+  /** It is not counted as a run. */
   readonly isFurther?: boolean;
+  /** Chooses the commands while they run, and adds each to the scenario. */
+  readonly script?: Iterable<Command>;
 }
 
 /**
@@ -133,14 +136,35 @@ export async function judgeScenario(
   follow?: Follow,
   adapter = underway.options.adapter,
 ): Promise<Judge> {
-  const judge = await play(underway, played, scenariosEnd(underway), neverStopping(follow), { adapter });
+  const idleMs: number[] = [];
+  const noting: Steer = (judge, before, after, command) => {
+    if (!adapter.capabilities.has('virtualTime')) idleMs.push(idleMsOf(command, before, after));
+    return void follow?.(judge, before, after, command);
+  };
+  const judge = await play(underway, played, scenariosEnd(underway), noting, { adapter });
+  await repeatWithoutIdling(underway, played, idleMs, adapter);
   await repeatWhileInDoubt(underway, played, { adapter });
   return judge;
 }
 
+/** A quick first retry. It can confirm the failures in doubt, but it is not their chance: they may need the waits. */
+async function repeatWithoutIdling(
+  underway: Underway,
+  played: Played,
+  idleMs: readonly number[],
+  adapter: Adapter,
+): Promise<void> {
+  const last = Math.max(...openDoubts(underway, played.scenario).map(({ failure }) => failure.index));
+  const scenario = last < 0 ? undefined : withoutIdleWaits(played.scenario, idleMs, last);
+  if (scenario === undefined || underway.gathered.bailed) return;
+  await play(underway, { ...played, scenario }, shrinkingEnd(underway), neverStopping(undefined), { adapter }).catch(
+    nothingIfRestless,
+  );
+}
+
 /** A follower of steps that lets the run go on. */
-export function neverStopping(follow: Follow | undefined) {
-  return (...step: Parameters<Follow>): undefined => void follow?.(...step);
+export function neverStopping(follow: Follow | undefined): Steer {
+  return (judge, before, after, command) => void follow?.(judge, before, after, command);
 }
 
 /** The failures of this scenario that wait for a repetition. */
@@ -210,27 +234,32 @@ export function nothingIfRestless(error: unknown): Pick<Judge, 'exercised'> {
   throw error;
 }
 
+/** Told of each step once it is judged; `stop` ends the run. */
+export type Steer = (...step: [...Parameters<Follow>, outcome: Outcome]) => 'stop' | undefined;
+
 /** Runs a scenario once, and gathers what it shows. */
 export async function play(
   underway: Underway,
   played: Played,
   endMs: EndMs,
-  follow: (...step: Parameters<Follow>) => 'stop' | undefined,
-  { adapter = underway.options.adapter, crowd, isFurther = false }: Place = {},
+  follow: Steer,
+  { adapter = underway.options.adapter, crowd, isFurther = false, script }: Place = {},
 ): Promise<Judge> {
-  const { scenario } = played;
-  underway.options.onScenario?.();
+  const scenario = script === undefined ? played.scenario : { ...played.scenario, script };
+  underway.options.onScenario?.(script !== undefined);
   const followed = underway.options.triage?.follow(played);
   const judge = followed?.judge ?? judgeOf(underway.options, underway.judged);
   const steps: Answered[] = [];
   const note = notingIn(steps);
   const weigh = weighing(underway.options, underway.gathered);
   // A real cluster has all rows, even if a look seldom meets some.
-  const mayLackRows = adapter.capabilities.has('virtualTime') && adapter.stepping === undefined;
+  const mayLackRows = adapter.capabilities.has('virtualTime')
+    ? adapter.stepping === undefined
+    : adapter.topology === undefined;
   const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, played, weigh);
   const onStep: OnStep = (command, outcome, before, after) => {
     if (mayLackRows) addShown(underway.gathered, after);
-    const wish = follow(judge, before, after, command);
+    const wish = follow(judge, before, after, command, outcome);
     note(command, outcome, before, after);
     return watch?.() ?? wish;
   };

@@ -1,7 +1,7 @@
 import type { Incident } from '../../adapters/adapter.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { essenceOf } from '../../properties/questions/index.ts';
-import { isBaseSuite } from '../../properties/subjects.ts';
+import { inScopeOf } from '../../properties/subjects.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
 import type { Follow } from '../running/execute.ts';
 import { interruption } from '../running/execute.ts';
@@ -91,9 +91,7 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
   const pausing = new Pausing(options);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
-    const drawn = chooser.scenarioOf(run);
-    // By the name of its subject a replay knows what to ask of the target.
-    const scenario = options.suites.every(isBaseSuite) ? drawn : { ...drawn, suite: options.suites.join() };
+    const scenario = inScopeOf(options.suites, chooser.scenarioOf(run));
     let reached: Ended['reached'];
     const adapter = probed(pausing.adapter, (hits, code) => {
       reached = { hits, code };

@@ -2,6 +2,8 @@ import { setTimeout } from 'node:timers/promises';
 import { type Adapter, type AsyncAdapter, type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
+import { baseSuitesOf, demandOn, inScopeOf } from '../../properties/subjects.ts';
+import { runFixedScenarios } from '../campaign/fixedScenarios.ts';
 import { jobsOf } from '../campaign/jobs.ts';
 import { Steering } from '../campaign/steering/steering.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from '../campaign/underway.ts';
@@ -13,6 +15,7 @@ import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals
 import { seededFor } from '../scenarios/seeded.ts';
 import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { areSettled } from '../verdict/goals.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult } from '../verdict/types.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';
@@ -20,6 +23,7 @@ import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
 import { judgeCrowd } from './crowds/judgeCrowd.ts';
 import { deal, WEATHERS_A_DECK } from './crowds/weather.ts';
 import { Plan, type Play } from './plan/plan.ts';
+import { wholeWalks } from './wholeWalks.ts';
 
 /** After the plan, crowds have the first cluster for this part of the time. */
 const CROWDED_TIME = 0.5;
@@ -68,13 +72,20 @@ export class LiveSearch {
     const { options, judged, gathered } = underway;
     const { topology } = options.adapter;
     const drawing = walkOptionsOf(options);
-    const isChosen = ({ suite }: Property): boolean => options.suites.includes(suite);
+    const suites = baseSuitesOf(options.suites);
+    const isChosen = ({ suite }: Property): boolean => suites.some((each) => each === suite);
+    // The fixed scenarios decide all that a subject demands, so its scenarios need be neither chosen nor cut.
+    const sought = judged.filter(
+      (each) => isChosen(each) && !['main', 'optional'].includes(demandOn(each, options.suites, judged, options.only)),
+    );
     const length = canShare(topology) ? Math.min(options.length, MOST_COMMANDS) : options.length;
     this.#underway = underway;
     this.#steering = new Steering(reference);
     this.#firstDraw = gathered.runs;
     const seekOn = (where: WalkOptions): Seek =>
-      coverageGuided({ ...where, length }, reference, judged.filter(isChosen), this.#isExercised);
+      sought.length === 0
+        ? wholeWalks(where)
+        : coverageGuided({ ...where, length }, reference, sought, this.#isExercised);
     const { topology: _, ...anywhere } = drawing;
     const [usual, other] = [seekOn(drawing), options.adapter.takesAnyTopology === true ? seekOn(anywhere) : undefined];
     this.#seek = () => {
@@ -86,10 +97,16 @@ export class LiveSearch {
       new Plan({ ...drawing, topology }, this.#chanceFor('script', 0), options.properties.filter(isChosen), judged);
     const slow =
       topology &&
-      backlogsFor(topology, options.suites).map((each, nth) =>
+      backlogsFor(topology, suites).map((each, nth) =>
         episodeOf(each, drawing, topology, this.#chanceFor('backlog', nth)),
       );
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
+  }
+
+  /** Whether it runs the fixed scenarios itself, on a second cluster, while the first one has the plan. */
+  get runsFixedScenarios(): boolean {
+    const { adapter } = this.#underway.options;
+    return adapter.mode === 'async' && (adapter.spares ?? []).length > 0 && canShare(adapter.topology);
   }
 
   /** Whether more scenarios are wanted, and there is time for them. */
@@ -148,8 +165,10 @@ export class LiveSearch {
     }
   }
 
-  /** Nothing but crowds. Each is drawn while the one before runs. */
+  /** The fixed scenarios, and then nothing but crowds. Each is drawn while the one before runs. */
   async #onSpare(start: () => Promise<AsyncAdapter>, nth: number): Promise<void> {
+    if (nth === 1 && this.runsFixedScenarios && !areSettled(this.#underway.gathered.goals))
+      await runFixedScenarios(this.#underway, await start());
     if (this.#runsToSpare() <= 0) return;
     let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
     while (this.#runsToSpare() > 0) {
@@ -173,7 +192,10 @@ export class LiveSearch {
   }
 
   #runsLeft(): number {
-    const isEnded = this.#errors.length > 0 || isOver(scenariosEnd(this.#underway));
+    const isEnded =
+      this.#errors.length > 0 ||
+      this.#underway.gathered.interrupted !== undefined ||
+      isOver(scenariosEnd(this.#underway));
     return isEnded ? 0 : this.#underway.options.runs - Math.max(this.#begun, this.#underway.gathered.runs);
   }
 
@@ -239,7 +261,7 @@ export class LiveSearch {
       steer(...step);
     };
     const sized = sizedInTurn(scenario, this.#begun - 1, this.#underway.options.adapter);
-    return { scenario: sized, run: this.#begun, source, follow: both };
+    return { scenario: inScopeOf(this.#underway.options.suites, sized), run: this.#begun, source, follow: both };
   }
 }
 

@@ -33,25 +33,28 @@ export type OnStep = (
 /** A running cluster takes about so long until it has another leader, and cannot be broken off meanwhile. */
 const ELECTION_MS = 15_000;
 
+/** A scenario, or one whose commands are chosen while it runs, each after `onStep` has heard of the one before. */
+export type Runnable = Scenario | (Pick<Scenario, 'topology' | 'choices'> & { readonly script: Iterable<Command> });
+
 const noChoices: readonly number[] = [];
 
 /** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
 export function runSync(
   adapter: Extract<Adapter, { mode: 'sync' }>,
-  scenario: Scenario,
+  scenario: Runnable,
   judge: Judge,
   onStep?: OnStep,
 ): void {
   const session = adapter.open(scenario.topology);
   let before = session.observe();
-  for (let nth = 0; nth < scenario.commands.length; nth += 1) {
-    const command = scenario.commands[nth];
-    if (command === undefined) return;
+  let nth = 0;
+  for (const command of commandsOf(scenario)) {
     const outcome = session.apply(command, scenario.choices[nth] ?? noChoices);
     const after = session.observe();
     judge.feed(command, outcome, before, after);
     if (onStep?.(command, outcome, before, after) === 'stop') return;
     before = after;
+    nth += 1;
   }
 }
 
@@ -64,32 +67,35 @@ export function runSync(
  */
 export async function runAsync(
   adapter: Extract<Adapter, { mode: 'async' }>,
-  scenario: Scenario,
+  scenario: Runnable,
   judge: Judge,
   onStep?: OnStep,
   endMs: EndMs = never,
   isForeseen = false,
   crowd?: Crowd,
 ): Promise<void> {
-  const opened = await adapter.open(scenario.topology, scenario.commands, crowd);
+  const whole = 'script' in scenario ? undefined : scenario;
+  const opened = await adapter.open(scenario.topology, whole?.commands, crowd);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const crashes = isStill ? undefined : crashesOn(adapter);
   const stillStep = adapter.stepping === undefined ? stepInVirtualTime : stepInSimulation;
   const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
   const isInspected = judge.inspect !== undefined && adapter.capabilities.has('inspection');
-  if (isStill && isForeseen) session.foresee?.(scenario);
+  if (isStill && isForeseen && whole) session.foresee?.(whole);
   try {
     let before = await session.observe();
-    for (const [nth, given] of scenario.commands.entries()) {
+    let nth = 0;
+    for (const given of commandsOf(scenario)) {
       if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
       const taking = take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
       const step = await (isInspected
-        ? inspected(taking, session, judge, nth, nth === scenario.commands.length - 1)
+        ? inspected(taking, session, judge, nth, nth + 1 === whole?.commands.length)
         : taking);
       if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;
       before = step.after;
+      nth += 1;
     }
     // A known deviation accuses nobody, so a running cluster need not vouch for it.
     const findings = judge.failures.filter(({ isKnown }) => isStill || isKnown !== true);
@@ -98,6 +104,10 @@ export async function runAsync(
     await session.close().catch(() => undefined);
     crashes?.leave();
   }
+}
+
+function commandsOf(scenario: Runnable): Iterable<Command> {
+  return 'script' in scenario ? scenario.script : scenario.commands;
 }
 
 /** Nobody waits for what would come after the end. */

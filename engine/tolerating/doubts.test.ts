@@ -184,3 +184,11 @@ test.each([
   await runCampaign(campaignOn(oddIn(), { adapter, runs: 1, known: [{ property: 'X-1', kinds, reason: 'it is so' }] }));
   expect(confirm).toHaveBeenNthCalledWith(1, findings);
 });
+
+test('a failure is first tried again without the waits in which nothing happened', async () => {
+  const commands = [{ do: 'advance', seconds: 30 } as const, ...twentyTables.commands.slice(0, 1)];
+  const underway = underwayOn((session, command) => (command === (session === 1 ? 2 : 1) ? odd : undefined));
+  await judgeScenario(underway, { scenario: { ...twentyTables, commands }, run: 1 });
+  expect([...underway.gathered.found.values()].map(isInDoubt)).toEqual([false]);
+  expect(underway.gathered.commands).toBe(3);
+});

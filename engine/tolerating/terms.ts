@@ -10,6 +10,8 @@ export interface Campaign {
   readonly profile: Profile;
   readonly suites: readonly Suite[];
   readonly properties: readonly Property[];
+  /** The properties that were asked for by name. Each must be checked, even if its subject could do without it. */
+  readonly only?: readonly string[] | undefined;
   readonly seed: number;
   /** How many scenarios. */
   readonly runs: number;

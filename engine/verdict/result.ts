@@ -12,6 +12,7 @@ import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import { accuses, tolerate } from '../tolerating/tolerate.ts';
+import { type GoalResult, whyUndecided } from './goals.ts';
 import type { CampaignResult, PropertyResult, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
@@ -40,6 +41,8 @@ export interface Gathered {
   interrupted: Interruption | undefined;
   /** The kinds of rows that no observation had; absent where nobody has looked. */
   unshown?: readonly RowKind[];
+  /** What became of the goals of the fixed scenarios; empty until those have run, and absent for stored work that had none. */
+  goals?: readonly GoalResult[];
   /** A finding has ended the search. */
   bailed?: true;
   /** Only of a target that is steered job by job. */
@@ -93,6 +96,7 @@ export function resultOf(
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
     ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
     ...(gathered.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(gathered.overlaps) }),
+    ...(gathered.goals && { goals: gathered.goals }),
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };
@@ -161,12 +165,12 @@ function propertyResult(
 
 /** What a subject makes of a property that was not checked. */
 function standingOf(
-  { suites, properties }: Campaign,
+  { suites, properties, only }: Campaign,
   { interrupted }: Gathered,
   property: Property,
   { verdict, unable, unshown }: Judged,
 ): Pick<PropertyResult, 'isMain' | 'tolerated'> {
-  const demand = demandOn(property, suites, properties);
+  const demand = demandOn(property, suites, properties, only);
   if (demand === 'main') return { isMain: true };
   const isOpen = verdict === 'unknown' || verdict === 'vacuous';
   const isExcused = demand === 'optional' || (demand === 'if possible' && (unable ?? unshown) !== undefined);
@@ -208,6 +212,9 @@ function verdictOf({ adapter, suites }: Campaign, gathered: Gathered, property: 
     (kind) => exercised > 0 || gathered.commands >= rowDefinitions[kind].within * baseSuitesOf(suites).length,
   );
   const lack = lackFor(property, { capabilities: adapter.capabilities, unshown }, exercised > 0);
+  const undecided = whyUndecided(property.id, gathered.goals);
+  if (undecided !== undefined)
+    return { verdict: 'unknown', ...undecided, ...(lack?.unshown.length && { unshown: lack.unshown }) };
   if (lack !== undefined) return lacking(lack);
   if (exercised > 0) return { verdict: 'pass' };
   if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };

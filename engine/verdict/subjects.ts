@@ -1,5 +1,6 @@
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { bugsExposed } from './goals.ts';
 import type { CampaignResult, PropertyResult } from './types.ts';
 
 /** `known`: nothing has failed but known deviations. `unknown`: a main promise was not checked. `not checked`: it was not part of the run. */
@@ -17,17 +18,24 @@ export interface SubjectResult {
   readonly failed: readonly string[];
   /** Its main promises that have neither passed nor failed, whether or not the user has left them out. */
   readonly unchecked: readonly string[];
+  /** The bugs that this run would have caught; absent when it claims none. */
+  readonly wouldCatch?: readonly string[];
 }
 
 /** The verdict on each of the five subjects. */
-export function subjectResults({ properties }: Pick<CampaignResult, 'properties'>): readonly SubjectResult[] {
+export function subjectResults({
+  properties,
+  goals = [],
+}: Pick<CampaignResult, 'properties' | 'goals'>): readonly SubjectResult[] {
   return subjectNames.map((subject) => {
     const own = partOf(subject, properties);
     const checked = own.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
     const failed = checked.filter(({ verdict, tolerated }) => verdict === 'fail' && !tolerated).map(({ id }) => id);
     const unchecked = subjectDefinitions[subject].main.filter((id) => !checked.some((each) => each.id === id));
     const counts = { properties: own.length, checked: checked.length, failed, unchecked };
-    return { subject, verdict: verdictOf(own, counts), ...counts };
+    const passed = own.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
+    const wouldCatch = bugsExposed(goals, subjectDefinitions[subject].main, passed);
+    return { subject, verdict: verdictOf(own, counts), ...counts, ...(wouldCatch.length > 0 && { wouldCatch }) };
   });
 }
 

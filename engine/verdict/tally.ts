@@ -20,6 +20,7 @@ export function tallyOf(gathered: Gathered): Tally {
     ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries(gathered.unjudged) }),
     ...(gathered.overlaps.size === 0 ? {} : { overlaps: [...gathered.overlaps].sort() }),
     ...(gathered.unshown && { unshown: gathered.unshown }),
+    ...(gathered.goals && { goals: gathered.goals }),
     unanswered: Object.fromEntries(gathered.unanswered),
     found: [...gathered.found.values()],
     counterexamples: [...gathered.counterexamples],
@@ -43,6 +44,7 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const goal of tally.overlaps ?? []) gathered.overlaps.add(goal);
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
+  if (tally.goals !== undefined) gathered.goals = [...(gathered.goals ?? []), ...tally.goals];
   addReach(gathered, tally.reach);
   if (tally.commands > 0)
     gathered.unshown = (gathered.unshown ?? rowKinds).filter((kind) => tally.unshown?.includes(kind));

@@ -5,6 +5,7 @@ import type { Counterexample, Finding, Found, LastingHarm } from '../running/fin
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { OverlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
+import type { GoalResult } from './goals.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
 export interface CampaignResult {
@@ -27,6 +28,8 @@ export interface CampaignResult {
   readonly list?: { readonly version: number; readonly runs: number };
   /** Why the campaign ended before its time, when the target broke the conversation. */
   readonly interrupted?: { readonly fault: string; readonly message: string };
+  /** What became of the goals of the fixed scenarios; absent for stored work that had none. */
+  readonly goals?: readonly GoalResult[];
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
   /** Absent unless the target is steered by it: a program, or the crowds of a running cluster. */
@@ -133,6 +136,8 @@ export interface Tally {
   readonly overlaps?: readonly string[];
   /** The kinds of rows that no observation had; absent where nobody has looked. */
   readonly unshown?: readonly RowKind[];
+  /** What became of the goals of the fixed scenarios; empty until those have run, and absent in a job and in older files. */
+  readonly goals?: readonly GoalResult[];
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */

@@ -1,11 +1,12 @@
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
+import { outOfTime } from './goals.ts';
 import type { CampaignResult, SituationResult } from './types.ts';
 
 type Verdicts = Pick<CampaignResult, 'verdict' | 'baseline'>;
 
 type Grounds = Pick<
   CampaignResult,
-  'properties' | 'bailed' | 'setAside' | 'situations' | 'deviations' | 'baseline' | 'interrupted'
+  'properties' | 'bailed' | 'setAside' | 'situations' | 'goals' | 'deviations' | 'baseline' | 'interrupted'
 >;
 
 /**
@@ -44,7 +45,9 @@ export function gateVerdict({ verdict, baseline }: Verdicts): CampaignResult['ve
 
 /** Whether a campaign has left work undone that a certificate needs, whatever its properties say. */
 export function isUnfinished(result: Grounds): boolean {
-  return result.bailed === true || unconfirmedIn(result).some(isUntried) || situationsLacking(result.situations) > 0;
+  // A main promise that fails by a known deviation does not say that its fixed scenarios were cut short.
+  const isCutShort = result.bailed === true || (result.goals ?? []).some(({ reason }) => reason === outOfTime.reason);
+  return isCutShort || unconfirmedIn(result).some(isUntried) || situationsLacking(result.situations) > 0;
 }
 
 /** A certificate needs this share of the situations that the target can be brought into. */

@@ -32,7 +32,7 @@ export { isOverlapped } from './loads.ts';
 export { losesRows } from './lostRows.ts';
 export { missingFor } from './needs.ts';
 export { validUnderPauses } from './pauses.ts';
-export { isRelease } from './profiles.ts';
+export { hasFixedPrimary, isRelease } from './profiles.ts';
 export {
   type BaseSuite,
   essenceOf,

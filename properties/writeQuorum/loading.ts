@@ -8,6 +8,7 @@ import {
   excuses,
   type Facts,
   Faults,
+  hasFixedPrimary,
   hasRoomOnEveryDisk,
   Loads,
   type Step,
@@ -123,6 +124,8 @@ export function couldStore(step: Step, backend: string): boolean {
  */
 function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
   if (step.profile.loadsThrough !== 'primaryReplica') return false;
+  const isUp = (row: ReplicaStatusRow | undefined): boolean => row?.Status === 'OK';
+  if (hasFixedPrimary(step.profile) && !before.every(({ replicas }) => isUp(replicas[0]))) return true;
   const failing = step.before.backends.filter(({ name, alive }) => alive && !couldStore(step, name));
   return before.some(({ replicas }) => replicas.some((row) => failing.some(({ id }) => id === row.BackendId)));
 }

@@ -5,6 +5,7 @@ import {
   about,
   Cluster,
   convention,
+  declarable,
   declines,
   Faults,
   implied,
@@ -86,7 +87,10 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-12',
     title: 'a load that a write quorum of healthy replicas can store succeeds',
     clauses: ['R13'],
-    basis: stated('Automatic replica repair', 'a repair holds up no load whose quorum can still be met', 'R13'),
+    basis: declarable(
+      stated('Automatic replica repair', 'a repair holds up no load whose quorum can still be met', 'R13'),
+      'fixed_primary',
+    ),
     form: 'outcome',
     on: loadKinds,
     judge: (step, say) => {

@@ -30,8 +30,8 @@ function tag(verdict: string): Markup {
 
 /** The five subjects, and what the target would have to add. */
 export function subjectOverview(result: CampaignResult): Markup {
-  const rows = subjectRows(result).map(([name, title, verdict, extent]) => [name, tag(verdict), title, extent]);
-  return html`<h2>Subjects</h2>${table('Subjects', ['Subject', 'Verdict', 'About', 'Extent'], rows)}
+  const rows = subjectRows(result).map(([name, title, verdict, ...rest]) => [name, tag(verdict), title, ...rest]);
+  return html`<h2>Subjects</h2>${table('Subjects', ['Subject', 'Verdict', 'About', 'Coverage', 'Would have caught'], rows)}
     ${remediesOf(result).map((line) => html`<p class="soft">${line}</p>`)}`;
 }
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Counterexample, Harm, Witness } from '../../engine/index.ts';
+import { FIXED_SOURCE } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { checkOf } from '../../properties/incidents.ts';
@@ -116,7 +117,8 @@ export function originText({
 }: Counterexample): string {
   if (evidence.form === 'law') return 'Found by asking the target for one decision.';
   const again = foundSource === undefined ? 'an earlier run' : `the fixture ${foundSource}`;
-  const run = foundRun === 0 ? `Found again from ${again}` : `Found in run ${foundRun}`;
+  const early = foundSource === FIXED_SOURCE ? 'Found in a fixed scenario' : `Found again from ${again}`;
+  const run = foundRun === 0 ? early : `Found in run ${foundRun}`;
   const shrunk = shrinkExecutions === 0 ? `, ${notShrunk}` : `, shrunk in ${counted(shrinkExecutions, 'execution')}`;
   const origin = `${counted(evidence.scenario.commands.length, 'command')}. ${run} with ${counted(foundCommands, 'command')}${shrunk}.`;
   if (repetition === undefined) return origin;

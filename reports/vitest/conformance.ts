@@ -3,11 +3,11 @@ import { properties as builtIn, inSuites, propertiesWithSafety } from '../../pro
 import { customProperties } from '../../properties/custom/index.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
-import { selectedAmong, suitesOf } from '../../properties/selection.ts';
+import { selectedAmong, suitesFor, suitesOf } from '../../properties/selection.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Findings } from '../findings.ts';
 import { additionsFor } from '../remedies.ts';
-import { subjectLines } from '../subjects.ts';
+import { subjectLines, wouldCatchLines } from '../subjects.ts';
 import { issueLine } from '../summary.ts';
 import { plain } from '../text.ts';
 import { judge, profileOf } from './judging.ts';
@@ -32,7 +32,7 @@ export function conformance(options: ConformanceSettings = {}): void {
   const selected = selectedAmong(inSuites(all, options.suites ?? allSuites), options, profileOf(options));
   const suites = options.suites ?? suitesOf(selected);
   const isNarrowed = (options.properties ?? []).length + (options.clauses ?? []).length > 0;
-  const run = isNarrowed || suites.every(isBaseSuite) ? suitesOf(selected) : suites;
+  const run = isNarrowed || suites.every(isBaseSuite) ? suitesFor(selected, suites) : suites;
   const properties = shardOf(selected, options.shard);
   const watched = shardOf(safetyBeyond(options), options.shard);
   describe('conformance', () => {
@@ -40,7 +40,14 @@ export function conformance(options: ConformanceSettings = {}): void {
     beforeAll(async () => {
       judged = await judge(options, run, [...properties, ...watched]);
       const { result } = judged;
-      console.info([plain(issueLine(judged)), ...subjectLines(result), ...additionsFor(result.properties)].join('\n'));
+      console.info(
+        [
+          plain(issueLine(judged)),
+          ...wouldCatchLines(result),
+          ...subjectLines(result),
+          ...additionsFor(result.properties),
+        ].join('\n'),
+      );
     }, options.timeoutMs ?? TIMEOUT_MS);
     declareJudged(options, () => judged);
     for (const [nth, suite] of suites.entries()) {

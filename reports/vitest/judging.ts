@@ -80,6 +80,10 @@ function campaignOf(
     profile: adapter.inForce ?? profile,
     suites,
     properties: properties.filter((each) => suites.includes(each.suite) || !wanted.includes(each.suite)),
+    only:
+      (options.properties ?? []).length + (options.clauses ?? []).length > 0
+        ? properties.map(({ id }) => id)
+        : undefined,
     runs: options.runs ?? campaignDefaults.runs,
     length: options.length ?? campaignDefaults.length,
     seed: options.seed ?? campaignDefaults.seed,

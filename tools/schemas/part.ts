@@ -46,6 +46,7 @@ import type { Subject } from '../../properties/questions/index.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
 import { schemaFile } from './file.ts';
+import { goals } from './goals.ts';
 import { incidentDetails } from './incidents.ts';
 import { subjectMembers, tabletsOfSubject } from './subject.ts';
 import { scenario } from './words.ts';
@@ -184,6 +185,7 @@ const tally = named(
     found: listOf(found),
     counterexamples: listOf(counterexample),
     skipped: optional(mapOf(mapOf(natural))),
+    goals: optional(goals),
     overlaps: optional(texts),
     unshown: optional(listOf(oneOf(rowKinds))),
     unjudged: optional(mapOf(natural)),

@@ -51,6 +51,7 @@ import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views
 import type { View } from '../../model/views/view.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
+import { goals } from './goals.ts';
 import { incident, type Stored } from './incidents.ts';
 import { command, topology } from './words.ts';
 
@@ -243,7 +244,12 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
   ),
   topology: described(
     'A scenario begins, perhaps on one of the further clusters.',
-    open<Format.RunLine>({ run, topology, spare: optional(run) }),
+    open<Format.RunLine>({
+      run,
+      topology,
+      spare: optional(run),
+      isFixed: optional('It is a fixed scenario, which does not count as a run.', exactly(true)),
+    }),
   ),
   command: described(
     'A command of a scenario, and how it ended.',
@@ -285,6 +291,7 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
     'What steered the system from outside, in sessions that were recorded by hand.',
     open<Format.ControlLine>({ ctl: words }),
   ),
+  goals: described('What became of the goals of the fixed scenarios.', open<Format.GoalsLine>({ goals })),
   phase: described(
     'What the scenarios are for from now on. shrinking: they try a failure again and shorten it. scenarios: the search goes on.',
     open<Format.PhaseLine>({

@@ -45,6 +45,7 @@ import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../r
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';
+import { goals } from './goals.ts';
 import { incidentDetails, stacks } from './incidents.ts';
 import { subjectMembers } from './subject.ts';
 import { clause, day, property, schemaLink } from './words.ts';
@@ -106,6 +107,7 @@ const subjectResult = definition<SubjectResult>('subjectResult', 'One of the fiv
   checked: described('How many of those have passed or failed.', count),
   failed: described('Those that have failed, known deviations aside.', listOf(property)),
   unchecked: described('Its main promises that have neither passed nor failed.', listOf(property)),
+  wouldCatch: optional('The bugs that this run would have caught.', texts),
 });
 
 const harm = optional(
@@ -272,6 +274,7 @@ const report = described(
     subjects: optional(listOf(subjectResult)),
     properties: listOf(propertyResult, 10_000),
     counterexamples: listOf(counterexample, 10_000),
+    goals: optional('What became of the goals of the fixed scenarios, which decide the main promises.', goals),
     situations: optional(
       'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
       listOf(situation),

@@ -8,6 +8,7 @@ import {
   changesBetween,
   checked,
   cutAfter,
+  FIXED_SOURCE,
   type Gathered,
   interruption,
   isTolerated,
@@ -53,7 +54,7 @@ interface Work {
 export async function judgeRecording(recording: RecordedCampaign, given: JudgeOptions): Promise<CampaignResult> {
   const adapter = replayingAdapter(recording);
   const rest = { length: 0, timeLimitMs: undefined, shrinkExecutions: 0 };
-  const drawn = recording.runs.filter(({ isDrawn }) => isDrawn).length;
+  const drawn = recording.runs.filter(({ isDrawn, isFixed }) => isDrawn && !isFixed).length;
   const options: CampaignOptions = { ...given, ...rest, seed: recording.head.seed, runs: drawn, adapter };
   const able = given.properties.filter((property) => missingFor(property, adapter).length === 0);
   const judged = able.filter((property) => property.form !== 'law');
@@ -66,7 +67,11 @@ export async function judgeRecording(recording: RecordedCampaign, given: JudgeOp
   const counterexamples = work.gathered.counterexamples.map((each) =>
     isTolerated(options.known ?? [], each) ? each : withRepetition(work, runs, upheld(work, each)),
   );
-  const result = resultOf(options, { ...work.gathered, counterexamples });
+  const result = resultOf(options, {
+    ...work.gathered,
+    counterexamples,
+    ...(recording.goals && { goals: recording.goals }),
+  });
   for (const counterexample of result.counterexamples) options.onCounterexample?.(counterexample);
   return result;
 }
@@ -124,7 +129,7 @@ async function judgeRun(
   if (run.isDrawn) {
     if (!run.events.some((event) => 'broke' in event && event.broke.isUnrest === true))
       gathered.interrupted ??= interrupted;
-    gathered.runs += 1;
+    gathered.runs += run.isFixed ? 0 : 1;
     gathered.commands += scenario.commands.length;
     for (const [nth, { id }] of judged.entries()) {
       gathered.exercised.set(id, (gathered.exercised.get(id) ?? 0) + (judge.exercised[nth] ?? 0));
@@ -133,7 +138,10 @@ async function judgeRun(
     addUnjudged(gathered, judge.unjudged);
   }
   for (const failure of judge.failures.toSorted(byStep)) {
-    const found = unshrunk({ failure, scenario, run: gathered.runs }, options.properties);
+    const found = unshrunk(
+      { failure, scenario, ...(run.isFixed ? { run: 0, source: FIXED_SOURCE } : { run: gathered.runs }) },
+      options.properties,
+    );
     const occurrence = { ...found, evidence: evidenceOf(failure, found.evidence, trace) };
     keepShortest(gathered.counterexamples, options, occurrence);
     if (failure.isKnown !== true) occurrences.push(occurrence);

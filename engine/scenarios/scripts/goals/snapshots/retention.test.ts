@@ -106,7 +106,8 @@ test('two frontends share that plan, and no episode is played twice or beside an
     const open: AsyncAdapter['open'] = async (cluster, commands) => {
       expect(isBusy).toBe(false);
       isBusy = true;
-      opened.push({ by, commands });
+      // A fixed scenario does not know its commands beforehand.
+      if (commands !== undefined) opened.push({ by, commands });
       const close = async (): Promise<void> => {
         isBusy = false;
       };

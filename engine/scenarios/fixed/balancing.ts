@@ -1,0 +1,186 @@
+import { addBackend, noBalance, query, resumeBalance, switched, wait } from '../../../model/commands/script.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts';
+import { STATISTICS_MS } from '../scripts/goals/script.ts';
+import type { Attempt, FixedScenario } from './attempt.ts';
+import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
+import { carryOut, ifAble, waitFor } from './steps.ts';
+import { awaitBackends, awaitRepairs, create, start, stop, write } from './tabletSteps.ts';
+import { awaitTimeout, shortenTimeouts } from './timeouts.ts';
+
+const picked: Goal = {
+  situation: 'moves are picked while the load statistics are uneven',
+  decides: ['LB-10', 'LB-14'],
+  exposes: [bug('a move to the fuller backend', 'LB-10', 'moves-to-the-fuller-backend')],
+};
+
+const copying: Goal = {
+  situation: 'a move is seen while it copies, and after it has ended',
+  decides: ['LB-8'],
+  exposes: [bug('a move that removes before it copies', 'LB-8', 'high-copy-removed-first')],
+};
+
+const nearlyAllHeld: Goal = {
+  situation: 'moves to a backend that already holds old and new tablets of their source',
+  decides: ['LB-14'],
+  exposes: [bug('a move onto a replica of the same tablet', 'LB-14', 'destination-already-holds-one')],
+  // A balancer may pick all moves to an added backend at once, while that has no old tablet.
+  isOptional: true,
+};
+
+const givenUp: Goal = {
+  situation: 'a move hangs until it times out',
+  decides: ['LB-8'],
+  exposes: [],
+  // Whether clones time out is no main promise.
+  isOptional: true,
+};
+
+/** Longer than LB-19 lets uneven load go without a move. */
+const MOVE_LIMIT_MS = 260_000;
+
+/** LB-10 checks a move only by statistics that were seen shortly before or after it. */
+const CLOSE_MS = 5_000;
+
+/** A cluster that the kit has not made would keep an added backend. */
+function addsBackend({ capabilities, topology }: Setup): boolean {
+  return topology === undefined && (capabilities.has('addBackend') || !capabilities.has('restartBackend'));
+}
+
+/**
+ * One backend lacks `t1`, of which all others have every tablet. It has all of `t2` and `t4`, to which no move may add, and maybe some of `t3`,
+ * which could move the wrong way.
+ */
+function* unevenTables(attempt: Attempt, adds: boolean): Script<readonly string[]> {
+  const all = adds ? [...attempt.backends, `b${attempt.backends.length + 1}`] : attempt.backends;
+  const empty = all.at(-1) ?? '';
+  if (!adds) {
+    yield* create(attempt, { table: 't4', buckets: 2 });
+    yield* stop(attempt, empty);
+  }
+  yield* create(attempt, { replicationNum: all.length - 1, buckets: 4 * all.length });
+  if (attempt.can('load')) yield* write(attempt);
+  yield* adds ? carryOut(attempt, addBackend(empty)) : start(attempt, empty);
+  yield* awaitBackends(attempt, [empty], 'alive');
+  yield* waitFor(() => attempt.seen.backends.every(({ disks }) => disks.length > 0), STATISTICS_MS);
+  yield* create(attempt, { table: 't2', replicationNum: all.length, buckets: all.length });
+  yield* create(attempt, { table: 't3', replicationNum: 1, buckets: all.length });
+  return all;
+}
+
+function movesIn({ seen, ended }: Attempt) {
+  return [...seen.pending, ...seen.running, ...ended].filter(Tasks.isMove);
+}
+
+/** Waits until a move has begun. A running StarRocks ends shorter waits at once while it is at rest, and this one with the first move. */
+function* awaitMove(attempt: Attempt, hasBegun: () => boolean): Script<boolean> {
+  if (attempt.isRealTime && attempt.setup.topology !== undefined)
+    for (let ms = 0; ms < MOVE_LIMIT_MS && !hasBegun(); ms += STATISTICS_MS) yield wait(STATISTICS_MS);
+  else yield* waitFor(hasBegun, MOVE_LIMIT_MS, attempt.can('stallClones') ? CLOSE_MS : 1000);
+  return hasBegun();
+}
+
+/** Whether the numbers of replicas on the backends differ by at most so many. */
+function isEven({ seen }: Attempt, gap: number): boolean {
+  const counts = seen.backends.map(({ id }) => Tablets.countOn(Cluster.allTablets(seen), id));
+  return Math.max(...counts) - Math.min(...counts) <= gap;
+}
+
+/** Follows the moves until the load is even, or until a round of the statistics brings no new one. */
+function* followMoves(attempt: Attempt, note: () => void): Script {
+  const { profile, isRealTime } = attempt;
+  const most = 2 * Cluster.allTablets(attempt.seen).length;
+  for (let count = 0; count < movesIn(attempt).length && count < most && !isEven(attempt, 1); ) {
+    count = movesIn(attempt).length;
+    const hasNews = (): boolean => {
+      note();
+      return movesIn(attempt).length > count || isEven(attempt, 1);
+    };
+    yield* waitFor(hasNews, profile.statisticsIntervalMs + CLOSE_MS, isRealTime ? 1000 : CLOSE_MS);
+  }
+}
+
+/** Whether a move was picked after one from another source had finished, so that it could have taken the same tablet. */
+function hasSecondRound(attempt: Attempt): boolean {
+  const first = attempt.ended.find((task) => Tasks.isMove(task) && task.State === 'FINISHED');
+  return (
+    first !== undefined &&
+    movesIn(attempt).some(({ Create, SrcBe }) => SrcBe !== first.SrcBe && (Create ?? 0) > (first.Finished ?? 0))
+  );
+}
+
+/** @param adds whether the nearly empty backend is a new one, or one that was down. */
+function* balance(attempt: Attempt, adds: boolean): Script {
+  yield* ifAble(attempt, noBalance);
+  const all = yield* unevenTables(attempt, adds);
+  // A release moves by numbers of replicas, not by scores. LB-22 checks the direction of such moves.
+  const direction = attempt.watchChecks(attempt.profile.balanceBy === 'loadScore' ? 'LB-10' : 'LB-22');
+  const [wholeness, spread] = [attempt.watchChecks('LB-8'), attempt.watchChecks('LB-14')];
+  let wasCopying = false;
+  const note = (): boolean => {
+    wasCopying ||= attempt.seen.running.some(Tasks.isMove);
+    return wasCopying || attempt.ended.some(Tasks.isMove);
+  };
+  yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
+  if (attempt.can('stallClones') && (yield* awaitMove(attempt, note))) yield wait(1000);
+  yield* ifAble(attempt, ...switched('stallClones', all, false));
+  // LB-19 demands a move only while no fault is in force.
+  if (!(yield* awaitMove(attempt, note)))
+    throw new ObstacleError(`no task of the Type BALANCE began within ${MOVE_LIMIT_MS / 1000} s`);
+  yield* followMoves(attempt, note);
+  const isWhole = ({ seen, ended } = attempt): boolean =>
+    ended.some((task) => Tasks.isMove(task) && task.State === 'FINISHED') &&
+    Cluster.allTablets(seen).every((tablet) => Tablets.isHealthy(tablet, seen));
+  yield* awaitRepairs(attempt, 'a move has finished, and each tablet has its number of replicas', isWhole);
+  yield* ifAble(attempt, query);
+  const tooQuick = {
+    reason: 'each move had ended before it was seen',
+    ...(!attempt.can('stallClones') && { unable: ['stallClones' as const] }),
+  };
+  attempt.conclude(picked, direction() ?? spread());
+  attempt.conclude(copying, wasCopying ? wholeness() : tooQuick);
+  if (!adds || hasSecondRound(attempt)) attempt.conclude(nearlyAllHeld, spread());
+}
+
+/** A move that is given up must leave the old replica where it is. */
+function* hangingMove(attempt: Attempt): Script {
+  yield* ifAble(attempt, noBalance);
+  yield* shortenTimeouts(attempt);
+  const all = yield* unevenTables(attempt, true);
+  yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
+  if ((yield* awaitMove(attempt, () => attempt.seen.running.some(Tasks.isMove))) && (yield* awaitTimeout(attempt)))
+    attempt.conclude(givenUp);
+  yield* ifAble(attempt, ...switched('stallClones', all, false), wait(attempt.profile.cloneDurationMs), query);
+}
+
+/** The fixed scenarios of balancing. */
+export const balancingScenarios: readonly FixedScenario[] = [
+  {
+    name: 'one backend is nearly empty',
+    goals: [picked, copying, nearlyAllHeld],
+    topology: plainCluster(3),
+    needs: (setup) => [
+      'createTable',
+      'advance',
+      ...(addsBackend(setup) ? (['addBackend'] as const) : (['crashBackend', 'restartBackend'] as const)),
+    ],
+    script: (attempt) => balance(attempt, addsBackend(attempt.setup)),
+  },
+  {
+    name: 'a backend was down while a table was created',
+    goals: [picked, copying, nearlyAllHeld],
+    topology: plainCluster(4),
+    // Without `addBackend` the scenario above is this one.
+    needs: () => ['createTable', 'advance', 'addBackend', 'crashBackend', 'restartBackend'],
+    isAdditional: true,
+    script: (attempt) => balance(attempt, false),
+  },
+  {
+    name: 'a move hangs',
+    goals: [givenUp],
+    topology: plainCluster(2),
+    needs: () => ['createTable', 'advance', 'addBackend', 'stallClones'],
+    isAdditional: true,
+    script: hangingMove,
+  },
+];

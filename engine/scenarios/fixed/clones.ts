@@ -1,0 +1,187 @@
+import { fault, noBalance, query, wait } from '../../../model/commands/script.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { Tasks } from '../../../properties/questions/index.ts';
+import type { Attempt, FixedScenario } from './attempt.ts';
+import { bug, type Goal, ObstacleError, type Script } from './definition.ts';
+import { ifAble, waitFor } from './steps.ts';
+import {
+  allTabletsOf,
+  awaitHealth,
+  awaitRepairs,
+  checkedQuery,
+  create,
+  idOf,
+  isCompleteOn,
+  repairStartMs,
+  replacementStartMs,
+  start,
+  stop,
+  tabletsOf,
+  write,
+} from './tabletSteps.ts';
+
+const caughtUp: Goal = {
+  situation: 'replicas miss loads and are repaired',
+  decides: ['CL-1', 'SC-24'],
+  exposes: [
+    bug('a lagging replica that is replaced', 'CL-1', 'lagging-replica-replaced'),
+    bug('tablets that are never repaired', 'SC-24', 'checker-skips-tablets', 'failed-version-survives-repair'),
+  ],
+};
+
+const repairedRead: Goal = {
+  situation: 'a query that only the repaired replicas can answer',
+  decides: ['CL-1', 'SC-24'],
+  exposes: [bug('a repair that leaves rows out', 'DU-1', 'gap-lost-with-restart')],
+};
+
+const replaced: Goal = {
+  situation: 'replicas are lost while no backend is free, and are replaced once one is',
+  decides: ['SC-11', 'SC-24'],
+  exposes: [
+    bug('a copy onto a dead backend', 'SC-11', 'dead-destination'),
+    bug('two replicas on one backend', 'SC-11', 'destination-already-holds-one'),
+    bug('a surplus replica that stays', 'SC-24', 'more-than-n-is-healthy'),
+  ],
+};
+
+const interrupted: Goal = {
+  situation: 'a load and a crash while replicas are copied',
+  decides: ['SC-24'],
+  exposes: [],
+  // Without `stallClones`, a clone may end before it is seen.
+  isOptional: true,
+};
+
+const layout = { partitions: ['p1', 'p2'], buckets: 2, writeQuorum: 'ONE' };
+
+/** Reads `t1` from one backend alone, whatever versions the target claims for it. Gives the reason if that fails. */
+function* readOnlyFrom(attempt: Attempt, backend: string): Script<string | undefined> {
+  const others = attempt.backends.filter((each) => each !== backend);
+  yield* stop(attempt, ...others);
+  const obstacle = yield* checkedQuery(attempt, 't1', 'DU-1');
+  // A clone may have brought its rows only into memory.
+  if (attempt.setup.topology === undefined) {
+    yield* stop(attempt, backend);
+    yield* start(attempt, backend);
+    yield* checkedQuery(attempt, 't1', 'DU-1');
+  }
+  return obstacle;
+}
+
+/** The backend crashes, and misses two loads. */
+function* missLoads(attempt: Attempt, backend: string): Script {
+  yield* stop(attempt, backend);
+  yield* write(attempt);
+  yield* write(attempt);
+}
+
+/** Two replicas lag by different numbers of loads, so one of them is a wrong source for the other. */
+function* catchUp(attempt: Attempt): Script {
+  const [last = '', other = ''] = attempt.backends.toReversed();
+  yield* create(attempt, layout);
+  yield* write(attempt);
+  yield* missLoads(attempt, last);
+  yield* missLoads(attempt, other);
+  const whyUnchecked = attempt.watchChecks('CL-1');
+  yield* start(attempt, other, last);
+  yield query;
+  yield* awaitHealth(attempt);
+  const isRepairedInPlace = attempt.ended.some(
+    (task) => task.Status === 'VERSION_INCOMPLETE' && Tasks.isFinishedClone(task),
+  );
+  attempt.conclude(caughtUp, isRepairedInPlace ? whyUnchecked() : 'no finished task had the Status VERSION_INCOMPLETE');
+  attempt.conclude(repairedRead, yield* readOnlyFrom(attempt, last));
+}
+
+/** Creates `t1` on all backends but the last one, which is down. Gives that one, and the last one that holds replicas. */
+export function* tableBesideSpare(
+  attempt: Attempt,
+  buckets = layout.buckets,
+): Script<{ spare: string; holder: string }> {
+  const [spare = '', holder = ''] = attempt.backends.toReversed();
+  yield* ifAble(attempt, noBalance);
+  yield* stop(attempt, spare);
+  yield* create(attempt, { ...layout, buckets, replicationNum: attempt.backends.length - 1 });
+  yield* write(attempt);
+  return { spare, holder };
+}
+
+/** While the only free backend is down, every destination is a wrong one. */
+function* replace(attempt: Attempt): Script {
+  const { profile, isRealTime, isRetry, setup } = attempt;
+  const startMs = replacementStartMs(attempt);
+  const { spare, holder } = yield* tableBesideSpare(attempt);
+  // SC-11 excuses a dead destination for as long as load statistics may be old.
+  if (!isRealTime || isRetry) yield wait(profile.statisticsIntervalMs + 3 * profile.schedulerIntervalMs);
+  const [whyUnchecked, excuse] = [attempt.watchChecks('SC-11'), attempt.watchExcuses('SC-11')];
+  yield* stop(attempt, holder);
+  yield* write(attempt);
+  yield* waitFor(() => false, startMs + profile.cloneDurationMs);
+  if (excuse() !== undefined) throw new ObstacleError(excuse() ?? '');
+  yield* start(attempt, spare);
+  const isReplaced = (): boolean => allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, spare));
+  yield* awaitRepairs(attempt, `${spare} has a copy of each replica that was lost with ${holder}`, isReplaced);
+  attempt.conclude(replaced, whyUnchecked());
+  yield* start(attempt, holder);
+  yield* awaitHealth(attempt);
+  if (setup.topology === undefined && isReplaced()) yield* readOnlyFrom(attempt, spare);
+  else yield* readReplicasOn(attempt, spare);
+}
+
+function* readReplicasOn(attempt: Attempt, backend: string): Script {
+  for (const { table, partition, bucket } of tabletsOf(attempt))
+    yield* ifAble(attempt, { do: 'readReplica', table, partition, bucket, backend });
+  yield query;
+}
+
+/** Gives a clone to the backend the time to begin, and says whether one was seen running. */
+function* awaitClone(attempt: Attempt, backend: string): Script<boolean> {
+  const isRunning = (): boolean => attempt.seen.running.some(({ DestBe }) => DestBe === idOf(attempt, backend));
+  const isOver = (): boolean => allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, backend));
+  yield* waitFor(
+    () => isRunning() || isOver(),
+    repairStartMs(attempt.profile),
+    attempt.can('stallClones') ? undefined : 1000,
+  );
+  return isRunning();
+}
+
+/** The destination of a repair crashes. The next repair meets a load, and a free backend that invites a full clone. */
+function* disturbedRepairs(attempt: Attempt): Script {
+  const { spare, holder } = yield* tableBesideSpare(attempt);
+  const stall = (on: boolean): Script => ifAble(attempt, fault('stallClones', holder, on));
+  yield* missLoads(attempt, holder);
+  yield* stall(true);
+  yield* start(attempt, holder);
+  if (yield* awaitClone(attempt, holder)) attempt.conclude(interrupted);
+  yield* stop(attempt, holder);
+  yield* start(attempt, holder);
+  yield* stall(false);
+  yield* awaitHealth(attempt);
+  yield* missLoads(attempt, holder);
+  yield* stall(true);
+  yield* start(attempt, holder, spare);
+  yield* awaitClone(attempt, holder);
+  yield* write(attempt);
+  yield* stall(false);
+  yield* awaitHealth(attempt);
+  if (allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, holder)))
+    yield* readOnlyFrom(attempt, holder);
+}
+
+const needs = () => ['createTable', 'load', 'query', 'advance', 'crashBackend', 'restartBackend'] as const;
+
+/** The fixed scenarios of incremental and full clones. */
+export const cloneScenarios: readonly FixedScenario[] = [
+  { name: 'replicas catch up', goals: [caughtUp, repairedRead], topology: plainCluster(3), needs, script: catchUp },
+  { name: 'a backend is lost', goals: [replaced], topology: plainCluster(4), needs, script: replace },
+  {
+    name: 'repairs are disturbed',
+    goals: [interrupted],
+    topology: plainCluster(4),
+    needs,
+    isAdditional: true,
+    script: disturbedRepairs,
+  },
+];

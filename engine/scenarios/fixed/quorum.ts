@@ -1,0 +1,222 @@
+import { crash, fault, noBalance, wait } from '../../../model/commands/script.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { quorumSize, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
+import { hasFixedPrimary } from '../../../properties/questions/index.ts';
+import type { Attempt, FixedScenario } from './attempt.ts';
+import { bug, type Goal, type Script } from './definition.ts';
+import { answerText, carryOut, ifAble } from './steps.ts';
+import { awaitBackends, checkedLoad, checkedQuery, create, newLoad, start, stop, write } from './tabletSteps.ts';
+
+const justEnough: Goal = {
+  situation: 'a load with just enough living replicas',
+  decides: ['WQ-3', 'WQ-12'],
+  exposes: [
+    bug(
+      'a load that fails with its quorum',
+      'WQ-12',
+      'all-replicas-must-live',
+      'quorum-plus-one-admits',
+      'one-means-majority',
+    ),
+  ],
+};
+
+const oneTooFew: Goal = {
+  situation: 'a load with one living replica too few',
+  decides: ['WQ-3', 'WQ-6', 'WQ-13'],
+  exposes: [bug('one acknowledgement too few', 'WQ-13', 'one-acknowledgement-short', 'quorums-swapped')],
+};
+
+const readAfterRefusal: Goal = {
+  situation: 'a query after a refused load and the return of its replicas',
+  decides: ['WQ-6'],
+  exposes: [bug('a refused load that appears later', 'WQ-6', 'refused-load-appears-later')],
+};
+
+const readAfterOutage: Goal = {
+  situation: 'rows are written, all their holders crash and come back, and the rows are read',
+  decides: ['DU-1'],
+  exposes: [
+    bug('rows kept only in memory', 'DU-1', 'rows-only-in-memory'),
+    bug('a read from a lagging replica', 'DU-1', 'lagging-replica-read', 'gap-lost-with-restart'),
+  ],
+};
+
+const failingWrite: Goal = {
+  situation: 'loads while living backends fail to write',
+  decides: ['WQ-12', 'WQ-13'],
+  exposes: [bug('one failed write that fails the load', 'WQ-12', 'any-failure-fails-the-load')],
+  // A load may fail with the replica through which it is written.
+  isOptional: true,
+};
+
+const oneTabletShort: Goal = {
+  situation: 'a load of which only some tablets lack their quorum',
+  decides: ['WQ-3', 'WQ-6', 'WQ-13'],
+  exposes: [],
+  // A target may put all tablets on the same backends.
+  isOptional: true,
+};
+
+const quorums: readonly (readonly [table: string, quorum: WriteQuorum])[] = [
+  ['t1', 'MAJORITY'],
+  ['t2', 'ONE'],
+  ['t3', 'ALL'],
+];
+const tables = quorums.map(([table]) => table);
+
+/** A table of each write quorum, with rows on every backend. */
+function* loadedTables(attempt: Attempt): Script {
+  for (const [table, writeQuorum] of quorums) {
+    yield* create(attempt, { table, writeQuorum, ...(table === 't1' && { buckets: 2, partitions: ['p1', 'p2'] }) });
+    yield* write(attempt, table);
+  }
+}
+
+function* readAll(): Script {
+  for (const table of tables) yield { do: 'query', table };
+}
+
+/** Loads each table whose quorum so many backends meet, or miss by one. */
+function* loadAroundQuorums(attempt: Attempt, writing: number, enough: Goal, tooFew: Goal): Script {
+  for (const [table, quorum] of quorums) {
+    const spare = writing - quorumSize(attempt.backends.length, quorum);
+    if (spare >= 0) attempt.conclude(enough, yield* checkedLoad(attempt, table, 'loaded', 'WQ-3', 'WQ-12'));
+    if (spare === -1) attempt.conclude(tooFew, yield* checkedLoad(attempt, table, 'refused', 'WQ-6', 'WQ-13'));
+  }
+  yield* readAll();
+}
+
+/** Crashes the first of these backends that the target lets crash. */
+function* crashNext(attempt: Attempt, living: readonly string[]): Script<string | undefined> {
+  for (const backend of living) {
+    yield crash(backend);
+    if (attempt.outcome.kind === 'done') return backend;
+  }
+  attempt.conclude(readAfterOutage, answerText(crash(living.at(-1) ?? ''), attempt.outcome));
+  return undefined;
+}
+
+/** Crashes one backend after the other, with loads in between. Gives those that are down, the first to crash first. */
+function* crashInTurn(attempt: Attempt, order: readonly string[]): Script<readonly string[]> {
+  const down: string[] = [];
+  while (down.length < order.length) {
+    const backend = yield* crashNext(
+      attempt,
+      order.filter((each) => !down.includes(each)),
+    );
+    if (backend === undefined) return down;
+    down.push(backend);
+    yield* awaitBackends(attempt, [backend], 'dead');
+    if (down.length < order.length)
+      yield* loadAroundQuorums(attempt, order.length - down.length, justEnough, oneTooFew);
+  }
+  yield newLoad(attempt, 't2');
+  return down;
+}
+
+/** Refused rows may surface with a repair or with the next load, and a repair may copy in the wrong direction. */
+function* readAfterRecovery(attempt: Attempt): Script {
+  const { checkerIntervalMs, cloneDurationMs, schedulerIntervalMs } = attempt.profile;
+  yield* readAll();
+  yield wait(checkerIntervalMs + schedulerIntervalMs + cloneDurationMs);
+  // The table that needs all replicas has none that lags, so it must take a load even if nothing is ever repaired.
+  attempt.conclude(justEnough, yield* checkedLoad(attempt, 't3', 'loaded', 'WQ-3', 'WQ-12'));
+  for (const table of ['t1', 't2']) yield newLoad(attempt, table);
+  for (const table of tables) {
+    const obstacle = yield* checkedQuery(attempt, table, 'DU-1', 'WQ-6');
+    attempt.conclude(readAfterRefusal, obstacle);
+    attempt.conclude(readAfterOutage, attempt.outcome.kind === 'answered' ? undefined : obstacle);
+  }
+}
+
+/**
+ * The backend that has missed most comes back first and alone: it can neither hide behind the others nor copy from them. Then the one that
+ * has met all refused loads must answer alone.
+ */
+function* restartInTurn(attempt: Attempt, [first, ...others]: readonly string[]): Script {
+  if (first === undefined) return;
+  yield* start(attempt, first);
+  yield* readAll();
+  yield wait(1000);
+  yield* readAll();
+  yield* start(attempt, ...others.slice(-1));
+  yield* readAll();
+  yield* stop(attempt, first);
+  attempt.conclude(readAfterRefusal, yield* checkedQuery(attempt, 't1', 'DU-1', 'WQ-6'));
+  yield* readAll();
+  yield* start(attempt, first, ...others.slice(0, -1));
+}
+
+function* outage(attempt: Attempt, order: readonly string[]): Script {
+  yield* loadedTables(attempt);
+  const down = yield* crashInTurn(attempt, hasFixedPrimary(attempt.profile) ? attempt.backends.toReversed() : order);
+  yield* restartInTurn(attempt, down);
+  yield* readAfterRecovery(attempt);
+}
+
+function* failingWrites(attempt: Attempt): Script {
+  const { backends } = attempt;
+  yield* loadedTables(attempt);
+  for (const [nth, backend] of backends.slice(1).toReversed().entries()) {
+    yield* carryOut(attempt, fault('failWrites', backend));
+    yield* loadAroundQuorums(attempt, backends.length - nth - 1, failingWrite, failingWrite);
+  }
+  yield* carryOut(attempt, ...backends.slice(1).map((backend) => fault('failWrites', backend, false)));
+  for (const table of tables) yield newLoad(attempt, table);
+  yield* readAll();
+}
+
+/** Tablets with one replica each lie on different backends, and nothing can repair them. */
+function* scatteredTablets(attempt: Attempt): Script {
+  yield* ifAble(attempt, noBalance);
+  yield* create(attempt, { replicationNum: 1, partitions: ['p1', 'p2'], buckets: 2 });
+  yield* write(attempt);
+  for (const backend of attempt.backends.slice(1)) {
+    yield* stop(attempt, backend);
+    yield newLoad(attempt, 't1');
+    if (attempt.outcome.kind === 'refused') attempt.conclude(oneTabletShort);
+    yield* start(attempt, backend);
+    yield* write(attempt);
+    yield* checkedQuery(attempt, 't1', 'DU-1');
+  }
+}
+
+const basics = ['createTable', 'load', 'query', 'advance'] as const;
+const withCrashes = () => [...basics, 'crashBackend', 'restartBackend'] as const;
+const ofOutage = [justEnough, oneTooFew, readAfterRefusal, readAfterOutage];
+
+/** The fixed scenarios of the write quorum. Only an even number of replicas tells half of them from a majority. */
+export const quorumScenarios: readonly FixedScenario[] = [
+  {
+    name: 'all backends crash',
+    goals: ofOutage,
+    topology: plainCluster(3),
+    needs: withCrashes,
+    script: (attempt) => outage(attempt, attempt.backends),
+  },
+  {
+    name: 'four backends crash in reverse order',
+    goals: ofOutage,
+    topology: plainCluster(4),
+    needs: withCrashes,
+    isAdditional: true,
+    script: (attempt) => outage(attempt, attempt.backends.toReversed()),
+  },
+  {
+    name: 'writes fail',
+    goals: [failingWrite],
+    topology: plainCluster(3),
+    needs: () => [...basics, 'failWrites'],
+    isAdditional: true,
+    script: failingWrites,
+  },
+  {
+    name: 'some tablets lose their quorum',
+    goals: [oneTabletShort],
+    topology: plainCluster(3),
+    needs: withCrashes,
+    isAdditional: true,
+    script: scatteredTablets,
+  },
+];
