@@ -443,6 +443,12 @@
   fixtures:
     - { name: JR-1-load-overtaken-during-an-alter, harm: latent }
 
+- title: The column id of a synchronous materialized view is not journaled, so a new leader can give it out again
+  alsoSeenOn: [2025-12]
+  cause: metadata.md#column-ids
+  fixtures:
+    - { name: JR-1-column-id-not-journaled, harm: latent }
+
 - title: An image reorders the load jobs of a reused label
   alsoSeenOn: [2025-12]
   cause: metadata.md#reused-labels

@@ -104,6 +104,18 @@ export const harmlessOfStatements: readonly Harmless[] = [
     when: (difference) =>
       isWithin('CatalogRecycleBin', difference) && isWithin('MaterializedView|LakeMaterializedView', difference),
   },
+  {
+    reason:
+      'Only the leader that began a job which rewrites partitions reads its tasks. A new leader cancels the job, since it lacks the statement.',
+    of: 'follower',
+    kinds: ['OptimizeJobV2.rewriteTasks missing'],
+  },
+  {
+    reason: 'The task of such a job is replayed as a plain task. Only the job reads the fields that it loses.',
+    of: 'follower',
+    kinds: ['TaskManager.nameToTaskMap different', 'TaskManager.idToTaskMap different'],
+    when: ({ expected, actual }) => expected.startsWith('OptimizeTask[') && actual.startsWith('Task['),
+  },
 ];
 
 function keyOf({ path }: Difference): string {

@@ -70,3 +70,12 @@ test('only in a broker load may a follower count other tries', () => {
     );
   expect(['BrokerLoadJob', 'InsertLoadJob'].map((type) => inJob(type).isHarmless)).toEqual([true, undefined]);
 });
+
+test('a follower may lack what only a running optimize job reads of its tasks, but no task', () => {
+  const isHarmless = (field: string, how: string, expected: string, actual: string) =>
+    lower('', {}, { path: [{ key: 'tasks', field }], how, expected, actual }).isHarmless;
+  expect(isHarmless('OptimizeJobV2.rewriteTasks', 'missing UNKNOWN', 'OptimizeTask[id=1]', '')).toBe(true);
+  expect(isHarmless('TaskManager.nameToTaskMap', 'different', 'OptimizeTask[id=1]', 'Task[id=1]')).toBe(true);
+  expect(isHarmless('TaskManager.nameToTaskMap', 'different', 'OtherTask[id=1]', 'Task[id=1]')).toBeUndefined();
+  expect(isHarmless('TaskManager.nameToTaskMap', 'missing UNKNOWN', 'OptimizeTask[id=1]', '')).toBeUndefined();
+});
