@@ -92,6 +92,8 @@ export interface Observation {
   readonly inHand?: readonly string[];
   /** Rows of the history that the observation before did not have. */
   readonly ended: readonly TaskRow[];
+  /** How often so far the whole history of a shared cluster was replaced between two readings. When this grows, `ended` may lack rows. */
+  readonly historyGaps?: number;
   readonly slots: readonly SlotsRow[];
   /** Repair hints in force, as SHOW PROC '/cluster_balance/priority_repair' lists them. */
   readonly hints: readonly HintRow[];

@@ -17,7 +17,10 @@ export interface TableLook extends Omit<TableView, 'partitions'> {
 
 /** Everything that was read from a target at one moment; tables are in order of creation. */
 export interface Look
-  extends Pick<Observation, 'nowMs' | 'backends' | 'pending' | 'running' | 'scheduled' | 'slots' | 'hints' | 'load'> {
+  extends Pick<
+    Observation,
+    'nowMs' | 'backends' | 'pending' | 'running' | 'scheduled' | 'slots' | 'hints' | 'load' | 'historyGaps'
+  > {
   readonly tables: readonly TableLook[];
   /** All ended tasks that the target still lists; a row that was there before is the same object. */
   readonly history: readonly TaskRow[];

@@ -46,6 +46,7 @@ export function remember(memory: Memory, look: Look): Memory {
     slots: look.slots,
     hints: look.hints,
     load: look.load,
+    ...(look.historyGaps !== undefined && { historyGaps: look.historyGaps }),
   };
   return { observation, history: look.history, tables: look.tables, indices };
 }

@@ -6,14 +6,17 @@ import {
   convention,
   declarable,
   excuses,
+  implied,
   Limits,
   type Property,
   type Say,
   type Step,
   stated,
   Tasks,
+  together,
   type Watcher,
 } from '../questions/index.ts';
+import { watchNeedlessRepairs } from './needlessRepairs.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 
@@ -33,6 +36,10 @@ export const historyProperties: readonly Property[] = [
       'task_history_length',
     ),
     basisOfKinds: {
+      'never ends': implied(
+        'Check tablet scheduling tasks',
+        'a pending repair is one that is still to be scheduled, which that of a healthy tablet never is',
+      ),
       'history too long': declarable(
         convention('TabletScheduler', 'the history keeps the newest 1,000 tasks'),
         'task_history_length',
@@ -43,7 +50,7 @@ export const historyProperties: readonly Property[] = [
       ),
     },
     form: 'eventually',
-    start: watchHistory,
+    start: () => together(watchHistory(), watchNeedlessRepairs()),
   },
   {
     ...described,
@@ -153,7 +160,7 @@ function judgeState(say: Say, task: TaskRow): void {
 
 const mayVanish = excuses<[Step]>({
   'a table was dropped with its tasks': ({ command }) => command.do === 'dropTable',
-  'more tasks have ended than the history keeps': ({ after, profile }) => after.ended.length >= profile.historyLimit,
+  'more tasks have ended than the history keeps': Tasks.hasHistoryOverflowed,
 });
 
 /** A task that neither waits nor runs any more is in the history, unless that has overflowed. */

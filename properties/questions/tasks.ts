@@ -83,6 +83,11 @@ export function areUnchanged({ before, after }: Step): boolean {
   return before.pending === after.pending && before.running === after.running && after.ended.length === 0;
 }
 
+/** Whether so many tasks have ended in a step, those of other people's tablets included, that the history may not show all of them. */
+export function hasHistoryOverflowed({ before, after, profile }: Step): boolean {
+  return after.ended.length >= profile.historyLimit || before.historyGaps !== after.historyGaps;
+}
+
 /**
  * For watchers that note each task once: tells of one observation after the other whether it lists anything else than the last.
  * Unlike `areUnchanged` it counts the first as new.

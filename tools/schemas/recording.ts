@@ -184,6 +184,7 @@ const seen = open<Omit<Format.Seen, 'inHand'>>({
   running: optional(rowsOf(tasksView)),
   scheduled: optional(texts),
   ended: optional(rowsOf(tasksView)),
+  historyGaps: optional('How often so far the whole history was replaced between two readings.', index),
   slots: optional(rowsOf(slotsView)),
   hints: optional(rowsOf(hintsView)),
   load: optional(open({ HDD: rowsOf(loadView), SSD: rowsOf(loadView) })),

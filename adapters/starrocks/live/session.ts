@@ -235,7 +235,7 @@ export class LiveSession implements AsyncSession {
     if (areDisksDue) this.#disksReadMs = performance.now();
     await Promise.all([
       areDisksDue && this.#reader.readDisks(wire, this.#backends),
-      this.#reader.readHistory(wire, this.#ownPart.tablets),
+      this.#reader.readHistory(wire, this.#ownPart.tablets, this.#site.profile.historyLimit),
     ]);
   }
 

@@ -10,6 +10,7 @@ import type { Wire } from '../connection/wire.ts';
 import { type Arrange, CapacityReader, rowsIfAny } from './capacityReader.ts';
 import type { SqlLook } from './look.ts';
 import { neededOfBackends, neededOfTasks } from './needed.ts';
+import { OwnHistory } from './ownHistory.ts';
 import { createRowReader, createSpareReader, type RowReader } from './rowCache.ts';
 import { TableReader } from './tableReader.ts';
 
@@ -38,8 +39,7 @@ export class Reader {
   #listed: readonly Readonly<Record<'TableId' | 'TableName' | 'State', string>>[] | undefined;
   #tableReaders = new Map<string, TableReader>();
   #tables: readonly TableLook[] = [];
-  #ended: SqlLook['history'] = [];
-  #halfFiled: ReadonlySet<SqlLook['history'][number]> = new Set();
+  readonly #ended = new OwnHistory();
   #scheduled: readonly string[] = [];
 
   /**
@@ -84,30 +84,18 @@ export class Reader {
   }
 
   /** The same with the history as {@link readHistory} last saw it. */
-  glance(wire: Wire): Promise<SqlLook> {
-    return this.#look(wire, async () => this.#ended);
+  async glance(wire: Wire): Promise<SqlLook> {
+    const { rows, gaps } = this.#ended;
+    const look = await this.#look(wire, async () => rows);
+    return gaps === 0 ? look : { ...look, historyGaps: gaps };
   }
 
-  /** Reads the history of these tablets. On a cluster that has run for a while most rows are of others, and are not decoded. */
-  async readHistory(wire: Wire, tablets: ReadonlySet<string>): Promise<void> {
-    if (tablets.size === 0) return;
-    const sql = "SHOW PROC '/cluster_balance/history_tablets'";
-    const answer = await askRows(wire, sql);
-    const at = answer.columns.indexOf('TabletId');
-    const rows = answer.rows.filter((row) => at < 0 || tablets.has(row[at] ?? ''));
-    const listed = this.#settled(this.#history(sql, { ...answer, rows }));
-    // The tasks of others may push a row out before anybody has judged it.
-    const still = new Set(listed);
-    this.#ended = unlessSame(this.#ended, [...this.#ended.filter((row) => !still.has(row)), ...listed]);
-  }
-
-  /** The scheduler files a task first and then gives it its state and its end, so a row without them counts when it is seen again. */
-  #settled(rows: SqlLook['history']): SqlLook['history'] {
-    const before = this.#halfFiled;
-    this.#halfFiled = new Set(
-      rows.filter(({ State, Finished }) => Finished === null || State === 'PENDING' || State === 'RUNNING'),
-    );
-    return rows.filter((row) => before.has(row) || !this.#halfFiled.has(row));
+  /**
+   * Reads the history of these tablets, for the glances that follow.
+   * @param limit how many rows the history keeps
+   */
+  readHistory(wire: Wire, tablets: ReadonlySet<string>, limit: number): Promise<void> {
+    return this.#ended.read(wire, tablets, limit);
   }
 
   /** Reads disks and load statistics now, for the looks that follow. */

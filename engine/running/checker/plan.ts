@@ -10,7 +10,13 @@ import type {
   Step,
   Watcher,
 } from '../../../properties/questions/index.ts';
-import { areNamesShared, CaseCounter, isOverlapped, isUndisturbedLoad } from '../../../properties/questions/index.ts';
+import {
+  areNamesShared,
+  CaseCounter,
+  isOverlapped,
+  isUndisturbedLoad,
+  Tasks,
+} from '../../../properties/questions/index.ts';
 import { ByCommand } from './byCommand.ts';
 
 /** Judges steps by those of some properties that each of them concerns. */
@@ -102,7 +108,7 @@ function judgeDuties({ tablet, tasks, all, whyUnjudged }: Duties, step: Step): v
 
 function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step, whyUnjudged?: WhyUnjudged): void {
   if (entries.length === 0) return;
-  if (isOverflown(step)) {
+  if (Tasks.hasHistoryOverflowed(step)) {
     for (const { say } of entries) skipCase(say, 'more tasks have ended than the history keeps');
     return;
   }
@@ -129,11 +135,6 @@ function concernedIn({ after: { touched, ended, indices } }: Step): Iterable<num
     if (index !== undefined) concerned.add(index);
   }
   return concerned;
-}
-
-/** So much has ended in this step that the history may not show all of it: what became of a tablet cannot be told. */
-function isOverflown({ after, profile }: Step): boolean {
-  return after.ended.length >= profile.historyLimit;
 }
 
 /** Running tasks are judged also when nothing but the time has changed. */

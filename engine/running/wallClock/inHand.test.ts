@@ -66,3 +66,9 @@ test('and so are those whose ids go without a row in the history', async () => {
   const gone = { ...unlisted, scheduled: listed.running.map(({ TabletId }) => TabletId) };
   expect(await failuresIn(after(1, unlisted), after(2, gone))).toEqual(['not in the history']);
 });
+
+test('unless the tasks of others have replaced the whole history in that very step', async () => {
+  const gone = { ...unlisted, scheduled: listed.running.map(({ TabletId }) => TabletId), historyGaps: 1 };
+  expect(await failuresIn(after(1, gone))).toEqual([]);
+  expect(await failuresIn(after(1, { ...listed, historyGaps: 1 }), after(2, gone))).toEqual(['not in the history']);
+});
