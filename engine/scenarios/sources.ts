@@ -10,6 +10,7 @@ import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
 import { inTurn } from './random.ts';
 import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
+import { interruptions } from './scripts/interruptions.ts';
 import { steppedDrill, steppedDrillCount, unequalDrill } from './scripts/steppedDrills.ts';
 import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.ts';
 import { hasFullVacuum } from './sharedData/stepped/fullVacuum.ts';
@@ -93,10 +94,13 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const alters = suites.includes('replication') && options.scriptsSchemaChanges === true;
   const hasSizes = ownsCluster && hasTablets && opening !== undefined && options.takesSkew === true;
   const endOfDefault = past(isStepped ? EQUAL_RUNS : campaignDefaults.runs - UNEQUAL_RUNS, UNEQUAL_RUNS);
+  const interrupts = ownsCluster && hasTablets && opening !== undefined && !isStepped;
+  const beforeSizes = past(campaignDefaults.runs - UNEQUAL_RUNS - interruptions.length, interruptions.length);
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['sizes',          hasSizes,                    endOfDefault,                   (nth, random) => unequalDrill(nth, options, random)],
+    ['interruption',   interrupts,                  beforeSizes,                    (nth, random) => walkDrill(options, random, nth, interruptions)],
     ['opening',        opening !== undefined,       share(1, 1, OPENING_RUNS),      (_, random) => opening?.(random)],
     ['drill',          ownsCluster && hasTablets,   share(1, 5),                    (nth, random) => walkDrill(options, random, nth)],
     ['snapshot-drill', ownsCluster && hasSnapshots, share(1, 40),                   (nth, random) => walkSharedDataDrill(garbageDuringJob(nth), options, random)],

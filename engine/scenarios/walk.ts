@@ -1,7 +1,7 @@
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Random } from './random.ts';
-import { drillOf } from './scripts/drills.ts';
+import { type Drills, drillOf } from './scripts/drills.ts';
 import { walkSharedData } from './sharedData/walk.ts';
 import { prepareLoad } from './tablets/draws/loads.ts';
 import { aroundPreparedLoad } from './tablets/openings/preparedLoads.ts';
@@ -33,8 +33,8 @@ export function walk(
  *
  * @param turn counts the drills of a campaign.
  */
-export function walkDrill(options: WalkOptions, random: Random, turn: number): Scenario | undefined {
-  const drill = drillOf(options, random, turn);
+export function walkDrill(options: WalkOptions, random: Random, turn: number, among?: Drills): Scenario | undefined {
+  const drill = drillOf(options, random, turn, among);
   if (drill === undefined) return undefined;
   const { suite, topology, opening, isAll } = drill;
   const drawn = drawPlan(suite, options, random);

@@ -1,13 +1,17 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isWhole } from '../../adapters/testing/effort.ts';
+import { campaignDefaults, executeScenario } from '../../engine/index.ts';
+import { scenariosOnReference } from '../../engine/selfCheck/mutation.ts';
 import { profiles } from '../../model/profile.ts';
+import { properties } from '../../properties/catalog.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt, withProbes } from './instrument.ts';
 import { failsReplay, finderOf, packIn } from './pack.ts';
 import * as probe from './probe.ts';
 import { allSites, sitesIn } from './sites.ts';
-import { baselineOf, fateOf } from './trial.ts';
+import { adapterOf, baselineOf, fateOf } from './trial.ts';
 
 const source = `function rest(a, b) {
   const seen = []; // größer
@@ -48,6 +52,27 @@ test('a mutant is caught, shown or idle, as it deserves', { tags: 'long' }, asyn
   const fates: string[] = [];
   for (const site of sites.keys()) fates.push((await fateOf(baseline, site)).is);
   expect(fates).toEqual(['caught', 'shown', 'idle']);
+});
+
+test('each interruption of a default campaign finds a mutant that its walks miss', { tags: 'long' }, async () => {
+  const cases = [
+    [289, '!rules.executesMove(diagnosis.status)\tfalse', 'SC-22 unhealthy tablet moved'],
+    [290, '(isLocal || isDestination(draft, tablet, to))\ttrue', 'SC-11 dead destination'],
+    [291, 'freed(draft.state.balanceSlots);\tleft out', 'LB-19 never balanced'],
+    [292, "'tablet is healthy');\tleft out", 'SC-7 never ends'],
+    [293, 'removeReplica\tplacement.ordinal !== tablet.ordinal\tfalse', 'DU-2 loss never noticed'],
+    [294, 'needsRoomToPublish(draft, tablet)\tfalse', 'WQ-21 never visible'],
+  ] as const;
+  const [profile, all] = [profiles['documented-3.4'], allSites()];
+  const model = await instrumentedAt(
+    cases.map(([, end]) => all.find(({ key }) => key.endsWith(end)) ?? expect.fail(end)),
+  );
+  const scenarioOf = scenariosOnReference({ ...campaignDefaults, profile }, { suite: suites.join() }, []);
+  for (const [site, [run, , expected]] of cases.entries()) {
+    model.probe.mutate(site);
+    const { failures } = await executeScenario(adapterOf(model, profile), scenarioOf(run), properties, profile);
+    expect(failures.map(({ property, kind }) => `${property} ${kind}`)).toContain(expected);
+  }
 });
 
 test('a pack finds a mutant only by a case that it changes', { tags: 'long' }, async () => {

@@ -45,7 +45,10 @@ interface Script {
   readonly isAll?: true;
 }
 
-const drills: readonly (readonly [TabletSuite, Drill])[] = [
+/** Drills in the order of their turns, each with the suite that it is for. */
+export type Drills = readonly (readonly [TabletSuite, Drill])[];
+
+const drills: Drills = [
   ['replication', laggingBesideSpare],
   ['balancing', (profile) => movesOn('SSD', 'HDD', profile)],
   ['operations', cellsOfViews],
@@ -91,9 +94,9 @@ export interface DrillStart extends Start {
 }
 
 /** The drill of the judged suites whose turn it is; undefined when there is none, or the target cannot play it. */
-export function drillOf(options: PlanOptions, random: Random, turn: number): DrillStart | undefined {
+export function drillOf(options: PlanOptions, random: Random, turn: number, among = drills): DrillStart | undefined {
   const { profile, capabilities, suite: judged = '' } = options;
-  const own = drills.filter(([suite]) => judged.split(',').includes(suite));
+  const own = among.filter(([suite]) => judged.split(',').includes(suite));
   const [suite, drill] = own[turn % own.length] ?? [];
   if (suite === undefined || drill === undefined) return undefined;
   if (options.topology !== undefined || !capabilities.has('virtualTime')) return undefined;
@@ -414,14 +417,15 @@ function steadyLoads(count: number): readonly Command[] {
   return times(count, [load(), wait(2_000)]);
 }
 
-function hangingClone(profile: Profile, rowBytes?: number): readonly Command[] {
+/** A full clone of the only tablet of t1 hangs on the spare backend. */
+export function hangingClone(profile: Profile, rowBytes?: number): readonly Command[] {
   const created = createTable(rowBytes === undefined ? {} : { rowBytes });
   const spare = [addSpare, fault('stallClones', SPARE), untilCounted(profile)];
   return [noBalance, created, load(), ...spare, markBad('b1'), untilRepair(profile), ...rounds(2, profile)];
 }
 
 /** The replicas on a backend miss a load. */
-function lag(backend: string, profile: Profile, partitions?: readonly string[]): readonly Command[] {
+export function lag(backend: string, profile: Profile, partitions?: readonly string[]): readonly Command[] {
   return during(lagFault(profile), [backend], load('', 't1', partitions));
 }
 
@@ -435,12 +439,13 @@ function beside(empty: readonly string[], commands: readonly Command[], profile:
   return [...empty.map(crash), untilDead(profile), ...commands, heal];
 }
 
-function untilDead({ heartbeatRetryTimes, heartbeatIntervalMs }: Profile): Command {
+/** Long enough for heartbeats to show that a backend has stopped. */
+export function untilDead({ heartbeatRetryTimes, heartbeatIntervalMs }: Profile): Command {
   return wait((heartbeatRetryTimes + 4) * heartbeatIntervalMs);
 }
 
 /** A new backend may get no replicas before the load statistics know it. */
-function untilCounted({ statisticsIntervalMs, schedulerIntervalMs }: Profile): Command {
+export function untilCounted({ statisticsIntervalMs, schedulerIntervalMs }: Profile): Command {
   return wait(statisticsIntervalMs + 2 * schedulerIntervalMs);
 }
 
