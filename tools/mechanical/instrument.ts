@@ -38,9 +38,13 @@ export async function instrumentedAt(sites: readonly Site[]): Promise<Instrument
 /** Text that takes the place of a span. Of those at one place, the lowest `order` stands first. */
 type Edit = readonly [start: number, end: number, text: string, order: number];
 
-/** The source with a call of the probe around each site. Sites may lie within each other, the outer ones first. */
+/** The source with a call of the probe around each site. Sites may lie within each other. */
 export function withProbes(source: string, sites: readonly (readonly [number, Site])[]): string {
-  const outerFirst = sites.toSorted(([, one], [, other]) => one.start - other.start || other.end - one.end);
+  // Of two probes around the same code, the one that replaces its operator must be the inner one, since it takes both operands.
+  const nesting = ({ operator }: Site): number => Number(operator !== undefined);
+  const outerFirst = sites.toSorted(
+    ([, one], [, other]) => one.start - other.start || other.end - one.end || nesting(one) - nesting(other),
+  );
   const edits = outerFirst.flatMap(([number, site], nth) => editsOf(number, site, nth + 1));
   let text = '';
   let position = 0;

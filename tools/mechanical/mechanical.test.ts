@@ -35,6 +35,13 @@ test('each mutant of a function does what its key says, and without one the func
   expect(resultOf('(b - a) - 1\t+')).toBe('near,2');
 });
 
+test('the function is also as it was if a sample has its sites in another order', () => {
+  const sites = sitesIn('rest.ts', source).toReversed();
+  const rest = new Function('$probe', `${withProbes(source, [...sites.entries()])}; return rest;`)(probe);
+  probe.mutate(-1);
+  expect(rest(1, 2)).toBe('near,0');
+});
+
 test('a key stays when lines are added or wrapped', () => {
   const keysOf = (text: string): string[] => sitesIn('rest.ts', text).map(({ key }) => key);
   expect(keysOf(`function other() {}\n\n${source.replace(' && ', '\n    && ')}`)).toEqual(keysOf(source));
