@@ -92,6 +92,19 @@ test('so does every report of a comparison with a base from a file', async () =>
   ]);
 });
 
+test('a new cycle has a fixture, and an incident that was set aside has its stack on the page', async () => {
+  const base = inspectedAdapter(upon('advance', { ...nullPointer, kind: 'NullPointerException in Reports.compare' }));
+  const out = join(folder, 'cycle');
+  writeComparison(out, await compareBuilds({ ...search, base, target: faulty }));
+  expect(read('cycle', 'comparison.html').split('Incidents that were set aside')[1]).toContain(FRAME);
+  expect(await tabletproof(['validate', join(out, 'comparison.json')])).toMatchObject({ code: 0 });
+  const path = join(out, 'changes/1/fixture.json');
+  expect([await executeFixture(path, faulty), await executeFixture(path, base)]).toMatchObject([
+    { verdict: 'fail' },
+    { verdict: 'pass' },
+  ]);
+});
+
 describe('a replay is no pass', () => {
   const unchecked: AsyncAdapter = {
     ...sound,

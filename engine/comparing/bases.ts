@@ -14,7 +14,7 @@ import { distinct, newCyclesIn } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
 import type { Budget } from './examining/shrink.ts';
 import { Outcomes } from './outcomes/outcomes.ts';
-import { BugFixtures } from './scenarios/bugFixtures.ts';
+import { BugFixtures, FIXTURES_AT_ONCE } from './scenarios/bugFixtures.ts';
 import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
 import { type Drawn, runNumbers, scenariosFor } from './scenarios/draw.ts';
 import { type BrokenLaw, brokenLaws } from './scenarios/laws.ts';
@@ -233,9 +233,15 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
 
 async function* scenariosToRecord(build: Build, options: SearchOptions, endMs: number): AsyncGenerator<Drawn> {
   const [fixtures, nextScenario] = [new BugFixtures(build, options.fixedBugs), scenariosFor(build, options)];
-  while (fixtures.done < fixtures.due && !isOver(endMs)) {
-    const fixture = await fixtures.take();
-    if (fixture !== undefined) yield fixture;
+  async function* someFixtures(most: number): AsyncGenerator<Drawn> {
+    for (let taken = 0; taken < most && !isOver(endMs); taken += 1) {
+      const fixture = await fixtures.take();
+      if (fixture !== undefined) yield fixture;
+    }
   }
-  for (const _ of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) yield nextScenario();
+  for (const _ of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
+    yield* someFixtures(FIXTURES_AT_ONCE);
+    yield nextScenario();
+  }
+  yield* someFixtures(fixtures.due - fixtures.done);
 }

@@ -9,6 +9,7 @@ import { holdingOf, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { Deadlines, Enough } from './results/deadlines.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
+import { FIXTURES_AT_ONCE } from './scenarios/bugFixtures.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
 import { needsWorkloads, upgradePaceFor, upgradePointsIn } from './scenarios/extras.ts';
@@ -16,8 +17,6 @@ import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 import { isAboutUpgrade } from './upgrades/upgrades.ts';
 
-/** So many fixtures come before each scenario, so that they and the search share the first minutes. */
-const FIXTURES_AT_ONCE = 8;
 /** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
 /** And so many before the large cluster, which costs about as much as they do. */
@@ -260,8 +259,7 @@ class Comparison {
           ? ['the last scenario was not examined to its end, so a change may still break a promise']
           : []),
         ...setAside.map(
-          (each) =>
-            `${each.incident.kind} is not held against the target: ${each.reason}; comparison.html has its steps and stacks`,
+          (each) => `${each.incident.kind} was set aside: ${each.reason}; comparison.html has its steps and stacks`,
         ),
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],

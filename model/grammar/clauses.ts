@@ -35,13 +35,14 @@ export const tableClauses: Subject = {
   seconds: 6,
   opening: ['CREATE TABLE g_db.b (<numbers>, w INT) DUPLICATE KEY(p, k) <hashed>', 'INSERT INTO g_db.b <someRows>'],
   statements: [
+    // Its two jobs outlast one wait, so no other alter follows at once.
+    'ALTER TABLE g_db.b ADD ROLLUP s (k, p, v, w) DUPLICATE KEY(k), q (v, k)',
     'CREATE DATABASE IF NOT EXISTS g_db',
     'CREATE TABLE IF NOT EXISTS g_db.b {(<numbers>) <hashed>|LIKE g_db.a}',
     'CREATE TABLE <another> DISTRIBUTED BY HASH(p) BUCKETS 2 PROPERTIES ("replication_num" = "1") LIKE g_db.b',
     'CREATE TABLE <another> (<numbers>) DISTRIBUTED BY HASH(p, k) PROPERTIES ("fast_schema_evolution" = "false")',
     'CREATE TABLE g_db.c (k BIGINT NOT NULL AUTO_INCREMENT, v INT COMMENT "first") PRIMARY KEY(k) <hashed>',
     'CREATE VIEW IF NOT EXISTS g_db.v (e COMMENT "first") AS SELECT k FROM g_db.b',
-    'ALTER TABLE g_db.b ADD ROLLUP s (k, p, v, w) DUPLICATE KEY(k), q (v, k)',
     'ALTER TABLE g_db.b ADD COLUMN {y INT AFTER v|z INT TO s|e INT KEY DEFAULT "1" FIRST}',
     'ALTER TABLE g_db.b ADD COLUMN f INT, MODIFY COLUMN w BIGINT',
     'ALTER TABLE g_db.b SET ("bloom_filter_columns" = "k")',

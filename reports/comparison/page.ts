@@ -16,7 +16,7 @@ export function comparisonPage(result: ComparisonResult, entries: readonly Entry
   return pageOf(
     `${isUnchecked(result) ? 'not checked' : result.verdict}: ${plain(result.target)}`,
     html`<header class="claim ${isUnchecked(result) ? 'warn' : verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${entries.length > 1 && entries.map(({ number, heading }) => html`<p><a href="#change-${number}">${heading}</a></p>`)}</header>
-    <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${result.setAside && html`<h2>Not held against the target</h2>${result.setAside.map(setAside)}`}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
+    <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${result.setAside && html`<h2>Incidents that were set aside</h2>${result.setAside.map(setAside)}`}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
   );
 }
 

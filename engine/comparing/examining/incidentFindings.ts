@@ -65,8 +65,8 @@ export class IncidentFindings {
   #reasonFor({ incident, isRenamed }: Sighting): string {
     if (!this.#attempts.has(incidentKey(incident)))
       return isRenamed ? 'the base shows it under other names' : 'it came beside another failure, and was not examined';
-    const shared = 'the base shows it too, later or under another schedule or pause';
-    return isOfThread(incident) ? shared : `it seldom recurs, or ${shared}`;
+    const luck = isOfThread(incident) ? 'it does not recur' : 'it seldom recurs';
+    return `the base shows it too, later or under another schedule or pause, or ${luck}`;
   }
 
   /** Follows up the new incidents of each build until one stands. Cycles wait for `followCycles`. */

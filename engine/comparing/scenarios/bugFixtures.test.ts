@@ -3,7 +3,7 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../../adapters/testing/inspected.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
-import { type BugScenario, Build, compareBuilds } from '../index.ts';
+import { type BugScenario, Build, compareBuilds, recordBase } from '../index.ts';
 import { BugFixtures } from './bugFixtures.ts';
 
 const profile = profiles['documented-3.4'];
@@ -62,4 +62,9 @@ test('a new cycle brings the fixtures of deadlocks forward, so that bail ends wi
   const target = build(({ command }) => [command.do === 'changeLeader' ? deadlock : lockCycle]);
   const result = await compareBuilds({ ...search, fixedBugs, base: build(), target, bail: true });
   expect(result).toMatchObject({ verdict: 'violates', replayed: 2 });
+});
+
+test('a recording has them too', async () => {
+  const base = await recordBase(build(), search);
+  expect(await compareBuilds({ base, target: build(buggy) })).toMatchObject({ verdict: 'violates', runs: 22 });
 });

@@ -9,6 +9,9 @@ import type { Build } from '../traces/build.ts';
 import type { BugScenario } from '../types.ts';
 import type { Drawn } from './draw.ts';
 
+/** So many fixtures come before each scenario, so that they and the search share the first minutes. */
+export const FIXTURES_AT_ONCE = 8;
+
 /** The fixtures of known bugs. Each is a regression test if the base lacks its bug. They do not steer the search. */
 export class BugFixtures {
   /** How many the base can run. */
@@ -26,6 +29,8 @@ export class BugFixtures {
       ({ scenario }) => fits(scenario, adapter) && (scenario.topology.sharedData === undefined) === hasTablets,
     );
     this.due = this.#left.length;
+    // A restore starts a JVM, which is in vain if the base has the bug.
+    this.#putFirst(({ failure, scenario }) => !failure || scenario.commands.every((each) => each.do !== 'restore'));
   }
 
   /** How many have been taken. */
