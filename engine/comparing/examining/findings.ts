@@ -64,10 +64,7 @@ export class Findings {
     const first = divergenceOf(run.scenario, run);
     this.#count(run, first);
     await this.incidents.add(run);
-    if (!goesOn() || (first !== undefined && this.incidents.explains(run, first.step))) {
-      this.counts.compared += first?.step ?? Math.min(run.target.steps, stepsBeforePause(run.scenario));
-      return;
-    }
+    if (!goesOn() || (first !== undefined && this.incidents.explains(run, first.step))) return;
     if (first !== undefined) await this.#examiner.expectRepeatable(run, first.scenario);
     const kinds = await this.#followDifferences(run, first, goesOn);
     if (first !== undefined && kinds.length === 0) this.counts.freeChoices += 1;
@@ -80,6 +77,7 @@ export class Findings {
   #count(run: Run, first: Divergence | undefined): void {
     this.haveParted = first !== undefined;
     this.counts.commands += run.target.steps;
+    this.counts.compared += stepsUpTo(first, run);
     if (first === undefined && differsCosmetically(run.scenario, run)) this.counts.cosmetic += 1;
     this.#noteBroken(run);
   }
@@ -100,11 +98,10 @@ export class Findings {
       this.#isViolation(found) ||
       !isGauge(found.differences[0]) ||
       (kinds.length === 0 && found.differences[0].subject !== 'listing')
-    ) {
-      this.counts.compared += Math.min(run.target.steps, coarse?.step ?? stepsBeforePause(run.scenario));
+    )
       return kinds;
-    }
     const next = divergenceOf(run.scenario, run, [...found.ignored, aspectOf(found.differences[0])]);
+    this.counts.compared += stepsUpTo(next, run) - stepsUpTo(coarse, run);
     return [...kinds, ...(await this.#followDifferences(run, next, goesOn))];
   }
 
@@ -198,4 +195,8 @@ export class Findings {
     if (after === 'unknown') return failed.size === 0;
     return (after === 'change' && side === 'target') || !failed.has(findingKey(promise));
   }
+}
+
+function stepsUpTo(found: Divergence | undefined, { target, scenario }: Run): number {
+  return Math.min(target.steps, found?.step ?? stepsBeforePause(scenario));
 }
