@@ -45,8 +45,8 @@ test('a system without failover conforms only if it declares that', async () => 
   );
 });
 
-/** A restarted backend is shown as alive at once, with this status of its replicas, and serves from the next wait on. */
-function rejoining(Status: 'OK' | 'JOINING'): PlainSystem['open'] {
+/** A restarted backend is shown as alive at once, but serves only from the next wait on. */
+function rejoining(IsJoining: boolean): PlainSystem['open'] {
   return (topology) => {
     const [store, joining] = [new Store(topology), new Set<string>()];
     const apply = (command: Command) => {
@@ -66,7 +66,7 @@ function rejoining(Status: 'OK' | 'JOINING'): PlainSystem['open'] {
       const replicas = seen.tables.flatMap(({ partitions }) =>
         partitions.flatMap(({ tablets }) => tablets.flatMap((each) => each.replicas)),
       );
-      for (const row of replicas) if (ids.includes(row.BackendId)) Object.assign(row, { Status });
+      for (const row of replicas) if (ids.includes(row.BackendId)) Object.assign(row, { Status: 'OK', IsJoining });
       return seen;
     };
     return { apply, observe };
@@ -74,8 +74,8 @@ function rejoining(Status: 'OK' | 'JOINING'): PlainSystem['open'] {
 }
 
 test('nothing is demanded of a replica that is still joining', async () => {
-  expect(await failuresOf({ open: rejoining('OK') })).toContain('violates');
-  expect(await failuresOf({ open: rejoining('JOINING') })).toEqual(['conforms']);
+  expect(await failuresOf({ open: rejoining(false) })).toContain('violates');
+  expect(await failuresOf({ open: rejoining(true) })).toEqual(['conforms']);
 });
 
 test('a selection of properties keeps its subject, by which the findings are replayed', () => {

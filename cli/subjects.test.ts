@@ -95,9 +95,9 @@ describe('a system with one subject', { tags: 'long' }, () => {
   test('a larger suite names what is missing, and does not advise more runs', async () => {
     const { code, out } = await certify(store, ['--suite', 'replication', '--without', 'advance', ...brief]);
     expect([code, out.includes('--runs')], out).toEqual([2, false]);
-    expect(out).toContain('use --suite quorum');
+    expect(out).toMatch(/cannot do:.*advance/s);
     const slots = await certify(store, ['--suite', 'slots', ...brief]);
-    expect(slots.out).toMatch(/SL-1, SL-2, SL-3, SL-4 are unknown: the target has shown no tasks, slots/);
+    expect(slots.out).toMatch(/SL-1, SL-2, SL-3 are unknown: not shown: .*Add\s+stallClones.*show:.*`slots`/s);
   });
 
   test('a rotator whose uploads are never seen unfinished or failed does not pass', async () => {
@@ -108,7 +108,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
     );
     const { code, out } = await certify(atOnce, ['--suite', 'retention', '--without', 'breakStore', ...brief]);
     expect([code, out.includes('add --without')], out).toEqual([2, false]);
-    expect(out).toMatch(/^retention +unknown .*\(SN-2\)/m);
+    expect(out).toMatch(/^retention +unknown .*\s+\(SN-1,\s+SN-2\)/m);
   });
 
   test('its test vectors are valid for plain ajv, pass, and catch a wrong majority', async () => {

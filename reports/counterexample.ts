@@ -1,5 +1,6 @@
 import { allCapabilities, type LawName, lawNames } from '../adapters/adapter.ts';
 import type { Counterexample } from '../engine/index.ts';
+import { FIXED_SOURCE } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -81,7 +82,7 @@ export function caseOf(counterexample: Counterexample, judged: Judged): Fixture 
 }
 
 function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: Judged): Fixture {
-  const { property, kind, clauses, message, foundRun } = counterexample;
+  const { property, kind, clauses, message, foundRun, foundSource } = counterexample;
   return {
     kind: 'tabletproof-fixture',
     version: 1,
@@ -89,7 +90,10 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
     title: titleOf(counterexample, judged),
     clauses,
     properties: [property],
-    story: plain(`${kind}, found in run ${foundRun} on ${judged.target}: ${message}`, STORY_LENGTH),
+    story: plain(
+      `${kind}, found in ${foundSource === FIXED_SOURCE ? 'a fixed scenario' : `run ${foundRun}`} on ${judged.target}: ${message}`,
+      STORY_LENGTH,
+    ),
     ...mutantOf(judged),
     ...conventionsOf(counterexample),
     scenario,

@@ -1,4 +1,4 @@
-import { type CampaignResult, type Counterexample, findingKey, unconfirmedIn } from '../engine/index.ts';
+import { type CampaignResult, type Counterexample, FIXED_SOURCE, findingKey, unconfirmedIn } from '../engine/index.ts';
 import { slug } from './report.ts';
 import { counted } from './text.ts';
 
@@ -14,8 +14,8 @@ export function unconfirmedPath({ property, kind }: Counterexample): string {
   return `unconfirmed/${slug(property)}-${slug(kind)}.json`;
 }
 
-function fateOf({ foundRun, repetition }: Counterexample): string {
+function fateOf({ foundRun, foundSource, repetition }: Counterexample): string {
   const runs = repetition?.runs ?? 0;
   const later = runs === 0 ? 'could not be retried' : `not again in ${counted(runs, 'repetition')}`;
-  return `seen in run ${foundRun} and ${later}`;
+  return `seen in ${foundSource === FIXED_SOURCE ? 'a fixed scenario' : `run ${foundRun}`} and ${later}`;
 }

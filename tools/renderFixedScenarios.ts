@@ -13,10 +13,11 @@ The kit's tests hold each claim against [mutants](internals/mutants.md), under v
 
 const limits = `## Limits
 
-- An additional scenario is left out if the target lacks its commands, or is a running cluster with backends of its own.
+- An additional scenario is left out if the target lacks its commands, or is a running cluster, which has [scripted scenarios](realTime.md#scripted-scenarios) instead.
 - A running cluster needs three backends, and **all of them crash at once**. \`--without crashBackend\` prevents that, and leaves those promises \`unknown\`.
-- Where the kit starts a second cluster for [concurrent batches](realTime.md#concurrent-batches), the fixed scenarios run on that one.
+- Where the kit starts two clusters, one runs the fixed scenarios while the other begins with the scripted ones.
 - In real time a scenario does not wait for an interval or timeout of more than five minutes, or a twelfth of a longer \`--time\`. The kit names the setting to shorten.
+- A known deviation that keeps a scenario from its goal leaves those promises \`unknown\`.
 - A crash is what the adapter makes of it. Killing a process does not show a missing \`fsync\`.
 - On a virtual clock \`breakStore\` can stand in for \`failStore\`, if a job is seen uploading before the outage. That does not show a deletion later in the job, which the outage blocks too.
 - The first shard runs them. Shards and recordings that were stored without fixed scenarios keep their verdicts, and claim no bug.`;

@@ -51,7 +51,7 @@ export function replicaRow(replica: WireReplica, TabletId: string, CommittedVers
     IsSetBadForce: undefined,
     State: replica.State,
     // To a client, a replica that has not rejoined is as unavailable as a dead one.
-    Status: replica.Status === 'JOINING' ? 'DEAD' : replica.Status,
+    Status: replica.IsJoining === true ? 'DEAD' : replica.Status,
   };
 }
 

@@ -9,11 +9,11 @@ export const PROTOCOL_VERSION = 1;
 /** A replica as a program shows it: what follows from its tablet, or what nobody judges, is left out. */
 export type WireReplica = Pick<
   ReplicaStatusRow,
-  'ReplicaId' | 'BackendId' | 'Version' | 'LastFailedVersion' | 'LastSuccessVersion' | 'State'
+  'ReplicaId' | 'BackendId' | 'Version' | 'LastFailedVersion' | 'LastSuccessVersion' | 'State' | 'Status'
 > & {
   readonly IsBad: boolean;
-  /** `JOINING`: its backend runs again, but it takes no loads or queries yet. */
-  readonly Status: ReplicaStatusRow['Status'] | 'JOINING';
+  /** Its backend runs again, but it takes no loads or queries yet. */
+  readonly IsJoining?: boolean;
 };
 
 /** Columns of tasks that nobody judges. */

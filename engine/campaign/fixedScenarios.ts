@@ -36,9 +36,12 @@ export async function tallyFixedScenarios(options: CampaignOptions): Promise<Tal
 /**
  * Runs the fixed scenarios of the main promises that a campaign is about, and enters what became of their goals.
  *
- * @param adapter the cluster that they run on.
+ * @param start gives the cluster that they run on.
  */
-export async function runFixedScenarios(underway: Underway, adapter = underway.options.adapter): Promise<void> {
+export async function runFixedScenarios(
+  underway: Underway,
+  start = async () => underway.options.adapter,
+): Promise<void> {
   const { options, judged, gathered } = underway;
   const setup = setupOf(options);
   const promises = judged.filter((each) => isInSuites(each, options.suites)).map(({ id }) => id);
@@ -47,11 +50,11 @@ export async function runFixedScenarios(underway: Underway, adapter = underway.o
   for (const whole of fixedScenarios) {
     const scenario = { ...whole, goals: whole.goals.filter(isWanted) };
     const unfit = unfitness(scenario, setup);
-    if (scenario.goals.length === 0 || (scenario.isAdditional && (unfit || setup.topology?.backends.length))) continue;
+    if (scenario.goals.length === 0 || (scenario.isAdditional && (unfit || isRunningCluster(setup)))) continue;
     let own = resultsOf(scenario, unfit ?? outOfTime);
     if (unfit === undefined)
       gathered.interrupted ??= await interruption(async () => {
-        own = await attemptsAt(underway, scenario, adapter);
+        own = isOver(scenariosEnd(underway)) ? own : await attemptsAt(underway, scenario, await start());
       });
     results.push(...own);
   }
@@ -63,6 +66,11 @@ function setupOf({ adapter: { capabilities, topology }, profile, timeLimitMs = 0
     ? never
     : Math.max(LONGEST_WAIT.ms, LONGEST_WAIT.share * timeLimitMs);
   return { capabilities, profile, longestWaitMs, ...(topology && { topology }) };
+}
+
+/** The additional scenarios need other backends than such a cluster has, and more time. Its scripted scenarios stand in for them. */
+function isRunningCluster({ topology, capabilities }: Setup): boolean {
+  return topology !== undefined && (topology.sharedData === undefined || !capabilities.has('virtualTime'));
 }
 
 /** Why a target cannot run a scenario at all. */

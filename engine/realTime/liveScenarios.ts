@@ -103,10 +103,10 @@ export class LiveSearch {
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
   }
 
-  /** Whether it runs the fixed scenarios itself, on a second cluster, while the first one has the plan. */
+  /** Whether it runs the fixed scenarios itself, on one cluster while another has the plan. */
   get runsFixedScenarios(): boolean {
     const { adapter } = this.#underway.options;
-    return adapter.mode === 'async' && (adapter.spares ?? []).length > 0 && canShare(adapter.topology);
+    return adapter.mode === 'async' && (adapter.spares ?? []).length > 0;
   }
 
   /** Whether more scenarios are wanted, and there is time for them. */
@@ -128,8 +128,13 @@ export class LiveSearch {
   async run(): Promise<void> {
     const { adapter } = this.#underway.options;
     const spares = adapter.mode === 'async' ? (adapter.spares ?? []) : [];
-    if (spares.length > 0 && !canShare(adapter.topology)) await this.#dividePlan([async () => adapter, ...spares]);
+    if (spares.length > 0 && !canShare(adapter.topology))
+      await this.#dividePlan([() => this.#playFixed(async () => adapter).then(() => adapter), ...spares]);
     await this.#allOf([this.#onFirst(), ...spares.map((start, nth) => this.#onSpare(start, nth + 1))]);
+  }
+
+  async #playFixed(start: () => Promise<Adapter>): Promise<void> {
+    if (!areSettled(this.#underway.gathered.goals)) await runFixedScenarios(this.#underway, start);
   }
 
   async #allOf(works: readonly Promise<void>[]): Promise<void> {
@@ -167,8 +172,7 @@ export class LiveSearch {
 
   /** The fixed scenarios, and then nothing but crowds. Each is drawn while the one before runs. */
   async #onSpare(start: () => Promise<AsyncAdapter>, nth: number): Promise<void> {
-    if (nth === 1 && this.runsFixedScenarios && !areSettled(this.#underway.gathered.goals))
-      await runFixedScenarios(this.#underway, await start());
+    if (nth === 1) await this.#playFixed(start);
     if (this.#runsToSpare() <= 0) return;
     let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
     while (this.#runsToSpare() > 0) {

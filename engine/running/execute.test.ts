@@ -112,7 +112,7 @@ describe('an adapter', () => {
     'that breaks the conversation (%s) leaves the verdict unknown',
     { tags: 'long' },
     async (fault) => {
-      const result = await certify(breakingAfter(1500, fault), 30, scenarioProperties);
+      const result = await certify(breakingAfter(4000, fault), 30, scenarioProperties);
       expect(result.verdict).toBe('unknown');
       expect(result.interrupted).toEqual({ fault, message: `the target is gone (${fault})` });
       expect(result.properties.every((property) => property.verdict !== 'fail')).toBe(true);

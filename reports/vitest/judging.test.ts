@@ -25,19 +25,19 @@ function little(profile: Profile): Adapter {
 }
 
 test('what a system cannot do is skipped, and what had too few runs fails', { tags: 'long' }, async () => {
-  const findings = await judged({ adapter: little, runs: 1, length: 1, properties: ['WQ-1', 'WQ-20', 'DU-1'] });
+  const findings = await judged({ adapter: little, runs: 1, length: 1, properties: ['WQ-1', 'WQ-20', 'WQ-8'] });
   expect(endingOf('WQ-1', findings)).toEqual({ kind: 'skip', why: 'not checked: the target cannot do: laws' });
   expect(endingOf('WQ-20', findings)).toMatchObject({
     kind: 'skip',
     why: expect.stringContaining('cannot do: failWrites'),
   });
-  expect(endingOf('DU-1', findings)).toMatchObject({ kind: 'fail', why: expect.stringContaining('vacuous') });
+  expect(endingOf('WQ-8', findings)).toMatchObject({ kind: 'fail', why: expect.stringContaining('vacuous') });
   expect(whyNoVerdict(findings.result, false)).toMatch(/none of the properties/);
 });
 
 test('a subject whose main promise the system gives no chance fails the first test', { tags: 'long' }, async () => {
   const { result } = await judged({ adapter: little, runs: 2, length: 30, clauses: ['R03'] });
-  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*add: failWrites/s);
+  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*add: .*crashBackend/s);
 });
 
 test('a finding is shrunk although the system throws in a later run', { tags: 'long' }, async () => {

@@ -54,7 +54,8 @@ const replica = definition<WireReplica>('replica', 'The record of a replica.', {
   LastSuccessVersion: countOrNone,
   IsBad: flag,
   State: described('NORMAL; CLONE while a new replica is being filled; DECOMMISSION when it is about to go.', text(64)),
-  Status: someOf<WireReplica['Status']>(['OK', 'DEAD', 'VERSION_ERROR', 'SCHEMA_ERROR', 'JOINING']),
+  Status: someOf<WireReplica['Status']>(['OK', 'DEAD', 'VERSION_ERROR', 'SCHEMA_ERROR']),
+  IsJoining: optional('Its backend runs again, but it takes no loads or queries yet.', flag),
 });
 
 const tablet = definition<WireTablet>('tablet', 'A tablet. Its id is never given to another one.', {

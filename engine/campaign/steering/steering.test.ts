@@ -84,7 +84,7 @@ test('a steered campaign gives the same bytes however its runs are shared out, a
 }, async () => {
   const checkpoints: Checkpoint[] = [];
   const alone = await runCampaign({ ...options, onCheckpoint: (checkpoint) => checkpoints.push(checkpoint) });
-  const resumed: Checkpoint = JSON.parse(JSON.stringify(checkpoints[1]));
+  const resumed: Checkpoint = JSON.parse(JSON.stringify(checkpoints[2]));
   expect(resumed.tally.reach?.missed.length).toBeGreaterThan(alone.reach?.missed.length ?? Number.POSITIVE_INFINITY);
   expect(JSON.stringify(await runCampaign({ ...options, resumed }))).toBe(JSON.stringify(alone));
   const apart = { ...options, adapter: { ...options.adapter } };

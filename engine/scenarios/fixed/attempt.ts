@@ -12,7 +12,7 @@ export interface FixedScenario {
   readonly topology: Topology;
   /** The commands that it takes on this target. */
   needs(setup: Setup): readonly Capability[];
-  /** No certificate depends on it where it cannot run: on a target that lacks its commands, or that has backends of its own. */
+  /** No certificate depends on it where it cannot run: on a target that lacks its commands, or on a running cluster. */
   readonly isAdditional?: true;
   script(attempt: Attempt): Script;
 }

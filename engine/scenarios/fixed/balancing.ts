@@ -5,7 +5,7 @@ import { STATISTICS_MS } from '../scripts/goals/script.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
 import { carryOut, ifAble, waitFor } from './steps.ts';
-import { awaitBackends, awaitRepairs, create, start, stop, write } from './tabletSteps.ts';
+import { awaitBackends, awaitRepairs, create, idOf, isHealthy, start, stop, write } from './tabletSteps.ts';
 import { awaitTimeout, shortenTimeouts } from './timeouts.ts';
 
 const picked: Goal = {
@@ -100,6 +100,13 @@ function* followMoves(attempt: Attempt, note: () => void): Script {
   }
 }
 
+function* awaitFinishedMove(attempt: Attempt): Script {
+  const isWhole = (): boolean =>
+    attempt.ended.some((task) => Tasks.isMove(task) && task.State === 'FINISHED') && isHealthy(attempt);
+  yield* awaitRepairs(attempt, 'a move has finished, and each tablet has its number of replicas', isWhole);
+  yield* ifAble(attempt, query);
+}
+
 /** Whether a move was picked after one from another source had finished, so that it could have taken the same tablet. */
 function hasSecondRound(attempt: Attempt): boolean {
   const first = attempt.ended.find((task) => Tasks.isMove(task) && task.State === 'FINISHED');
@@ -128,11 +135,7 @@ function* balance(attempt: Attempt, adds: boolean): Script {
   if (!(yield* awaitMove(attempt, note)))
     throw new ObstacleError(`no task of the Type BALANCE began within ${MOVE_LIMIT_MS / 1000} s`);
   yield* followMoves(attempt, note);
-  const isWhole = ({ seen, ended } = attempt): boolean =>
-    ended.some((task) => Tasks.isMove(task) && task.State === 'FINISHED') &&
-    Cluster.allTablets(seen).every((tablet) => Tablets.isHealthy(tablet, seen));
-  yield* awaitRepairs(attempt, 'a move has finished, and each tablet has its number of replicas', isWhole);
-  yield* ifAble(attempt, query);
+  yield* awaitFinishedMove(attempt);
   const tooQuick = {
     reason: 'each move had ended before it was seen',
     ...(!attempt.can('stallClones') && { unable: ['stallClones' as const] }),
@@ -142,7 +145,18 @@ function* balance(attempt: Attempt, adds: boolean): Script {
   if (!adds || hasSecondRound(attempt)) attempt.conclude(nearlyAllHeld, spread());
 }
 
-/** A move that is given up must leave the old replica where it is. */
+/** The balancer must follow when another backend becomes the emptiest. */
+function* secondBackend(attempt: Attempt): Script {
+  yield* balance(attempt, true);
+  const newest = `b${attempt.seen.backends.length + 1}`;
+  yield* carryOut(attempt, addBackend(newest));
+  const isDestination = (): boolean => movesIn(attempt).some(({ DestBe }) => DestBe === idOf(attempt, newest));
+  if (!(yield* awaitMove(attempt, isDestination)))
+    throw new ObstacleError(`nothing was moved to ${newest}, the second backend that was added`);
+  yield* followMoves(attempt, () => undefined);
+}
+
+/** A move that is given up must leave the old replica where it is, and must not end balancing. */
 function* hangingMove(attempt: Attempt): Script {
   yield* ifAble(attempt, noBalance);
   yield* shortenTimeouts(attempt);
@@ -150,7 +164,11 @@ function* hangingMove(attempt: Attempt): Script {
   yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
   if ((yield* awaitMove(attempt, () => attempt.seen.running.some(Tasks.isMove))) && (yield* awaitTimeout(attempt)))
     attempt.conclude(givenUp);
-  yield* ifAble(attempt, ...switched('stallClones', all, false), wait(attempt.profile.cloneDurationMs), query);
+  // A new backend may make the balancer give up what it has begun.
+  yield* waitFor(() => attempt.seen.running.some(Tasks.isMove), CLOSE_MS);
+  yield addBackend(`b${all.length + 1}`);
+  yield* ifAble(attempt, ...switched('stallClones', all, false));
+  yield* awaitFinishedMove(attempt);
 }
 
 /** The fixed scenarios of balancing. */
@@ -164,7 +182,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
       'advance',
       ...(addsBackend(setup) ? (['addBackend'] as const) : (['crashBackend', 'restartBackend'] as const)),
     ],
-    script: (attempt) => balance(attempt, addsBackend(attempt.setup)),
+    script: (attempt) => (addsBackend(attempt.setup) ? secondBackend(attempt) : balance(attempt, false)),
   },
   {
     name: 'a backend was down while a table was created',

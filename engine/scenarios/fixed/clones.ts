@@ -1,6 +1,6 @@
 import { fault, noBalance, query, wait } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
-import { Tasks } from '../../../properties/questions/index.ts';
+import { Cluster, Tasks } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script } from './definition.ts';
 import { ifAble, waitFor } from './steps.ts';
@@ -55,9 +55,17 @@ const interrupted: Goal = {
 
 const layout = { partitions: ['p1', 'p2'], buckets: 2, writeQuorum: 'ONE' };
 
+function holdsAll(attempt: Attempt, backend: string): boolean {
+  return allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, backend));
+}
+
+function awaitCopies(attempt: Attempt, spare: string): Script {
+  return awaitRepairs(attempt, `${spare} has a copy of each replica that was lost`, () => holdsAll(attempt, spare));
+}
+
 /** Reads `t1` from one backend alone, whatever versions the target claims for it. Gives the reason if that fails. */
 function* readOnlyFrom(attempt: Attempt, backend: string): Script<string | undefined> {
-  const others = attempt.backends.filter((each) => each !== backend);
+  const others = attempt.seen.backends.filter(({ name, alive }) => alive && name !== backend).map(({ name }) => name);
   yield* stop(attempt, ...others);
   const obstacle = yield* checkedQuery(attempt, 't1', 'DU-1');
   // A clone may have brought its rows only into memory.
@@ -120,12 +128,11 @@ function* replace(attempt: Attempt): Script {
   yield* waitFor(() => false, startMs + profile.cloneDurationMs);
   if (excuse() !== undefined) throw new ObstacleError(excuse() ?? '');
   yield* start(attempt, spare);
-  const isReplaced = (): boolean => allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, spare));
-  yield* awaitRepairs(attempt, `${spare} has a copy of each replica that was lost with ${holder}`, isReplaced);
+  yield* awaitCopies(attempt, spare);
   attempt.conclude(replaced, whyUnchecked());
   yield* start(attempt, holder);
   yield* awaitHealth(attempt);
-  if (setup.topology === undefined && isReplaced()) yield* readOnlyFrom(attempt, spare);
+  if (setup.topology === undefined && holdsAll(attempt, spare)) yield* readOnlyFrom(attempt, spare);
   else yield* readReplicasOn(attempt, spare);
 }
 
@@ -136,12 +143,11 @@ function* readReplicasOn(attempt: Attempt, backend: string): Script {
 }
 
 /** Gives a clone to the backend the time to begin, and says whether one was seen running. */
-function* awaitClone(attempt: Attempt, backend: string): Script<boolean> {
+function* awaitClone(attempt: Attempt, backend: string, limitMs = repairStartMs(attempt.profile)): Script<boolean> {
   const isRunning = (): boolean => attempt.seen.running.some(({ DestBe }) => DestBe === idOf(attempt, backend));
-  const isOver = (): boolean => allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, backend));
   yield* waitFor(
-    () => isRunning() || isOver(),
-    repairStartMs(attempt.profile),
+    () => isRunning() || holdsAll(attempt, backend),
+    limitMs,
     attempt.can('stallClones') ? undefined : 1000,
   );
   return isRunning();
@@ -166,8 +172,39 @@ function* disturbedRepairs(attempt: Attempt): Script {
   yield* write(attempt);
   yield* stall(false);
   yield* awaitHealth(attempt);
-  if (allTabletsOf(attempt, 't1', (tablet) => isCompleteOn(attempt, tablet, holder)))
-    yield* readOnlyFrom(attempt, holder);
+  if (holdsAll(attempt, holder)) yield* readOnlyFrom(attempt, holder);
+}
+
+/** The source of a clone to this backend crashes, and the next clone meets a load. */
+function* loseSource(attempt: Attempt, destination: string, startMs: number): Script {
+  if (!(yield* awaitClone(attempt, destination, startMs))) return;
+  const { SrcBe = '' } = attempt.seen.running.find(({ DestBe }) => DestBe === idOf(attempt, destination)) ?? {};
+  const source = Cluster.backendWithId(attempt.seen, SrcBe);
+  if (source?.alive !== true) return;
+  yield* stop(attempt, source.name);
+  yield* start(attempt, source.name);
+  if (yield* awaitClone(attempt, destination)) yield* write(attempt);
+  yield* ifAble(attempt, fault('stallClones', destination, false));
+  yield* awaitCopies(attempt, destination);
+  yield* readOnlyFrom(attempt, destination);
+  attempt.conclude(interrupted);
+}
+
+function* fullCloneLosesSource(attempt: Attempt): Script {
+  const { spare, holder } = yield* tableBesideSpare(attempt);
+  yield* start(attempt, spare);
+  yield* ifAble(attempt, fault('stallClones', spare));
+  yield* stop(attempt, holder);
+  yield* loseSource(attempt, spare, replacementStartMs(attempt));
+}
+
+function* catchUpLosesSource(attempt: Attempt): Script {
+  const last = attempt.backends.at(-1) ?? '';
+  yield* create(attempt, layout);
+  yield* missLoads(attempt, last);
+  yield* ifAble(attempt, fault('stallClones', last));
+  yield* start(attempt, last);
+  yield* loseSource(attempt, last, repairStartMs(attempt.profile));
 }
 
 const needs = () => ['createTable', 'load', 'query', 'advance', 'crashBackend', 'restartBackend'] as const;
@@ -176,6 +213,30 @@ const needs = () => ['createTable', 'load', 'query', 'advance', 'crashBackend', 
 export const cloneScenarios: readonly FixedScenario[] = [
   { name: 'replicas catch up', goals: [caughtUp, repairedRead], topology: plainCluster(3), needs, script: catchUp },
   { name: 'a backend is lost', goals: [replaced], topology: plainCluster(4), needs, script: replace },
+  {
+    name: 'only one replica is left',
+    goals: [replaced],
+    topology: plainCluster(3),
+    needs,
+    isAdditional: true,
+    script: replace,
+  },
+  {
+    name: 'a full clone loses its source',
+    goals: [interrupted],
+    topology: plainCluster(4),
+    needs,
+    isAdditional: true,
+    script: fullCloneLosesSource,
+  },
+  {
+    name: 'an incremental clone loses its source',
+    goals: [interrupted],
+    topology: plainCluster(3),
+    needs,
+    isAdditional: true,
+    script: catchUpLosesSource,
+  },
   {
     name: 'repairs are disturbed',
     goals: [interrupted],

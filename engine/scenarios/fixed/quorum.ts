@@ -1,6 +1,8 @@
 import { crash, fault, noBalance, wait } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
+import type { Profile } from '../../../model/profile.ts';
 import { quorumSize, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
+import type { Command } from '../../../model/scenario.ts';
 import { hasFixedPrimary } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, type Script } from './definition.ts';
@@ -56,6 +58,12 @@ const oneTabletShort: Goal = {
   exposes: [],
   // A target may put all tablets on the same backends.
   isOptional: true,
+};
+
+const unnoticedCrash: Goal = {
+  situation: 'loads right after a crash, and a query after the lagging replicas have come back together',
+  decides: ['WQ-3', 'WQ-13', 'DU-1'],
+  exposes: [],
 };
 
 const quorums: readonly (readonly [table: string, quorum: WriteQuorum])[] = [
@@ -115,11 +123,14 @@ function* crashInTurn(attempt: Attempt, order: readonly string[]): Script<readon
   return down;
 }
 
+function repairRound({ checkerIntervalMs, schedulerIntervalMs, cloneDurationMs }: Profile): Command {
+  return wait(checkerIntervalMs + schedulerIntervalMs + cloneDurationMs);
+}
+
 /** Refused rows may surface with a repair or with the next load, and a repair may copy in the wrong direction. */
 function* readAfterRecovery(attempt: Attempt): Script {
-  const { checkerIntervalMs, cloneDurationMs, schedulerIntervalMs } = attempt.profile;
   yield* readAll();
-  yield wait(checkerIntervalMs + schedulerIntervalMs + cloneDurationMs);
+  yield repairRound(attempt.profile);
   // The table that needs all replicas has none that lags, so it must take a load even if nothing is ever repaired.
   attempt.conclude(justEnough, yield* checkedLoad(attempt, 't3', 'loaded', 'WQ-3', 'WQ-12'));
   for (const table of ['t1', 't2']) yield newLoad(attempt, table);
@@ -182,6 +193,29 @@ function* scatteredTablets(attempt: Attempt): Script {
   }
 }
 
+/** The target may still count on a backend that has just crashed, and lagging replicas may copy from each other. */
+function* suddenCrashes(attempt: Attempt): Script {
+  const { backends, profile } = attempt;
+  const [first = '', second = '', survivor = ''] = hasFixedPrimary(profile) ? backends.toReversed() : backends;
+  yield* loadedTables(attempt);
+  const down: string[] = [];
+  for (const short of ['t3', 't1']) {
+    const backend = yield* crashNext(
+      attempt,
+      [first, second, survivor].filter((each) => !down.includes(each)),
+    );
+    if (backend !== undefined) down.push(backend);
+    yield newLoad(attempt, short);
+  }
+  yield* awaitBackends(attempt, down, 'dead');
+  yield* write(attempt, 't2');
+  yield* start(attempt, ...down);
+  yield repairRound(profile);
+  for (const table of tables) attempt.conclude(unnoticedCrash, yield* checkedQuery(attempt, table, 'DU-1'));
+  yield crash(survivor);
+  yield* readAll();
+}
+
 const basics = ['createTable', 'load', 'query', 'advance'] as const;
 const withCrashes = () => [...basics, 'crashBackend', 'restartBackend'] as const;
 const ofOutage = [justEnough, oneTooFew, readAfterRefusal, readAfterOutage];
@@ -202,6 +236,14 @@ export const quorumScenarios: readonly FixedScenario[] = [
     needs: withCrashes,
     isAdditional: true,
     script: (attempt) => outage(attempt, attempt.backends.toReversed()),
+  },
+  {
+    name: 'two backends crash unnoticed',
+    goals: [unnoticedCrash],
+    topology: plainCluster(3),
+    needs: withCrashes,
+    isAdditional: true,
+    script: suddenCrashes,
   },
   {
     name: 'writes fail',

@@ -31,7 +31,7 @@ const recovery: Goal = {
 };
 
 const failedDeletion: Goal = {
-  situation: 'the deletion of an old snapshot fails',
+  situation: 'the deletion of an old snapshot fails twice',
   decides: ['SN-4', 'SN-5'],
   exposes: [],
 };
@@ -41,6 +41,9 @@ const INTERVAL_SECONDS = 10;
 
 /** A client may repeat a request that has failed. It gives up after so many. */
 const MOST_RETRIES = 12;
+
+/** So many uploads of a job are made to fail. */
+const MOST_UPLOADS = 8;
 
 type Job = ClusterSnapshotJobRow;
 
@@ -56,14 +59,14 @@ function limitMs(attempt: Attempt): number {
   return (attempt.can('heal') ? 2 : 6) * cycleMs;
 }
 
-/** Waits for a job that fits and did not before. The time until it is due passes in one piece. */
+/** Waits for a job that fits and did not before. On a virtual clock, the time until it is due passes in one piece. */
 function* awaitJob(attempt: Attempt, what: string, fits: (job: Job) => boolean): Script {
   const { jobs, intervalMs } = viewOf(attempt);
   const earlier = new Set(jobs.filter(fits).map(({ JOB_ID }) => JOB_ID));
   const hasCome = (): boolean => viewOf(attempt).jobs.some((job) => fits(job) && !earlier.has(job.JOB_ID));
   const idleMs =
     Math.max(...jobs.map(({ CREATED_TIME }) => CREATED_TIME ?? 0)) + intervalMs - attempt.seen.nowMs - 1000;
-  if (idleMs > 0 && idleMs < intervalMs && !jobs.some(Jobs.isUnfinished)) yield wait(idleMs);
+  if (!attempt.isRealTime && idleMs > 0 && idleMs < intervalMs && !jobs.some(Jobs.isUnfinished)) yield wait(idleMs);
   yield* waitUntil(what, hasCome, limitMs(attempt), Math.max(1000, intervalMs / 2));
 }
 
@@ -121,14 +124,16 @@ function hasLatestFailed(attempt: Attempt): boolean {
   return latest !== undefined && !Jobs.hasFinished(latest);
 }
 
-/** A job may write a first object before it deletes anything, so its second upload fails too. */
+/** A job may delete between any two of its uploads. So each fails in turn, until a job has none left. */
 function* failUploads(attempt: Attempt): Script {
-  const hasFailed =
-    (yield* failsWith(attempt, failing('put', 1))) ||
-    (yield* failsWith(attempt, ...times(MOST_RETRIES, (nth) => [failing('put', nth)])));
-  if (!hasFailed) throw new ObstacleError('no job failed, although failStore denied its uploads');
-  yield* ifAble(attempt, heal);
-  yield* failsWith(attempt, failing('put', 2));
+  const denied = (first: number, count: number): Command[] => [
+    ...(attempt.can('heal') ? [heal] : []),
+    ...times(count, (nth) => [failing('put', first + nth - 1)]),
+  ];
+  const tries = (yield* failsWith(attempt, ...denied(1, 1))) ? 1 : MOST_RETRIES;
+  if (tries > 1 && !(yield* failsWith(attempt, ...denied(1, tries))))
+    throw new ObstacleError('no job failed, although failStore denied its uploads');
+  for (let nth = 2; nth <= MOST_UPLOADS; nth += 1) if (!(yield* failsWith(attempt, ...denied(nth, tries)))) break;
   yield* ifAble(attempt, heal);
 }
 
@@ -160,7 +165,7 @@ function* failedJobs(attempt: Attempt): Script {
 
 function* failedCleanUp(attempt: Attempt): Script {
   yield* firstSnapshot(attempt);
-  yield* failsWith(attempt, failing('delete', 1));
+  yield* failsWith(attempt, failing('delete', 1), failing('delete', 2));
   yield* nextSnapshot(attempt);
   attempt.conclude(failedDeletion);
 }

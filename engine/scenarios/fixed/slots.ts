@@ -1,6 +1,6 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import { noBalance, rounds, slotsPerPath, switched } from '../../../model/commands/script.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { SlotsRow } from '../../../model/views/replication.ts';
 import { Slots } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
@@ -80,6 +80,7 @@ function* backlogOn(attempt: Attempt, lagging: readonly string[]): Script {
   yield* crashes ? stop(attempt, ...lagging) : carryOut(attempt, ...switched('failWrites', lagging));
   yield* write(attempt);
   yield* crashes ? start(attempt, ...lagging) : carryOut(attempt, ...switched('failWrites', lagging, false));
+  yield* waitUntil('`running` shows a clone', () => attempt.seen.running.length > 0, repairLimitMs(attempt));
 }
 
 /** Whether as many clones run on a path of the backend as it has slots. */
@@ -93,7 +94,6 @@ function isFull(attempt: Attempt, backend: string): boolean {
 function* saturate(attempt: Attempt, backend: string, goal: Goal): Script {
   const { checkerIntervalMs, schedulerIntervalMs } = attempt.profile;
   const whyUnchecked = attempt.watchChecks('SL-1', 'SL-2', 'SL-3');
-  yield* waitUntil('`running` shows a clone', () => attempt.seen.running.length > 0, repairLimitMs(attempt));
   if (attempt.seen.slots.length === 0) throw new ObstacleError('the target shows no `slots`');
   yield* waitUntil(`clones use all slots of ${backend}`, () => isFull(attempt, backend), repairLimitMs(attempt));
   yield* waitFor(() => false, checkerIntervalMs + schedulerIntervalMs);
@@ -128,7 +128,6 @@ function* busySource(attempt: Attempt): Script {
 function* brokenClones(attempt: Attempt): Script {
   const [source = '', destination = ''] = attempt.backends;
   yield* backlogOn(attempt, [destination]);
-  yield* waitUntil('`running` shows a clone', () => attempt.seen.running.length > 0, repairLimitMs(attempt));
   const crashes = attempt.can('crashBackend', 'restartBackend');
   yield* crashes ? stop(attempt, source) : carryOut(attempt, ...switched('failClones', [destination]));
   yield* carryOut(attempt, ...switched('stallClones', [destination], false));
@@ -142,6 +141,14 @@ function* brokenClones(attempt: Attempt): Script {
     yield* start(attempt, destination);
   }
   yield* drain(attempt, [destination]);
+}
+
+/** A slot must go back to the path that gave it, also if a load has overtaken its clone. */
+function* severalPaths(attempt: Attempt): Script {
+  const lagging = attempt.backends.slice(-1);
+  yield* backlogOn(attempt, lagging);
+  yield* write(attempt);
+  yield* drain(attempt, lagging);
 }
 
 function* busySpare(attempt: Attempt): Script {
@@ -183,6 +190,14 @@ export const slotScenarios: readonly FixedScenario[] = [
     topology: plainCluster(3),
     needs: needing('failWrites'),
     script: busySource,
+  },
+  {
+    name: 'backends have two disks',
+    goals: [drained],
+    topology: plainCluster(2, () => [plainDisk, plainDisk]),
+    needs: needing('failWrites'),
+    isAdditional: true,
+    script: severalPaths,
   },
   {
     name: 'clones break off',

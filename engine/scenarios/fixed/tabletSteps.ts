@@ -138,13 +138,24 @@ export function* awaitRepairs(attempt: Attempt, what: string, isSo: () => boolea
   yield* waitFor(isSo, repairLimitMs(attempt));
   if (isSo()) return;
   if (repaired() > earlier) return yield* awaitRepairs(attempt, what, isSo);
+  // SC-24 demands a repair only once no backend is down.
+  const dead = attempt.seen.backends.filter(({ alive }) => !alive).map(({ name }) => name);
+  if (dead.length > 0 && attempt.can('restartBackend')) {
+    yield* start(attempt, ...dead);
+    yield* waitFor(() => isHealthy(attempt), repairLimitMs(attempt));
+  }
   throw new ObstacleError(`the kit waited ${Math.ceil(repairLimitMs(attempt) / 1000)} s in vain until ${what}`);
 }
 
-/** Waits until every tablet is healthy and no repair runs. */
-export function awaitHealth(attempt: Attempt): Script {
-  const isHealthy = ({ seen } = attempt): boolean =>
+/** Whether every tablet is healthy and no repair runs. */
+export function isHealthy({ seen }: Attempt): boolean {
+  return (
     seen.running.every(({ Type }) => Type !== 'REPAIR') &&
-    Cluster.allTablets(seen).every((tablet) => Tablets.isHealthy(tablet, seen));
-  return awaitRepairs(attempt, 'every tablet is healthy', isHealthy);
+    Cluster.allTablets(seen).every((tablet) => Tablets.isHealthy(tablet, seen))
+  );
+}
+
+/** Waits until that is so. */
+export function awaitHealth(attempt: Attempt): Script {
+  return awaitRepairs(attempt, 'every tablet is healthy', () => isHealthy(attempt));
 }

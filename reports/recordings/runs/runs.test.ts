@@ -78,9 +78,11 @@ async function recorded(
   const judged = { target: target.target, profile: profile.name, suites, seed: 1 };
   file.write({ kind: 'tabletproof-recording', version: 1, kit: '0', ...judged, startedAt });
   file.write({ capabilities: [...target.capabilities], inForce: { ...profile } });
-  let isShrinking = false;
+  let [isShrinking, isNextFixed] = [false, false];
   const options: CampaignOptions = {
-    adapter: recordedAdapter(target, file.write),
+    adapter: recordedAdapter(target, (line) =>
+      file.write(isNextFixed && 'topology' in line ? { ...line, isFixed: true } : line),
+    ),
     profile,
     suites,
     properties: propertiesOf(suites),
@@ -94,12 +96,14 @@ async function recorded(
       isShrinking = true;
       file.write({ phase, ...(finding === undefined ? {} : { finding }) });
     },
-    onScenario: () => {
+    onScenario: (isFixed = false) => {
+      isNextFixed = isFixed;
       if (isShrinking) file.write({ phase: 'scenarios' });
       isShrinking = false;
     },
   };
   const result = await runCampaign({ ...options, ...more });
+  file.write({ goals: result.goals ?? [] });
   file.end();
   return { path, result };
 }
@@ -141,9 +145,11 @@ describe('where time passes by itself, a recording is as sure of a failure as it
     let runs = 0;
     return {
       ...target,
-      // After a crash a refusal proves nothing until a load has passed again, and here none does.
+      // After a crash a refusal proves nothing until a load has passed again, and here none does. Without failing writes either, no fixed scenario runs.
       capabilities: new Set(
-        [...target.capabilities].filter((each) => !['virtualTime', 'laws', 'crashBackend'].includes(each)),
+        [...target.capabilities].filter(
+          (each) => !['virtualTime', 'laws', 'crashBackend', 'failWrites'].includes(each),
+        ),
       ),
       open: async (topology) => {
         runs += 1;
