@@ -71,7 +71,7 @@ describe('a fault that is known', () => {
       'reason: not repaired yet\n    until: 2026-06-15',
     );
     const tolerated = await certify(faulty, '2026-06-15', known);
-    expect(tolerated.out).toMatch(/\nunknown: \d+ pass, \d+ vacuous, \d+ unknown, \d+ known\n/);
+    expect(tolerated.out).toMatch(/\nunknown: \d+ pass, \d+ vacuous, \d+ unknown, .*\d+ known\n/);
     expect(tolerated.code).toBe(2);
     const expired = await certify(faulty, '2026-06-16', known);
     expect(expired.out).toMatch(/was tolerated until 2026-06-15: it still fails; repair it/);

@@ -137,12 +137,12 @@ function* failUploads(attempt: Attempt): Script {
   yield* ifAble(attempt, heal);
 }
 
-/** An outage blocks deletions too, so it must begin while a job uploads. In real time that job might not have come to its deletion yet. */
+/** An outage blocks deletions too, so it must begin while a job uploads. */
 function* breakDuringUpload(attempt: Attempt): Script {
   yield* awaitJob(attempt, 'a job has begun', () => true);
   const isUploading = (): boolean => Folders.isUploading(viewOf(attempt));
   yield* waitFor(() => isUploading() || viewOf(attempt).jobs.every(hasEnded), limitMs(attempt), 1000);
-  if (attempt.isRealTime || !isUploading())
+  if (!isUploading())
     attempt.conclude(failedUpload, { reason: 'breakStore also blocks the deletion', unable: ['failStore'] });
   yield* outage(attempt);
 }
@@ -177,8 +177,9 @@ const topology: Topology = {
 
 const basics = ['enableSnapshots', 'advance'] as const;
 
+/** In real time an outage may begin before a job has come to its deletion. */
 function withStoreFault({ capabilities }: Setup) {
-  return [...basics, capabilities.has('breakStore') ? 'breakStore' : 'failStore'] as const;
+  return [...basics, capabilities.has('breakStore') && capabilities.has('virtualTime') ? 'breakStore' : 'failStore'] as const;
 }
 
 /** The fixed scenarios of snapshot retention. */
