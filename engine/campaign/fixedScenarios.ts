@@ -18,11 +18,13 @@ import type { CampaignOptions } from './options.ts';
 import { isNew } from './shrinkFindings.ts';
 import { play, type Steer, scenariosEnd, type Underway } from './underway.ts';
 
-/** In real time a scenario can miss its moment, and a failure counts only when it recurs. */
-const ATTEMPTS_IN_REAL_TIME = 3;
+/** In real time a scenario can miss its moment, and a failure counts only when it recurs. On either clock an answer can get lost. */
+const ATTEMPTS = 3;
 
 /** In real time one step may take so long, or this share of a longer time limit. */
 const LONGEST_WAIT = { ms: 300_000, share: 1 / 12 };
+
+const lostAnswer: Obstacle = { reason: 'the outcome of a command is unknown' };
 
 const FEWEST_BACKENDS = 3;
 
@@ -104,13 +106,13 @@ async function attemptsAt(
   scenario: FixedScenario,
   adapter: Adapter,
 ): Promise<readonly GoalResult[]> {
-  const most = adapter.capabilities.has('virtualTime') ? 1 : ATTEMPTS_IN_REAL_TIME;
   let results = resultsOf(scenario, outOfTime);
   let doubts: readonly Found[] = [];
-  for (let nth = 0; nth < most && !isOver(scenariosEnd(underway)); nth += 1) {
+  for (let nth = 0; nth < ATTEMPTS && !isOver(scenariosEnd(underway)); nth += 1) {
     const { end, failures } = await attemptAt(underway, scenario, adapter, nth > 0);
     if (end instanceof Attempt) noteAbsence(underway, doubts);
     if (nth === 0 || (end !== outOfTime && results.some(isMissed))) results = resultsOf(scenario, end);
+    if (adapter.capabilities.has('virtualTime') && end !== lostAnswer) break;
     doubts = failures.filter(isInDoubt);
     if (failures.length > doubts.length || (doubts.length === 0 && !results.some(isMissed))) break;
   }
@@ -170,7 +172,7 @@ async function attemptAt(underway: Underway, fixed: FixedScenario, adapter: Adap
     },
   );
   const isCutShort = isOver(endMs) || gathered.bailed;
-  end ??= isCutShort ? outOfTime : { reason: `the outcome of ${sent.commands.at(-1)?.do} is unknown` };
+  end ??= isCutShort ? outOfTime : lostAnswer;
   return { end, failures: (judge ? newIn(judge) : []).flatMap((each) => gathered.found.get(findingKey(each)) ?? []) };
 }
 
