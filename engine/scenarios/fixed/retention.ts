@@ -179,7 +179,10 @@ const basics = ['enableSnapshots', 'advance'] as const;
 
 /** In real time an outage may begin before a job has come to its deletion. */
 function withStoreFault({ capabilities }: Setup) {
-  return [...basics, capabilities.has('breakStore') && capabilities.has('virtualTime') ? 'breakStore' : 'failStore'] as const;
+  return [
+    ...basics,
+    capabilities.has('breakStore') && capabilities.has('virtualTime') ? 'breakStore' : 'failStore',
+  ] as const;
 }
 
 /** The fixed scenarios of snapshot retention. */
