@@ -68,9 +68,9 @@ async function settingsOf(server: RunningServer): Promise<unknown> {
   return Promise.all(shown.map(client.query)).finally(client.close);
 }
 
-test.runIf(isWhole)('the command of the manual certifies it in half an hour', { timeout: 3_600_000 }, () =>
+test.runIf(isWhole)('the command of the manual certifies it in 45 minutes', { timeout: 3_600_000 }, () =>
   onRelease((server, url) =>
-    expectCertified(server, documented('mysql:', { '--target': url, '--faults': faultsOf(server), '--time': '30m' })),
+    expectCertified(server, documented('mysql:', { '--target': url, '--faults': faultsOf(server), '--time': '45m' })),
   ),
 );
 

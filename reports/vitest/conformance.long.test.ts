@@ -76,9 +76,12 @@ describe('conformance()', () => {
   });
 
   test('fails for what a planted fault breaks, with a trace and a fixture that can be replayed', async () => {
-    const failed = testsOf('faulty', 'failed');
+    // Once moves have lost their slots none finishes, which leaves LB-8 undecided.
+    const isUndecided = ({ failureMessages }: Told): boolean => failureMessages.join().includes('not shown: ');
+    expect(idsOf(testsOf('faulty', 'failed').filter(isUndecided))).toEqual(['LB-8']);
+    const failed = testsOf('faulty', 'failed').filter((each) => !isUndecided(each));
     // Whether SL-9 sees the lost slot as well depends on what is drawn.
-    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['nothing']);
+    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['LB-19', 'nothing']);
     expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('SL-4: ');
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;

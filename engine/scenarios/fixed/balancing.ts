@@ -72,6 +72,11 @@ function movesIn({ seen, ended }: Attempt) {
   return [...seen.pending, ...seen.running, ...ended].filter(Tasks.isMove);
 }
 
+/** A release may cancel all moves of a round before they begin. */
+function hasMoveBegun(attempt: Attempt): boolean {
+  return movesIn(attempt).some(({ State }) => State === 'RUNNING' || State === 'FINISHED');
+}
+
 /** Waits until a move has begun. A running StarRocks ends shorter waits at once while it is at rest, and this one with the first move. */
 function* awaitMove(attempt: Attempt, hasBegun: () => boolean): Script<boolean> {
   if (attempt.isRealTime && attempt.setup.topology !== undefined)
@@ -101,6 +106,8 @@ function* followMoves(attempt: Attempt, note: () => void): Script {
 }
 
 function* awaitFinishedMove(attempt: Attempt): Script {
+  // If the stalled moves have timed out, the next ones come only with new statistics.
+  yield* awaitMove(attempt, () => hasMoveBegun(attempt));
   const isWhole = (): boolean =>
     attempt.ended.some((task) => Tasks.isMove(task) && task.State === 'FINISHED') && isHealthy(attempt);
   yield* awaitRepairs(attempt, 'a move has finished, and each tablet has its number of replicas', isWhole);
@@ -126,7 +133,7 @@ function* balance(attempt: Attempt, adds: boolean): Script {
   let wasCopying = false;
   const note = (): boolean => {
     wasCopying ||= attempt.seen.running.some(Tasks.isMove);
-    return wasCopying || attempt.ended.some(Tasks.isMove);
+    return hasMoveBegun(attempt);
   };
   yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
   if (attempt.can('stallClones') && (yield* awaitMove(attempt, note))) yield wait(1000);
