@@ -47,16 +47,6 @@ export type {
 export type { Config } from './cli/config.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
 export {
-  type Acceptance,
-  type Change,
-  type ComparisonOptions,
-  type ComparisonResult,
-  compareBuilds,
-  type RecordedBase,
-  recordBase,
-  type Symptom,
-} from './engine/comparing/index.ts';
-export {
   type AsyncModelCommands,
   asyncModelCommands,
   type CampaignOptions,
@@ -80,7 +70,19 @@ export {
   subjectResults,
   TopologyArbitrary,
 } from './engine/index.ts';
-export { readAcceptedChanges } from './fixtures/comparison/accepted.ts';
+export { readAcceptedChanges } from './extensions/compare/files/accepted.ts';
+export {
+  type Acceptance,
+  type Change,
+  type ComparisonOptions,
+  type ComparisonResult,
+  compareBuilds,
+  type RecordedBase,
+  recordBase,
+  type Symptom,
+} from './extensions/compare/index.ts';
+export { writeComparison } from './extensions/compare/reports/folder.ts';
+export { readRecordedBase, writeRecordedBase } from './extensions/compare/reports/recordedBase.ts';
 export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
 export { DataError, MissingInputError } from './fixtures/errors.ts';
@@ -126,7 +128,5 @@ export type {
   Verdict,
 } from './properties/questions/index.ts';
 export { subjectNames, suites } from './properties/questions/index.ts';
-export { writeComparison } from './reports/comparison/folder.ts';
-export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';
 export { writeReport } from './reports/folder.ts';
 export { readOldBugs, writeOldBugs } from './reports/oldBugs/folder.ts';

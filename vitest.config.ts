@@ -10,7 +10,7 @@ function source(path: string): string {
 }
 
 const tests = (name: string): string[] => [
-  `{model,properties,engine,adapters,fixtures,reports,operators,cli,bench,tools}/**/${name}`,
+  `{model,properties,engine,adapters,fixtures,reports,extensions,cli,bench,tools}/**/${name}`,
 ];
 
 /** A long file that began last would leave the other cores idle until it ends. */
@@ -28,7 +28,7 @@ export default defineConfig({
   resolve: {
     alias: [
       { find: /^tabletproof$/, replacement: source('index.ts') },
-      { find: /^tabletproof\/server$/, replacement: source('adapters/server/serve.ts') },
+      { find: /^tabletproof\/server$/, replacement: source('extensions/server/serve.ts') },
       { find: /^tabletproof\/starrocks$/, replacement: source('adapters/starrocks/adapter.ts') },
     ],
   },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { folderWith } from '../extensions/simulation/testing/folders.ts';
 import { cpuQuota, usableCores } from './cores.ts';
-import { folderWith } from './frontend/testing/folders.ts';
 
 const v1 = (quota: number) => ({
   'proc/self/cgroup': '3:cpuset:/\n2:cpu,cpuacct:/docker/abc\n0::/\n',

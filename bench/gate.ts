@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { usableCores } from '../adapters/cores.ts';
-import { GIB } from '../adapters/frontend/keeper/memory.ts';
 import { UsageError } from '../cli/errors.ts';
 import { alignedTable, numeric } from '../cli/table.ts';
+import { GIB } from '../extensions/simulation/keeper/memory.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn, thisClone } from './usage.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../adapters/frontend/testing/folders.ts';
+import { folderWith } from '../extensions/simulation/testing/folders.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { certify, tabletproof, unwrapped } from './testing/judging.ts';
 

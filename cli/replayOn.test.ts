@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { serve } from '../adapters/server/serve.ts';
+import { serve } from '../extensions/server/serve.ts';
 import { expectProfile } from '../fixtures/read.ts';
 import { referenceRules } from '../model/replication/rules.ts';
 import { replayOn } from './replayOn.ts';

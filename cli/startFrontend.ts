@@ -1,6 +1,6 @@
 /** The entry point `tabletproof/frontend`. */
-import { startAuditedFrontend } from '../adapters/frontend/frontend.ts';
-import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../adapters/frontend/launching/options.ts';
+import { startAuditedFrontend } from '../extensions/simulation/frontend.ts';
+import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../extensions/simulation/launching/options.ts';
 import { startAudit } from '../properties/core/index.ts';
 
 export type { FrontendAdapter, FrontendOptions, FrontendSource };

@@ -1,5 +1,29 @@
 /** What others may use of this folder; the rest is private. */
 
+export { compareWithSimulator } from '../extensions/cluster/backend/search/compare.ts';
+export { isCaseOf, type KnownBackendBug, presentBugs } from '../extensions/cluster/backend/search/known.ts';
+export { DIFFERENCE, isAlike, runRound, sightingsIn } from '../extensions/cluster/backend/search/round.ts';
+export {
+  type BackendFinding,
+  type BackendResult,
+  searchBackends,
+  standingOf,
+} from '../extensions/cluster/backend/search/search.ts';
+export { copiesOf, lengthOf, repeat } from '../extensions/cluster/backend/search/shrink.ts';
+export { type Rehearsal, rehearse } from '../extensions/cluster/staging/rehearsal.ts';
+export {
+  type StagedRun,
+  type Staging,
+  stage,
+  stageUnrehearsed,
+  unstaged,
+  whyInvisible,
+} from '../extensions/cluster/staging/stage.ts';
+export { BACKENDS_REVISION } from '../extensions/compare/traces/otherKit.ts';
+export { exploringSwarm, variation } from '../extensions/simulation/scenarios/exploring.ts';
+export { overlapScenario } from '../extensions/simulation/scenarios/overlaps/overlap.ts';
+export { isUnfollowedSetting } from '../extensions/simulation/scenarios/settled.ts';
+export { type Topic, topicsOf } from '../extensions/simulation/scenarios/topics.ts';
 export type { ClientSymptom, Played as PlayedStep } from '../properties/core/index.ts';
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
@@ -27,21 +51,6 @@ export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/underway.ts';
 export { runJob, wireLawSamples } from './campaign/work.ts';
-export { BACKENDS_REVISION } from './comparing/traces/otherKit.ts';
-export { compareWithSimulator } from './realTime/backend/compare.ts';
-export { isCaseOf, type KnownBackendBug, presentBugs } from './realTime/backend/known.ts';
-export { DIFFERENCE, isAlike, runRound, sightingsIn } from './realTime/backend/round.ts';
-export { type BackendFinding, type BackendResult, searchBackends, standingOf } from './realTime/backend/search.ts';
-export { copiesOf, lengthOf, repeat } from './realTime/backend/shrink.ts';
-export { type Rehearsal, rehearse } from './realTime/staging/rehearsal.ts';
-export {
-  type StagedRun,
-  type Staging,
-  stage,
-  stageUnrehearsed,
-  unstaged,
-  whyInvisible,
-} from './realTime/staging/stage.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';
@@ -91,10 +100,6 @@ export * from './scenarios/scripts/probes.ts';
 export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededFor } from './scenarios/seeded.ts';
 export { OPENING_RUNS, type Source, sourcesFor } from './scenarios/sources.ts';
-export { exploringSwarm, variation } from './scenarios/swarm/exploring.ts';
-export { overlapScenario } from './scenarios/swarm/overlaps/overlap.ts';
-export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
-export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
 export { emphases } from './scenarios/tablets/emphasis.ts';
 export { drawPlan } from './scenarios/tablets/plan.ts';
 export { settling } from './scenarios/tablets/settling.ts';

@@ -1,4 +1,5 @@
 import type { SyncAdapter } from '../adapters/adapter.ts';
+import { Baseline } from '../extensions/compare/index.ts';
 import { isCorePromise } from '../properties/incidents.ts';
 import { bailing, briefIfBailed, tellingAccusations } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';
@@ -11,7 +12,6 @@ import { keep, shrinkFindings } from './campaign/shrinkFindings.ts';
 import { confirmAfresh, withSteppedJobs } from './campaign/stepped.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './campaign/underway.ts';
 import { work } from './campaign/work.ts';
-import { Baseline } from './comparing/index.ts';
 import { AuditedSearch, openWithAudits } from './realTime/auditedSearch.ts';
 import { LiveSearch } from './realTime/liveScenarios.ts';
 import { interruption } from './running/execute.ts';

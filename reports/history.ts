@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EarlierCase } from '../engine/index.ts';
-import { backendFixtureFile } from '../fixtures/backend/fixture.ts';
+import { backendFixtureFile } from '../extensions/cluster/backend/fixture.ts';
 import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readAs } from '../fixtures/fileForm.ts';

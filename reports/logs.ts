@@ -1,6 +1,6 @@
 import { lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { logsOf, MOST_FRONTENDS } from '../adapters/frontend/launching/logs.ts';
+import { logsOf, MOST_FRONTENDS } from '../extensions/simulation/launching/logs.ts';
 
 /** The files that a target may write into the folder of the report, from the moment it opens until it closes. */
 export const logNames: readonly string[] = Array.from({ length: MOST_FRONTENDS }, (_, nth) => logsOf(nth + 1)).flat();

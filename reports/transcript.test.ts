@@ -1,7 +1,7 @@
 import { type Connection, createConnection } from 'mysql2/promise';
 import { afterEach, expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { type RunningServer, serve } from '../adapters/server/serve.ts';
+import { type RunningServer, serve } from '../extensions/server/serve.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';

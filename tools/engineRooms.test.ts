@@ -13,7 +13,7 @@ const frontendOrder = [
   ...['wire', 'backends', 'keeper', 'launching', 'stepping'],
   ...['replicas', 'sharedData', 'realTime', 'virtualTime', 'frontend.ts'],
 ];
-const orders = { 'engine/': order, 'adapters/frontend/': frontendOrder };
+const orders = { 'engine/': order, 'extensions/simulation/': frontendOrder };
 
 const sources = Object.keys(orders)
   .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => top + path))
@@ -51,7 +51,7 @@ const folders = new Set(
     .flatMap((file) => [...file.matchAll(/(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
 );
 
-test.each([...folders, 'adapters/frontend/'])('the rooms of %s have an order', (folder) => {
+test.each([...folders, 'extensions/simulation/'])('the rooms of %s have an order', (folder) => {
   const rooms = roomsOf(folder);
   expect(unplaced(rooms)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks.ts';
+import { starrocks, starrocksSharedData } from '../extensions/cluster/containers/starrocks.ts';
 import { renderBugs } from './bugs/render.ts';
 import { renderAction } from './renderAction.ts';
 import { renderContainers } from './renderContainers.ts';

@@ -7,7 +7,21 @@ import { build } from 'rolldown';
  * The folders in which a campaign spends its time, by the module that they become. The adapters stand between the two. No file there may
  * ask where it lies (`import.meta`).
  */
-const linked = { 'model/linked': ['model'], 'engine/linked': ['properties', 'engine'] };
+const linked = {
+  'model/linked': ['model'],
+  'engine/linked': [
+    'properties',
+    'engine',
+    ...[
+      'compare',
+      'explore',
+      'simulation/scenarios',
+      'cluster/staging',
+      'cluster/backend/search',
+      'cluster/backend/properties',
+    ].map((name) => `extensions/${name}`),
+  ],
+};
 
 /**
  * Links these folders into two modules, and replaces their compiled files by ones that only export from there.
@@ -27,7 +41,9 @@ export async function link(root, dist) {
  * @param {string[]} folders
  */
 function linkFolders(root, dist, name, folders) {
-  const modules = folders.flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`));
+  const modules = folders
+    .flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`))
+    .filter((each) => !/\/(cli|reports|files)\//.test(each));
   /** @param {string} id */
   const isInside = (id) => folders.some((folder) => id.startsWith(join(root, folder) + sep));
   return build({

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { openBackends } from '../cli/backend/open.ts';
 import { searchBackends, standingOf } from '../engine/index.ts';
-import { knownBackendBugs } from '../fixtures/backend/fixture.ts';
+import { openBackends } from '../extensions/cluster/backend/cli/open.ts';
+import { knownBackendBugs } from '../extensions/cluster/backend/fixture.ts';
 
-/** Records one round of a search on real backends, for `fixtures/backend/recorded.test.ts`: `recordBackends.ts FOLDER SEED`. */
+/** Records one round of a search on real backends, for `extensions/cluster/backend/recorded.test.ts`: `recordBackends.ts FOLDER SEED`. */
 
 const [folder, seed = '1'] = process.argv.slice(2);
 if (folder === undefined) throw new Error('usage: recordBackends.ts FOLDER [SEED]');
@@ -15,7 +15,10 @@ const { operations, alike, findings } = await searchBackends({
   onProgress: (_, round) => {
     if (round === undefined) return;
     const played = round.played.map(({ sequence, steps }) => ({ sequence, steps }));
-    const file = new URL(`../fixtures/backend/${group.version.replace(/[^\w.-]/g, '')}.json.gz`, import.meta.url);
+    const file = new URL(
+      `../extensions/cluster/backend/${group.version.replace(/[^\w.-]/g, '')}.json.gz`,
+      import.meta.url,
+    );
     writeFileSync(file, gzipSync(JSON.stringify(played), { level: 9 }));
   },
 }).finally(() => group.close());

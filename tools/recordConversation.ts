@@ -4,18 +4,23 @@ import { join, resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { Backends } from '../adapters/frontend/backends/backends.ts';
-import { realClock } from '../adapters/frontend/backends/clock.ts';
-import { FrontendProcess } from '../adapters/frontend/keeper/frontendProcess.ts';
-import { freePorts } from '../adapters/frontend/keeper/ports.ts';
-import { ownConfiguration, PATIENT_PLANNER } from '../adapters/frontend/launching/configuration.ts';
-import { type Conversation, type Deed, type Happening, perform } from '../adapters/frontend/testing/conversation.ts';
-import { type Network, tcp } from '../adapters/frontend/wire/network.ts';
 import { openWire } from '../adapters/starrocks/connection/wire.ts';
 import { frontendsOf, versionOf } from '../adapters/starrocks/live/frontends.ts';
 import { patiently } from '../adapters/starrocks/live/patience.ts';
 import { cell, rows } from '../adapters/starrocks/sharedData/catalog.ts';
 import { createTableStatement, insertStatement } from '../adapters/starrocks/statements/tables.ts';
+import { Backends } from '../extensions/simulation/backends/backends.ts';
+import { realClock } from '../extensions/simulation/backends/clock.ts';
+import { FrontendProcess } from '../extensions/simulation/keeper/frontendProcess.ts';
+import { freePorts } from '../extensions/simulation/keeper/ports.ts';
+import { ownConfiguration, PATIENT_PLANNER } from '../extensions/simulation/launching/configuration.ts';
+import {
+  type Conversation,
+  type Deed,
+  type Happening,
+  perform,
+} from '../extensions/simulation/testing/conversation.ts';
+import { type Network, tcp } from '../extensions/simulation/wire/network.ts';
 import { plainDisk } from '../model/plainCluster.ts';
 
 /** Records what a real frontend and the backends say to each other: `tsx tools/recordConversation.ts FOLDER FILE`. */

@@ -6,13 +6,13 @@ import type { AsyncSession } from '../adapters/adapter.ts';
 import { mustDo } from '../adapters/starrocks/connection/ask.ts';
 import { openWire, type Wire } from '../adapters/starrocks/connection/wire.ts';
 import { type FrontendAdapter, startFrontend } from '../cli/startFrontend.ts';
+import { informantOn } from '../extensions/operators/explain/informant.ts';
+import { type Inquiry, inquire } from '../extensions/operators/explain/inquiry.ts';
+import type { Cause, Problem, Step } from '../extensions/operators/explain/problem.ts';
 import type { SessionAnswer } from '../fixtures/runs/session.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { configItems } from '../model/replication/configItems.ts';
 import type { Command } from '../model/scenario.ts';
-import { informantOn } from '../operators/explain/informant.ts';
-import { type Inquiry, inquire } from '../operators/explain/inquiry.ts';
-import type { Cause, Problem, Step } from '../operators/explain/problem.ts';
 
 /*
  * Brings a real frontend into stuck states, explains each, and follows the first remedy until nothing is wrong. The answers are kept in

@@ -1,5 +1,5 @@
-import type { ClusterDefinition } from '../adapters/containers/definition.ts';
 import { yamlText } from '../adapters/yaml.ts';
+import type { ClusterDefinition } from '../extensions/cluster/containers/definition.ts';
 
 /** A file under `docs/examples/containers/`: a built-in cluster to start from. */
 export function renderContainers(name: string, definition: ClusterDefinition): string {

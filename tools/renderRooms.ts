@@ -1,18 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 
 /** The rooms from the inside out: each imports only what stands before it. */
-const rooms = [
-  'model',
-  'adapters',
-  'properties',
-  'engine',
-  'fixtures',
-  'reports',
-  'operators',
-  'cli',
-  'bench',
-  'tools',
-] as const;
+const rooms = ['model', 'adapters', 'properties', 'engine', 'fixtures', 'reports', 'cli', 'bench', 'tools'] as const;
 type Room = (typeof rooms)[number];
 
 /** Modules that must not be imported: patterns as in a `.gitignore`, compared with what an import statement says. */
@@ -39,10 +28,6 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ),
   ],
   [
-    ['adapters/server/**', '!**/*.test.ts'],
-    ban('the server must not know who reaches it, nor which mutant it serves.', '**/starrocks/**', '**/mutants/**'),
-  ],
-  [
     ['properties/**'],
     ban(
       'a property sees views and never a concrete adapter: import adapters/adapter.ts only.',
@@ -57,19 +42,7 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
   ],
   [['fixtures/**']],
   [['reports/**', 'fixtures/**/*.test.ts']],
-  [
-    ['operators/**'],
-    ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
-  ],
-  [
-    [
-      'cli/**',
-      'index.ts',
-      'fixtures/deviations/*.long.test.ts',
-      'adapters/frontend/**/*.long.test.ts',
-      'operators/**/*.test.ts',
-    ],
-  ],
+  [['cli/**', 'index.ts', 'fixtures/deviations/*.long.test.ts']],
   [['bench/**']],
   [['tools/**']],
 ];

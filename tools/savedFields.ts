@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { agentExports, asmJars, buildAgent, SYSTEM_LIBRARIES } from '../adapters/frontend/keeper/agent.ts';
-import { javaHome } from '../adapters/frontend/keeper/java.ts';
+import { agentExports, asmJars, buildAgent, SYSTEM_LIBRARIES } from '../extensions/simulation/keeper/agent.ts';
+import { javaHome } from '../extensions/simulation/keeper/java.ts';
 import { grouped } from '../model/util/lists.ts';
 
 function savedBy(folder: string, scratch: string): readonly string[] {
@@ -31,7 +31,7 @@ try {
     type,
     all.map(([, field]) => field).join(' '),
   ]);
-  const file = new URL('../adapters/frontend/stepping/replaying/savedFields.json', import.meta.url);
+  const file = new URL('../extensions/simulation/stepping/replaying/savedFields.json', import.meta.url);
   writeFileSync(file, `${JSON.stringify(Object.fromEntries(classes), undefined, 2)}\n`);
 } finally {
   rmSync(scratch, { recursive: true });

@@ -1,8 +1,8 @@
 import { request as http, type IncomingHttpHeaders } from 'node:http';
 import { request as https } from 'node:https';
 import { buffer } from 'node:stream/consumers';
-import * as Signature from './endpoint/signature.ts';
 import type { S3StoreOptions } from './s3/options.ts';
+import * as Signature from './signature.ts';
 
 /** A bucket, and the keys that open it. */
 export type BucketAccess = Omit<S3StoreOptions, 'prefix' | 'attempts'>;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type ObjectEndpoint, startObjectEndpoint } from './endpoint/endpoint.ts';
+import { type ObjectEndpoint, startObjectEndpoint } from '../../extensions/server/s3/endpoint.ts';
 import { createMemoryStore } from './memoryStore.ts';
 import type { S3StoreOptions } from './s3/options.ts';
 import { createS3Store, type S3Store } from './s3/store.ts';

@@ -1,5 +1,5 @@
 import { createServer, connect as openSocket, type Socket } from 'node:net';
-import type { RunningServer } from '../server/serve.ts';
+import type { RunningServer } from '../../extensions/server/serve.ts';
 
 /** What becomes of a statement on its way. */
 const mishaps = ['lost', 'unanswered', 'halfAnswered', 'late'] as const;

@@ -1,8 +1,8 @@
 import mysql, { type Connection } from 'mysql2/promise';
 import { afterAll, aroundEach, beforeAll } from 'vitest';
+import { type RunningServer, type ServeOptions, serve } from '../../extensions/server/serve.ts';
 import { type ProfileName, profiles } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
-import { type RunningServer, type ServeOptions, serve } from '../server/serve.ts';
 import { withoutWaiting } from './skippingClock.ts';
 
 /** A client of a test: results as texts, refusals as values. */

@@ -5,8 +5,8 @@ import {
   type ServerOptions,
   type SqlSession,
   startMysqlServer,
-} from '../server/protocol/index.ts';
-import { countPlaceholders } from '../server/sql/index.ts';
+} from '../../extensions/server/protocol/index.ts';
+import { countPlaceholders } from '../../extensions/server/sql/index.ts';
 
 /** What a session answers to a statement. */
 export type Answering = (sql: string, params: readonly Param[]) => Reply | Promise<Reply>;

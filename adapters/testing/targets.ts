@@ -1,7 +1,7 @@
 import { createServer, connect as openSocket, type Server, type Socket } from 'node:net';
 import mysql, { type Connection } from 'mysql2/promise';
-import type { Reply } from '../server/protocol/index.ts';
-import type { RunningServer } from '../server/serve.ts';
+import type { Reply } from '../../extensions/server/protocol/index.ts';
+import type { RunningServer } from '../../extensions/server/serve.ts';
 import { cellsOf, type Listening } from './servers.ts';
 import { startSqlServer } from './sqlServer.ts';
 

@@ -1,7 +1,7 @@
+import type { RunningServer } from '../../extensions/server/serve.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
-import type { RunningServer } from '../server/serve.ts';
 import { type ConnectOptions, connect } from '../starrocks/adapter.ts';
 import type { Listening } from './servers.ts';
 import { faultyTarget, type Interception } from './targets.ts';

@@ -14,7 +14,7 @@ export async function evidenceOf(
 ): Promise<Recording | undefined> {
   if (recorder === undefined) return target.recording;
   if (result.counterexamples.length === 0 || target.adapter.capabilities.has('virtualTime')) return undefined;
-  const { readRecording } = await import('../../operators/pasted/recording.ts');
+  const { readRecording } = await import('../../extensions/operators/pasted/recording.ts');
   try {
     return readRecording(recorder.path);
   } catch (error) {

@@ -1,5 +1,6 @@
-import { isAmong } from '../../engine/comparing/index.ts';
 import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
+import { isAmong } from '../../extensions/compare/index.ts';
+import type { Division } from '../../extensions/fleet/division.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { fixedBugs } from '../../fixtures/fixedBugs.ts';
 import { writeReport } from '../../reports/folder.ts';
@@ -9,7 +10,6 @@ import { lastReport, withNewNotes } from '../../reports/newNotes.ts';
 import { counted, plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import type { Custom } from '../customProperties.ts';
-import type { Division } from '../fleet/division.ts';
 import { onInterrupt } from '../interrupt.ts';
 import type { DrawOptions, OutputOptions, ProfileOptions } from '../options.ts';
 import { progressLine, silent } from '../progress.ts';

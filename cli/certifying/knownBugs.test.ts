@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import type { Incident } from '../../adapters/adapter.ts';
-import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
-import { capabilities as ofFrontend } from '../../adapters/frontend/virtualTime/adapter.ts';
 import { inspectedAdapter, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { runCampaign } from '../../engine/index.ts';
+import { sharedDataAbilities } from '../../extensions/simulation/sharedData/stepped/abilities.ts';
+import { capabilities as ofFrontend } from '../../extensions/simulation/virtualTime/adapter.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { heal } from '../../model/commands/script.ts';
 import { plainCluster } from '../../model/plainCluster.ts';

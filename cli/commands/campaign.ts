@@ -1,5 +1,18 @@
 import type { Command } from 'commander';
 import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index.ts';
+import {
+  campaignOf,
+  expectDivisible,
+  expectSameCampaign,
+  judgedWith,
+  manifestOf,
+} from '../../extensions/fleet/manifest.ts';
+import { busyWorkers, queueJobs, withQueue } from '../../extensions/fleet/queue.ts';
+import { REDIS_VARIABLE, withRedis } from '../../extensions/fleet/redis.ts';
+import { CampaignStore } from '../../extensions/fleet/store.ts';
+import { termsOf } from '../../extensions/fleet/terms.ts';
+import { giveVerdict, type VerdictOptions, withVerdict } from '../../extensions/fleet/verdict.ts';
+import { CampaignWorker } from '../../extensions/fleet/worker.ts';
 import type { Profile } from '../../model/profile.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
@@ -12,13 +25,6 @@ import {
   withCustomProperties,
 } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
-import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../fleet/manifest.ts';
-import { busyWorkers, queueJobs, withQueue } from '../fleet/queue.ts';
-import { REDIS_VARIABLE, withRedis } from '../fleet/redis.ts';
-import { CampaignStore } from '../fleet/store.ts';
-import { termsOf } from '../fleet/terms.ts';
-import { giveVerdict, type VerdictOptions, withVerdict } from '../fleet/verdict.ts';
-import { CampaignWorker } from '../fleet/worker.ts';
 import {
   type DrawOptions,
   MOST_RUNS,

@@ -1,5 +1,14 @@
 import type { Command } from 'commander';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
+import { removeCheckpoint } from '../../extensions/fleet/checkpoints.ts';
+import {
+  type Division,
+  type DivisionOptions,
+  divisionOf,
+  withDivision,
+  withOtherFrontends,
+} from '../../extensions/fleet/division.ts';
+import { termsOf } from '../../extensions/fleet/terms.ts';
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
@@ -28,15 +37,6 @@ import type { Context } from '../context.ts';
 import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
-import { removeCheckpoint } from '../fleet/checkpoints.ts';
-import {
-  type Division,
-  type DivisionOptions,
-  divisionOf,
-  withDivision,
-  withOtherFrontends,
-} from '../fleet/division.ts';
-import { termsOf } from '../fleet/terms.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import {
   expectInspectable,
@@ -69,7 +69,7 @@ export function defineCertify(command: Command, context: Context): void {
     const custom = await loadCustomProperties(options);
     const time = options.time ?? (isGiven('runs') ? undefined : parseTarget(options.target, context.env).usualTimeMs);
     if (isBackendTarget(options.target)) {
-      const { certifyBackends } = await import('../backend/certify.ts');
+      const { certifyBackends } = await import('../../extensions/cluster/backend/cli/certify.ts');
       return context.exitWith(await certifyBackends({ ...options, time }, command, context));
     }
     context.exitWith(

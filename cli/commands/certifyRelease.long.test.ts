@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { RunningServer } from '../../adapters/server/serve.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
+import type { RunningServer } from '../../extensions/server/serve.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { tabletproof } from '../testing/judging.ts';

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { writeComparison } from '../../reports/comparison/folder.ts';
-import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
+import { writeComparison } from '../../extensions/compare/reports/folder.ts';
+import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import { type Said, tabletproof, unwrapped } from '../testing/judging.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'tabletproof-compare-'));

@@ -1,24 +1,24 @@
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import { type ComparisonResult, isUnchecked, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
 import { isSharedDataSuite } from '../../engine/index.ts';
-import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import { bugScenarios } from '../../fixtures/fixedBugs.ts';
-import type { CommandKind } from '../../model/scenario.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../../extensions/compare/cli/builds.ts';
+import { Progress } from '../../extensions/compare/cli/progress.ts';
+import { Session, timeLeft } from '../../extensions/compare/cli/session.ts';
+import { comparisonText } from '../../extensions/compare/cli/text.ts';
+import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
+import { type ComparisonResult, isUnchecked, type RecordedBase, recordBase } from '../../extensions/compare/index.ts';
 import {
   comparisonDocument,
   defaultComparisonFolder,
   expectComparisonFolder,
   writeComparison,
-} from '../../reports/comparison/folder.ts';
-import { comparisonJobReport } from '../../reports/comparison/github.ts';
-import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
+} from '../../extensions/compare/reports/folder.ts';
+import { comparisonJobReport } from '../../extensions/compare/reports/github.ts';
+import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
+import { bugScenarios } from '../../fixtures/fixedBugs.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';
-import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../comparing/builds.ts';
-import { Progress } from '../comparing/progress.ts';
-import { Session, timeLeft } from '../comparing/session.ts';
-import { comparisonText } from '../comparing/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';

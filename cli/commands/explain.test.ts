@@ -5,10 +5,10 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, describe, expect, test } from 'vitest';
 import { useServer } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
+import type { ExplanationDocument } from '../../extensions/operators/explain/document.ts';
+import { MOST_STATEMENTS } from '../../extensions/operators/explain/inquiry.ts';
+import { wrappings } from '../../extensions/operators/explain/testing/wrappings.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
-import type { ExplanationDocument } from '../../operators/explain/document.ts';
-import { MOST_STATEMENTS } from '../../operators/explain/inquiry.ts';
-import { wrappings } from '../../operators/explain/testing/wrappings.ts';
 import { exits } from '../exits.ts';
 import { certify, tabletproof, unwrapped } from '../testing/judging.ts';
 

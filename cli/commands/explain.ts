@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
 import type { Target } from '../../adapters/starrocks/connection/target.ts';
+import { documentOf, type ExplanationDocument } from '../../extensions/operators/explain/document.ts';
+import { explain } from '../../extensions/operators/explain/explain.ts';
+import { informantOn } from '../../extensions/operators/explain/informant.ts';
+import { inquire } from '../../extensions/operators/explain/inquiry.ts';
+import { explanationText } from '../../extensions/operators/explain/text.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
-import { documentOf, type ExplanationDocument } from '../../operators/explain/document.ts';
-import { explain } from '../../operators/explain/explain.ts';
-import { informantOn } from '../../operators/explain/informant.ts';
-import { inquire } from '../../operators/explain/inquiry.ts';
-import { explanationText } from '../../operators/explain/text.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, withFormat } from '../options.ts';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
-import type { Scope, SearchResult, Violation } from '../../engine/exploring/index.ts';
-import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../engine/exploring/index.ts';
+import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
+import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
+import { defaultComparisonFolder } from '../../extensions/compare/reports/folder.ts';
 import { profileNameOf } from '../../fixtures/documents.ts';
 import { MissingInputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
@@ -8,7 +9,6 @@ import { bytesOf } from '../../fixtures/input.ts';
 import { expectProfile, readReplayable } from '../../fixtures/read.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { didYouMean } from '../../model/util/closest.ts';
-import { defaultComparisonFolder } from '../../reports/comparison/folder.ts';
 import { needsSteppedFrontend } from '../../reports/counterexample.ts';
 import { findingFolders } from '../../reports/earlier.ts';
 import { withExpected } from '../../reports/expectations/cases.ts';

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { Simulations } from '../../extensions/cluster/staging/cli/simulations.ts';
 import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import { isCycle } from '../../properties/incidents.ts';
@@ -15,7 +16,6 @@ import { exitOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
 import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
-import { Simulations } from '../staging/simulations.ts';
 import { alignedTable } from '../table.ts';
 import { isBackendTarget } from '../targets/backend.ts';
 import { parseTarget } from '../targets/registry.ts';
@@ -59,7 +59,7 @@ export function defineReplay(command: Command, context: Context): void {
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) => {
       if (!isBackendTarget(options.target)) return context.exitWith(await replayFiles(paths, options, context));
-      const { replayOnBackends } = await import('../backend/replay.ts');
+      const { replayOnBackends } = await import('../../extensions/cluster/backend/cli/replay.ts');
       context.exitWith(await replayOnBackends(paths, options, command, context));
     },
   );

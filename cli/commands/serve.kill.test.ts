@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
-import { startObjectEndpoint } from '../../adapters/objects/endpoint/endpoint.ts';
 import { openClient, type TestClient } from '../../adapters/testing/servers.ts';
+import { startObjectEndpoint } from '../../extensions/server/s3/endpoint.ts';
 import { type ServedProcess, startServed, until } from '../testing/servedProcess.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'tabletproof-kill-'));

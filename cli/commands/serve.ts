@@ -1,8 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { mutants } from '../../adapters/mutants/catalog.ts';
-import type { Account } from '../../adapters/server/protocol/index.ts';
-import type { ServeOptions as ServerOptions } from '../../adapters/server/serve.ts';
+import { openServedBucket, type ServedBucket } from '../../extensions/server/cli/bucket.ts';
+import {
+  followsProcesses,
+  sharedTopology,
+  type TopologyOptions,
+  topologyOf,
+} from '../../extensions/server/cli/topology.ts';
+import type { Account } from '../../extensions/server/protocol/index.ts';
+import type { ServeOptions as ServerOptions } from '../../extensions/server/serve.ts';
 import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import type { Setting } from '../../model/replication/config.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
@@ -14,8 +21,6 @@ import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { DEFAULT_BUCKET, DEFAULT_REGION, S3_ACCESS_KEY_VARIABLE, S3_SECRET_KEY_VARIABLE } from '../s3Access.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
-import { openServedBucket, type ServedBucket } from '../serving/bucket.ts';
-import { followsProcesses, sharedTopology, type TopologyOptions, topologyOf } from '../serving/topology.ts';
 import { integerValue } from '../values.ts';
 
 type ServeOptions = OutputOptions &
@@ -142,7 +147,7 @@ async function serveUntilAsked(options: ServeOptions, context: Context): Promise
   const bucket = await openServedBucket(options, context.env);
   try {
     const chosen = serverOptions(options, context, bucket);
-    const { serve } = await import('../../adapters/server/serve.ts');
+    const { serve } = await import('../../extensions/server/serve.ts');
     const server = await listening(() => serve(chosen), options);
     const asked = askedToEnd();
     const { host, port, controlPort } = server;

@@ -15,7 +15,7 @@ export function defineServeBackend(command: Command, context: Context): void {
     .option('--host <host>', 'address to listen on', '127.0.0.1')
     .option('--port <port>', 'port to listen on; 0 picks a free one', integerValue('--port', 0, 65_535), 9050);
   withFormat(command).action(async ({ host, port, format }: BackendOptions) => {
-    const { startBackendProcess } = await import('../../adapters/server/clusters/backendProcess.ts');
+    const { startBackendProcess } = await import('../../extensions/server/clusters/backendProcess.ts');
     const backend = await startBackendProcess(host, port).catch((error: unknown) => {
       if (codeOf(error) === undefined) throw error;
       throw new ConfigurationError(

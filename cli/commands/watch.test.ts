@@ -2,15 +2,15 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { createMemoryStore } from '../../adapters/objects/memoryStore.ts';
-import type { RunningServer } from '../../adapters/server/serve.ts';
 import { type Bystander, openBystander } from '../../adapters/starrocks/bystander/bystander.ts';
 import type { WatchedBucket } from '../../adapters/starrocks/bystander/snapshotFolders.ts';
 import { effort } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
+import { lookAndJudge } from '../../extensions/operators/watch/judging/index.ts';
+import { serveMetrics } from '../../extensions/operators/watch/metrics.ts';
+import type { RunningServer } from '../../extensions/server/serve.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
-import { lookAndJudge } from '../../operators/watch/judging/index.ts';
-import { serveMetrics } from '../../operators/watch/metrics.ts';
 import { exits } from '../exits.ts';
 import { tabletproof } from '../testing/judging.ts';
 

@@ -1,13 +1,13 @@
 import { type Command, Option } from 'commander';
 import { holding } from '../../engine/index.ts';
+import type { WatchEvent } from '../../extensions/operators/watch/events.ts';
+import { createLines } from '../../extensions/operators/watch/lines.ts';
+import { type LoopOptions, watchLoop } from '../../extensions/operators/watch/loop.ts';
+import { type Metrics, serveMetrics } from '../../extensions/operators/watch/metrics.ts';
 import { shippedDeviations } from '../../fixtures/deviations/shipped.ts';
 import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
-import type { WatchEvent } from '../../operators/watch/events.ts';
-import { createLines } from '../../operators/watch/lines.ts';
-import { type LoopOptions, watchLoop } from '../../operators/watch/loop.ts';
-import { type Metrics, serveMetrics } from '../../operators/watch/metrics.ts';
 import { givenDeviations } from '../certifying/deviations.ts';
 import type { Context } from '../context.ts';
 import { ConfigurationError } from '../errors.ts';

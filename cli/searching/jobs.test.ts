@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SearchResult } from '../../engine/exploring/index.ts';
+import type { SearchResult } from '../../extensions/explore/index.ts';
 import { profiles } from '../../model/profile.ts';
 import { searchAll, threadsFor } from './jobs.ts';
 import type { SearchOrder } from './order.ts';

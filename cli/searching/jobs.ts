@@ -1,6 +1,6 @@
 import { MessageChannel } from 'node:worker_threads';
-import { pins, type SearchResult } from '../../engine/exploring/index.ts';
 import { inLanes } from '../../engine/index.ts';
+import { pins, type SearchResult } from '../../extensions/explore/index.ts';
 import { type Threads, withThreads } from '../threads/threads.ts';
 import { type OnDepth, type SearchOrder, searchAsOrdered } from './order.ts';
 

@@ -1,6 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import { mutants } from '../../adapters/mutants/catalog.ts';
-import { type Scope, type SearchResult, scopes, search, sharedDataScopes } from '../../engine/exploring/index.ts';
+import { type Scope, type SearchResult, scopes, search, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
 import { namedAmong } from '../names.ts';

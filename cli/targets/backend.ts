@@ -6,7 +6,7 @@ export function isBackendTarget(name: string): boolean {
   return /^backend:./.test(name);
 }
 
-/** Backends whose frontend the kit plays. They take operations and no scenarios, so `cli/backend` has their commands. */
+/** Backends whose frontend the kit plays. They take operations and no scenarios, so `extensions/cluster/backend/cli` has their commands. */
 export const backendTargets: TargetKind = {
   scheme: 'backend',
   forms: ['backend:FOLDER'],

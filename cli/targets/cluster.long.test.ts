@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type ClusterPlan, launchOf, startCluster } from '../../adapters/cluster/cluster.ts';
 import { askRows } from '../../adapters/starrocks/connection/ask.ts';
 import { openWire } from '../../adapters/starrocks/connection/wire.ts';
 import { cell, rowsIn } from '../../adapters/starrocks/sharedData/catalog.ts';
+import { type ClusterPlan, launchOf, startCluster } from '../../extensions/cluster/local/cluster.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { certify } from '../testing/judging.ts';

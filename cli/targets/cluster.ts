@@ -1,5 +1,5 @@
-import { FRONTEND_LOG } from '../../adapters/frontend/launching/logs.ts';
 import { profileOfRelease } from '../../adapters/starrocks/live/profileInForce.ts';
+import { FRONTEND_LOG } from '../../extensions/simulation/launching/logs.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import { UsageError } from '../errors.ts';
@@ -63,7 +63,7 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   if (wishes.faults !== undefined) throw new UsageError('leave out --faults: the kit makes the faults of this target');
   if (wishes.hasSharedData === true) throw new UsageError(`${NO_SHARED_DATA}: use frontend:FOLDER`);
   if (wishes.isTuned === true) tell('--tune has no effect: this cluster is started with short intervals');
-  const { startForSearch } = await import('../../adapters/cluster/search.ts');
+  const { startForSearch } = await import('../../extensions/cluster/local/search.ts');
   tell(`starting ${name}`);
   const adapter = await startForSearch(
     { ...named, topology: wishes.topology ?? plainCluster(4), logFolder, tell },

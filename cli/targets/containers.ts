@@ -1,8 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { ContainerCluster } from '../../adapters/containers/cluster.ts';
-import { type ClusterDefinition, filledIn } from '../../adapters/containers/definition.ts';
-import { starrocks, starrocksFrom, starrocksSharedData, tagOfVersion } from '../../adapters/containers/starrocks.ts';
+import type { ContainerCluster } from '../../extensions/cluster/containers/cluster.ts';
+import { type ClusterDefinition, filledIn } from '../../extensions/cluster/containers/definition.ts';
+import {
+  starrocks,
+  starrocksFrom,
+  starrocksSharedData,
+  tagOfVersion,
+} from '../../extensions/cluster/containers/starrocks.ts';
 import { codeOf, MissingInputError } from '../../fixtures/errors.ts';
 import type { Profile } from '../../model/profile.ts';
 import { ConfigurationError, UsageError } from '../errors.ts';
@@ -94,7 +99,7 @@ async function openCluster(
 
 function started(definition: ClusterDefinition, { tell }: TargetWishes): Promise<ContainerCluster> {
   return withTestcontainers(async () =>
-    (await import('../../adapters/containers/cluster.ts')).startCluster(definition, tell),
+    (await import('../../extensions/cluster/containers/cluster.ts')).startCluster(definition, tell),
   );
 }
 

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { TargetError } from '../../adapters/adapter.ts';
-import { addedConfiguration } from '../../adapters/frontend/launching/configuration.ts';
-import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/launching/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import { profileOfRelease, releaseOf, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
+import { addedConfiguration } from '../../extensions/simulation/launching/configuration.ts';
+import { FRONTEND_LOG, MOST_FRONTENDS } from '../../extensions/simulation/launching/logs.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';

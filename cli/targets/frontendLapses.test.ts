@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { vouchBy } from '../../adapters/frontend/launching/owner.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import type { Owner } from '../../adapters/starrocks/live/owner.ts';
 import { useServer } from '../../adapters/testing/servers.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { vouchBy } from '../../extensions/simulation/launching/owner.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Property } from '../../properties/questions/index.ts';
 

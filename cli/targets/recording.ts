@@ -15,7 +15,7 @@ export const recordingTargets: TargetKind = {
     return {
       name: text,
       open: async (profile, { isProfileGiven }) => {
-        const { readRecording } = await import('../../operators/pasted/recording.ts');
+        const { readRecording } = await import('../../extensions/operators/pasted/recording.ts');
         const { replayingAdapter } = await import('../../reports/recordings/runs/adapter.ts');
         const { silentAdapter } = await import('../../reports/recordings/sessions/judgeSession.ts');
         const recording = readRecording(path);

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { refusalMutants } from '../../adapters/mutants/refusals.ts';
-import type { RunningServer } from '../../adapters/server/serve.ts';
 import { startServer } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
+import type { RunningServer } from '../../extensions/server/serve.ts';
 import { exits } from '../exits.ts';
 import { type Said, tabletproof } from '../testing/judging.ts';
 

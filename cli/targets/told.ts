@@ -1,10 +1,10 @@
+import type { Told } from '../../extensions/operators/explain/evidence/index.ts';
+import { toldIn } from '../../extensions/operators/explain/evidence/session.ts';
+import { textLinesOf } from '../../extensions/operators/pasted/decode.ts';
+import { exportedSession } from '../../extensions/operators/pasted/exported.ts';
+import { NoAnswerError, pastedSession } from '../../extensions/operators/pasted/session.ts';
 import { bytesOf } from '../../fixtures/input.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
-import type { Told } from '../../operators/explain/evidence/index.ts';
-import { toldIn } from '../../operators/explain/evidence/session.ts';
-import { textLinesOf } from '../../operators/pasted/decode.ts';
-import { exportedSession } from '../../operators/pasted/exported.ts';
-import { NoAnswerError, pastedSession } from '../../operators/pasted/session.ts';
 import { tuneForLargeText } from '../compiling.ts';
 import { UsageError } from '../errors.ts';
 
@@ -34,7 +34,7 @@ async function sessionIn(path: string, bytes: Buffer): Promise<Session> {
   const start = textLinesOf(bytes.subarray(0, 4_096)).join('\n');
   if (!isRecorded.test(start))
     return (/^\s*[[{]/.test(start) ? exportedSession(textLinesOf(bytes)) : undefined) ?? copiedIn(path, bytes);
-  const recording = (await import('../../operators/pasted/recording.ts')).recordingIn(path, bytes);
+  const recording = (await import('../../extensions/operators/pasted/recording.ts')).recordingIn(path, bytes);
   if (recording.form === 'session') return recording;
   throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} checks it`);
 }
@@ -49,6 +49,6 @@ async function copiedIn(path: string, bytes: Buffer): Promise<Session> {
     });
   } catch (error) {
     if (!(error instanceof ParserNeeded)) throw error;
-    return (await import('../../operators/pasted/read.ts')).readPasted(path, bytes);
+    return (await import('../../extensions/operators/pasted/read.ts')).readPasted(path, bytes);
   }
 }

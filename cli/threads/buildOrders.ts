@@ -12,7 +12,7 @@ import {
   type Replayed,
   type ReplayOrder,
   replayAsOrdered,
-} from '../../engine/comparing/index.ts';
+} from '../../extensions/compare/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { sharedDataAbilities } from '../../adapters/frontend/sharedData/stepped/abilities.ts';
-import { capabilities } from '../../adapters/frontend/virtualTime/adapter.ts';
-import { steppedRefusalOf } from '../../adapters/frontend/virtualTime/refusals.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { sharedDataAbilities } from '../../extensions/simulation/sharedData/stepped/abilities.ts';
+import { capabilities } from '../../extensions/simulation/virtualTime/adapter.ts';
+import { steppedRefusalOf } from '../../extensions/simulation/virtualTime/refusals.ts';
 import { profiles } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
 import { judgedOf } from '../campaign/jobs.ts';

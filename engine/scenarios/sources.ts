@@ -3,6 +3,32 @@
  * seed of its own, so its nth scenario is the same whatever the other sources draw, and whatever the shares are.
  */
 
+import { combination, combinationCount } from '../../extensions/simulation/scenarios/combinations.ts';
+import { EVERY_STATEMENT, everyClause, everyStatement } from '../../extensions/simulation/scenarios/everyStatement.ts';
+import { excerpt, exploringSwarm, variationAmong } from '../../extensions/simulation/scenarios/exploring.ts';
+import { monitoredScenario } from '../../extensions/simulation/scenarios/inspected/monitored.ts';
+import {
+  statementsWithLeaders,
+  statementsWithRestart,
+  statementsWithRestore,
+} from '../../extensions/simulation/scenarios/inspected/statements.ts';
+import {
+  dataLoss,
+  duringCooldown,
+  unmodelledSwarm,
+} from '../../extensions/simulation/scenarios/inspected/unmodelled.ts';
+import { overlapScenario } from '../../extensions/simulation/scenarios/overlaps/overlap.ts';
+import { duringSchemaChange, schemaChangeCount } from '../../extensions/simulation/scenarios/schemaChanges.ts';
+import { settledSwarm } from '../../extensions/simulation/scenarios/settled.ts';
+import { hasFullVacuum } from '../../extensions/simulation/scenarios/sharedData/fullVacuum.ts';
+import {
+  steppedDamage,
+  steppedFullVacuum,
+  steppedGarbage,
+  steppedRestore,
+  steppedWalk,
+} from '../../extensions/simulation/scenarios/sharedData/stepped.ts';
+import { type Topic, topicsOf } from '../../extensions/simulation/scenarios/topics.ts';
 import { subjectsToCompare } from '../../model/grammar/grammar.ts';
 import type { CommandKind, Scenario } from '../../model/scenario.ts';
 import { campaignDefaults, EQUAL_RUNS, UNEQUAL_RUNS } from './defaults.ts';
@@ -13,25 +39,7 @@ import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
 import { interruptions } from './scripts/interruptions.ts';
 import { steppedDrill, steppedDrillCount, unequalDrill } from './scripts/steppedDrills.ts';
 import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.ts';
-import { hasFullVacuum } from './sharedData/stepped/fullVacuum.ts';
-import {
-  steppedDamage,
-  steppedFullVacuum,
-  steppedGarbage,
-  steppedRestore,
-  steppedWalk,
-} from './sharedData/stepped/stepped.ts';
 import { walkSharedDataDrill } from './sharedData/walk.ts';
-import { combination, combinationCount } from './swarm/combinations.ts';
-import { EVERY_STATEMENT, everyClause, everyStatement } from './swarm/everyStatement.ts';
-import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
-import { monitoredScenario } from './swarm/inspected/monitored.ts';
-import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
-import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
-import { overlapScenario } from './swarm/overlaps/overlap.ts';
-import { duringSchemaChange, schemaChangeCount } from './swarm/schemaChanges.ts';
-import { settledSwarm } from './swarm/settled.ts';
-import { type Topic, topicsOf } from './swarm/topics.ts';
 import { walk, walkDrill, walkPrepared } from './walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
 import { drawSuite, isSharedDataSuite, suitesOf } from './walking/suites.ts';

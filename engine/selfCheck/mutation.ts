@@ -1,11 +1,11 @@
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Mutant } from '../../adapters/mutants/mutant.ts';
+import { shortestOf } from '../../extensions/explore/index.ts';
 import { type Profile, profileNamed } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
-import { shortestOf } from '../exploring/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';

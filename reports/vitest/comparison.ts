@@ -1,17 +1,17 @@
 import { beforeAll, describe, test } from 'vitest';
 import type { Adapter } from '../../adapters/adapter.ts';
+import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
 import {
   type ComparisonOptions,
   type ComparisonResult,
   compareBuilds,
   isUnchecked,
-} from '../../engine/comparing/index.ts';
-import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import { entriesOf } from '../comparison/entries.ts';
-import { writeComparison } from '../comparison/folder.ts';
-import { entryText } from '../comparison/plainText.ts';
-import { readRecordedBase } from '../comparison/recordedBase.ts';
-import { verdictLine } from '../comparison/words.ts';
+} from '../../extensions/compare/index.ts';
+import { entriesOf } from '../../extensions/compare/reports/entries.ts';
+import { writeComparison } from '../../extensions/compare/reports/folder.ts';
+import { entryText } from '../../extensions/compare/reports/plainText.ts';
+import { readRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
+import { verdictLine } from '../../extensions/compare/reports/words.ts';
 import { plain } from '../text.ts';
 import { Violation } from './violation.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseYaml } from '../../adapters/documents/yaml.ts';
 import { harmLevels } from '../../engine/index.ts';
-import { backendFixtureFile } from '../../fixtures/backend/fixture.ts';
+import { backendFixtureFile } from '../../extensions/cluster/backend/fixture.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { closed, flag, listOf, oneOf, optional, words } from '../../model/util/schema.ts';

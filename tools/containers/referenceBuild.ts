@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ClusterDefinition, ContainerDefinition } from '../../adapters/containers/definition.ts';
-import { starrocksFrom } from '../../adapters/containers/starrocks.ts';
+import type { ClusterDefinition, ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
+import { starrocksFrom } from '../../extensions/cluster/containers/starrocks.ts';
 import { referenceImage } from './image.ts';
 
 const starting = (command: string): string =>

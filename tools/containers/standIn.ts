@@ -2,9 +2,9 @@ import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { ContainerDefinition } from '../../adapters/containers/definition.ts';
-import type { Engine, EngineContainer } from '../../adapters/containers/engine.ts';
-import type { ClusterNetwork } from '../../adapters/containers/network.ts';
+import type { ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
+import type { Engine, EngineContainer } from '../../extensions/cluster/containers/engine.ts';
+import type { ClusterNetwork } from '../../extensions/cluster/containers/network.ts';
 
 const HOME = '/opt/starrocks';
 

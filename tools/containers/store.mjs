@@ -1,5 +1,5 @@
 import { connect, createServer } from 'node:net';
-import { startObjectEndpoint } from './dist/adapters/objects/endpoint/endpoint.js';
+import { startObjectEndpoint } from './dist/extensions/server/s3/endpoint.js';
 
 // The embedded S3 endpoint as a server of its own. It listens on the loopback only, which in a container is nowhere.
 const { S3_ACCESS_KEY: accessKey, S3_SECRET_KEY: secretKey } = process.env;

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { ContainerCluster } from '../../adapters/containers/cluster.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
+import type { ContainerCluster } from '../../extensions/cluster/containers/cluster.ts';
 import type { Fixture } from '../../fixtures/documents.ts';
 import { type ReplayResult, replay } from '../../fixtures/replay.ts';
 import { profiles } from '../../model/profile.ts';

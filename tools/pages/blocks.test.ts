@@ -55,7 +55,7 @@ test('code compiles', { tags: 'long' }, () => {
   expect(places.length).toBeGreaterThan(4);
   const doors = {
     '': 'index.ts',
-    '/server': 'adapters/server/serve.ts',
+    '/server': 'extensions/server/serve.ts',
     '/frontend': 'cli/startFrontend.ts',
     '/starrocks': 'adapters/starrocks/adapter.ts',
   };

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandKinds, lawNames } from '../../adapters/adapter.ts';
-import { backendEdits } from '../../adapters/backend/mutants.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { soundVariants } from '../../adapters/variants/catalog.ts';
 import { commands } from '../../cli/commands.ts';
 import { exits } from '../../cli/exits.ts';
+import { backendEdits } from '../../extensions/cluster/backend/adapters/mutants.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { suites, verdicts } from '../../properties/questions/index.ts';
 import { pages, root } from './pages.ts';
@@ -41,7 +41,7 @@ test('every law is in the table of docs/reference/protocol.md, and in the schema
 });
 
 test('docs/reference/commands.md explains every variable of the environment that the program reads', () => {
-  const sources = ['cli', 'adapters'].flatMap((room) =>
+  const sources = ['cli', 'adapters', 'extensions'].flatMap((room) =>
     readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|testing/.test(name))
       .map((name) => fileText(join(room, name))),

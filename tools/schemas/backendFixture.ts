@@ -1,4 +1,4 @@
-import type { BackendFixture } from '../../fixtures/backend/fixture.ts';
+import type { BackendFixture } from '../../extensions/cluster/backend/fixture.ts';
 import {
   type BackendTask,
   backendNumbers,
@@ -9,7 +9,7 @@ import {
   type Operation,
   type Sequence,
   type Write,
-} from '../../model/backend/operations.ts';
+} from '../../extensions/cluster/backend/model/operations.ts';
 import {
   between,
   type Cases,

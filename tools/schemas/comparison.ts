@@ -1,4 +1,7 @@
 import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
+import type { Alias, StepIncident } from '../../engine/index.ts';
+import type { AcceptedDocument } from '../../extensions/compare/files/accepted.ts';
+import type { BaseDocument } from '../../extensions/compare/files/recordedBase.ts';
 import {
   type Acceptance,
   type Broken,
@@ -22,10 +25,8 @@ import {
   type SetAside,
   type Symptom,
   severities,
-} from '../../engine/comparing/index.ts';
-import type { Alias, StepIncident } from '../../engine/index.ts';
-import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
-import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
+} from '../../extensions/compare/index.ts';
+import type { ComparisonDocument } from '../../extensions/compare/reports/folder.ts';
 import { profileNames } from '../../model/profile.ts';
 import {
   anything,
@@ -47,7 +48,6 @@ import {
   words,
 } from '../../model/util/schema.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
-import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';
 import { incident, incidentDetails, type Stored, stacks } from './incidents.ts';
 import { scenario } from './words.ts';

@@ -1,4 +1,4 @@
-import type { ClusterDefinition, NodesDefinition } from '../../adapters/containers/definition.ts';
+import type { ClusterDefinition, NodesDefinition } from '../../extensions/cluster/containers/definition.ts';
 import {
   between,
   closed,

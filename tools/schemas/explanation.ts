@@ -1,3 +1,11 @@
+import type {
+  ExplanationDocument,
+  ShownProblem,
+  ShownQuestion,
+  ShownRow,
+  ShownStep,
+} from '../../extensions/operators/explain/document.ts';
+import { type Act, acts, causes, harms } from '../../extensions/operators/explain/problem.ts';
 import { profileNames } from '../../model/profile.ts';
 import {
   closed,
@@ -12,14 +20,6 @@ import {
   someOf,
   text,
 } from '../../model/util/schema.ts';
-import type {
-  ExplanationDocument,
-  ShownProblem,
-  ShownQuestion,
-  ShownRow,
-  ShownStep,
-} from '../../operators/explain/document.ts';
-import { type Act, acts, causes, harms } from '../../operators/explain/problem.ts';
 import { schemaFile } from './file.ts';
 
 const words = text(10_000);

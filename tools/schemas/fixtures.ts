@@ -1,5 +1,5 @@
 import { lawNames } from '../../adapters/adapter.ts';
-import { type Limit, measureNames } from '../../engine/comparing/index.ts';
+import { type Limit, measureNames } from '../../extensions/compare/index.ts';
 import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
 import {
   anything,

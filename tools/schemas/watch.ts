@@ -1,3 +1,4 @@
+import type { LookEvent, Violation, WatchEvent } from '../../extensions/operators/watch/events.ts';
 import {
   closed,
   definition,
@@ -13,7 +14,6 @@ import {
   texts,
   words,
 } from '../../model/util/schema.ts';
-import type { LookEvent, Violation, WatchEvent } from '../../operators/watch/events.ts';
 import { schemaFile } from './file.ts';
 
 type Health = NonNullable<LookEvent['health']>;

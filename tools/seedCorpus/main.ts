@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { seedCorpusFile } from '../../adapters/frontend/virtualTime/seedCorpus.ts';
 import { startFrontend } from '../../cli/startFrontend.ts';
+import { seedCorpusFile } from '../../extensions/simulation/virtualTime/seedCorpus.ts';
 import { distil } from './distil.ts';
 import { type Sample, search } from './search.ts';
 

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Adapter, carriesOut, type Hits } from '../../adapters/adapter.ts';
-import { execute } from '../../engine/comparing/index.ts';
 import {
   coverageFirst,
   exploringSwarm,
@@ -14,6 +13,7 @@ import {
   variation,
   walkOptionsOf,
 } from '../../engine/index.ts';
+import { execute } from '../../extensions/compare/index.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';

@@ -1,5 +1,5 @@
 import type * as S3 from '@aws-sdk/client-s3';
-import { type ObjectEndpoint, startObjectEndpoint } from '../endpoint/endpoint.ts';
+import { type ObjectEndpoint, startObjectEndpoint } from '../../../extensions/server/s3/endpoint.ts';
 import {
   ALGORITHM,
   canonicalRequest,
@@ -8,7 +8,7 @@ import {
   signingKey,
   stringToSign,
   uriEncode,
-} from '../endpoint/signature.ts';
+} from '../signature.ts';
 
 /** An endpoint, and Amazon's client to it. */
 export interface Rig {

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { profiles } from '../../../model/profile.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { reservedPort } from '../../testing/ports.ts';
 import { type Listening, startServer, useServer } from '../../testing/servers.ts';
 import { withoutWaiting } from '../../testing/skippingClock.ts';

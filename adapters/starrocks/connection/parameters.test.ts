@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { RunningServer } from '../../server/serve.ts';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { selfSigned } from '../../testing/certificate.ts';
 import { startServer, useServer } from '../../testing/servers.ts';
 import { faultyTarget } from '../../testing/targets.ts';

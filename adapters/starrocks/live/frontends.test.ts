@@ -1,8 +1,8 @@
 import { createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Reply } from '../../../extensions/server/protocol/index.ts';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { profileNamed } from '../../../model/profile.ts';
-import type { Reply } from '../../server/protocol/index.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { faultyTarget } from '../../testing/targets.ts';
 import { connect } from '../adapter.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { RunningServer } from '../../server/serve.ts';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { openWire, type Wire } from '../connection/wire.ts';
 import { databasesOf, newHomes, removeLeftovers, runOf } from './homes.ts';

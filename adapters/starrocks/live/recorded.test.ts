@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Reply } from '../../server/protocol/index.ts';
+import type { Reply } from '../../../extensions/server/protocol/index.ts';
 import { recordedLines } from '../../testing/recordedFrontend.ts';
 import { startSqlServer } from '../../testing/sqlServer.ts';
 import type { Wire } from '../connection/wire.ts';

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { RunningServer } from '../../server/serve.ts';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { createPool, type Pool } from '../connection/pool.ts';
 import { openWire, type Wire } from '../connection/wire.ts';

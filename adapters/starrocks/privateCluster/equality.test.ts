@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type RunningServer, serve } from '../../../extensions/server/serve.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
@@ -7,7 +8,6 @@ import { at, toArray } from '../../../model/util/vector.ts';
 import { bytes } from '../../../model/views/columns.ts';
 import { type AsyncAdapter, type BackendView, commandKinds, type Observation } from '../../adapter.ts';
 import { memoryAdapter } from '../../memory.ts';
-import { type RunningServer, serve } from '../../server/serve.ts';
 import { effort } from '../../testing/effort.ts';
 import { drawCommand, drawTopology, seeded } from '../../testing/scenarios.ts';
 import { connect } from '../adapter.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, TargetError } from '../../adapter.ts';
 import { createMemoryStore } from '../../objects/memoryStore.ts';
 import { type ObjectStore, ObjectStoreError } from '../../objects/store.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { useServer } from '../../testing/servers.ts';
 import { faultyTarget, type Interception } from '../../testing/targets.ts';
 import { connectTo, rows } from '../../testing/wrongSessions.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { parseStatement } from '../../../extensions/server/sql/index.ts';
 import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { commandKinds } from '../../adapter.ts';
-import { parseStatement } from '../../server/sql/index.ts';
 import { tablePropertiesIn } from '../views/tableProperties.ts';
 import { type Places, scriptOf } from './script.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { parseStatement } from '../../../extensions/server/sql/index.ts';
 import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { SnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { commandKinds } from '../../adapter.ts';
-import { parseStatement } from '../../server/sql/index.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';
 
 const places: SharedPlaces = {

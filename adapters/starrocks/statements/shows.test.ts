@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import type { AsyncSession } from '../../adapter.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { useServer } from '../../testing/servers.ts';
 import type { Interception } from '../../testing/targets.ts';
 import { rows, sessionOnWrong, smallTable } from '../../testing/wrongSessions.ts';

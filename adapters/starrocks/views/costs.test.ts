@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { AsyncAdapter, AsyncSession } from '../../adapter.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { faultyTarget } from '../../testing/targets.ts';
 import { connectTo, smallTable, smallTopology } from '../../testing/wrongSessions.ts';

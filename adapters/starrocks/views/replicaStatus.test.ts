@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { at } from '../../../model/util/vector.ts';
 import type { AsyncAdapter } from '../../adapter.ts';
 import { mutants } from '../../mutants/catalog.ts';
-import type { RunningServer } from '../../server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { connectTo, smallTable, smallTopology } from '../../testing/wrongSessions.ts';
 

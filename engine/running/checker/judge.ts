@@ -1,4 +1,5 @@
 import type { Incident, Inspection, Observation } from '../../../adapters/adapter.ts';
+import { goalsMetBy } from '../../../extensions/simulation/scenarios/overlaps/goals.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
@@ -16,7 +17,6 @@ import {
   subjectOfCommand,
   validUnderPauses,
 } from '../../../properties/questions/index.ts';
-import { goalsMetBy } from '../../scenarios/swarm/overlaps/goals.ts';
 import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 

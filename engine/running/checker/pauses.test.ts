@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter, Capability } from '../../../adapters/adapter.ts';
 import { inspectedAdapter } from '../../../adapters/testing/inspected.ts';
+import { compareBuilds } from '../../../extensions/compare/compare.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
-import { compareBuilds } from '../../comparing/compare.ts';
 import { runCampaign } from '../../runCampaign.ts';
 
 const profile = profiles['documented-3.4'];

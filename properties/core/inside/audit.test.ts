@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { catalogIn } from '../../../adapters/frontend/replicas/audited.ts';
-import { holding, threeMachines } from '../../../adapters/frontend/testing/machines.ts';
+import { catalogIn } from '../../../extensions/simulation/replicas/audited.ts';
+import { holding, threeMachines } from '../../../extensions/simulation/testing/machines.ts';
 import { activitiesIn } from './activities.ts';
 import { tabletsIn } from './catalog.ts';
 import { symptomsOf, unfitFor } from './health.ts';

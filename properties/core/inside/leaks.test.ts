@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mayBeIndexed } from '../../../adapters/frontend/replicas/audited.ts';
+import { mayBeIndexed } from '../../../extensions/simulation/replicas/audited.ts';
 import { History } from './history.ts';
 import { isLeakOfCreation } from './leaks.ts';
 

@@ -1,4 +1,4 @@
-import { type Expr, parseStatement, type Statement, type TableName } from '../../../adapters/server/sql/index.ts';
+import { type Expr, parseStatement, type Statement, type TableName } from '../../../extensions/server/sql/index.ts';
 import type { Session, SessionAnswer } from '../../../fixtures/runs/session.ts';
 import type { Command, Outcome, ResultSet } from '../../../model/scenario.ts';
 import type { Answer, Condition, Subject } from '../../../properties/operations/index.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../../../../adapters/adapter.ts';
-import { capabilities, refusalOf, usualSpec } from '../../../../../adapters/frontend/sharedData/abilities.ts';
 import { memoryAdapter } from '../../../../../adapters/memory.ts';
 import { withSnapshotFault } from '../../../../../adapters/mutants/mutant.ts';
 import { drifting } from '../../../../../adapters/testing/drifting.ts';
+import { capabilities, refusalOf, usualSpec } from '../../../../../extensions/simulation/sharedData/abilities.ts';
 import { heal, setting, wait } from '../../../../../model/commands/script.ts';
 import { type Profile, profiles } from '../../../../../model/profile.ts';
 import type { Command } from '../../../../../model/scenario.ts';

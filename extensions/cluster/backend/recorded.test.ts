@@ -1,0 +1,98 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { compareWithSimulator, isCaseOf, presentBugs } from '../../../engine/index.ts';
+import { bytesOf } from '../../../fixtures/input.ts';
+import { play } from './adapters/play.ts';
+import { SimulatedSession, simulatedGroup } from './adapters/simulated.ts';
+import { knownBackendBugs } from './fixture.ts';
+import { needsLuck, type Sequence } from './model/operations.ts';
+import type { Step } from './model/steps.ts';
+import { backendProperties, failuresIn } from './properties/index.ts';
+
+function recorded(name: string): readonly { readonly sequence: Sequence; readonly steps: readonly Step[] }[] {
+  return JSON.parse(String(bytesOf(join(import.meta.dirname, name))));
+}
+
+/** The simulator lacks the known bug that breaks a replica. */
+function untilBroken(steps: readonly Step[]): readonly Step[] {
+  const end = steps.findIndex(({ replicas }) => replicas.some(({ isBroken }) => isBroken));
+  return end < 0 ? steps : steps.slice(0, end);
+}
+
+async function differencesIn(name: string, version: string) {
+  const all = await Promise.all(
+    recorded(name).map(({ sequence, steps }) =>
+      compareWithSimulator(sequence, untilBroken(steps), version).then((each) => ({ ...each, ...sequence })),
+    ),
+  );
+  expect(all.reduce((sum, { alike }) => sum + alike, 0)).toBeGreaterThan(3_000);
+  // The manual lists that a compaction of primary keys can leave other versions to clone.
+  const isListed = ({ keys, difference }: (typeof all)[number]) =>
+    keys !== 'duplicate' && difference?.kind === 'oldest readable version after clone';
+  expect(all.filter(isListed).length).toBeLessThanOrEqual(1);
+  return all.filter((each) => !isListed(each)).flatMap(({ difference }) => difference?.kind ?? []);
+}
+
+describe.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.gz')))(
+  'the real backends of %s',
+  (name) => {
+    test('answer as the simulated ones', async () => {
+      expect(await differencesIn(name, name)).toEqual([]);
+    });
+
+    test('exercise every property, and fail only by their known bugs', () => {
+      const [exercised, bugs] = [new Map<string, number>(), knownBackendBugs()];
+      const failures = recorded(name).flatMap(({ sequence, steps }) =>
+        failuresIn(sequence, steps, exercised).map((each) => ({ ...each, sequences: [sequence], steps: [] })),
+      );
+      expect(failures.filter((each) => !bugs.some((bug) => isCaseOf(each, bug)))).toEqual([]);
+      expect(backendProperties.filter(({ id }) => !exercised.get(id))).toEqual([]);
+    });
+  },
+);
+
+test('the simulator of a later release differs from 3.4.3 in the drop during a clone', async () => {
+  expect(new Set(await differencesIn('3.4.3-a01aa59.json.gz', '4.1.0'))).toEqual(new Set(['status after drop']));
+});
+
+test('only the known bugs that backends show are tolerated on them', async () => {
+  const present = await presentBugs(
+    simulatedGroup((table) => new SimulatedSession(table)),
+    knownBackendBugs(),
+  );
+  expect(present.filter(({ sequences }) => !sequences.some(needsLuck)).map(({ kind }) => kind)).toEqual([
+    'each clone that is too old leaves files',
+  ]);
+});
+
+test('as on 3.4.3, a replica that is dropped by force during its repair is read after a restart, and goes to the trash', async () => {
+  const table = { keys: 'duplicate', change: 'link' } as const;
+  const operations: Sequence['operations'] = [
+    ...[1, 2].map((on) => ({ do: 'create', on }) as const),
+    { do: 'write', load: 1, to: [2], keys: [1] },
+    { do: 'publish', load: 1, on: 2 },
+    { do: 'clone', on: 1, from: 2, download: 'held' },
+    { do: 'drop', on: 1, force: true },
+    ...(['resume', 'kill', 'read', 'create'] as const).map((kind) => ({ do: kind, on: 1 })),
+    { do: 'sweep' },
+  ];
+  const steps = await play(new SimulatedSession(table, { version: '3.4.3' }), { ...table, operations });
+  expect(steps.slice(-3, -1).map(({ exchanges }) => exchanges[0]?.answer.status)).toEqual(['ok', 'failed']);
+  expect(steps.at(-1)?.files).toContainEqual(expect.objectContaining({ on: 1, inData: 0, aside: 1 }));
+});
+
+test('as on 3.4.3, a restart overlooks versions that were merged beyond a gap which a publication has filled', async () => {
+  const table = { keys: 'duplicate', change: 'link' } as const;
+  const publish = (load: number, on: number) => ({ do: 'publish', load, on }) as const;
+  const operations: Sequence['operations'] = [
+    ...[1, 2].map((on) => ({ do: 'create', on }) as const),
+    ...[1, 2, 3].flatMap((load) => [{ do: 'write', load, to: [1, 2], keys: [load] } as const, publish(load, 2)]),
+    ...[publish(2, 1), publish(3, 1)],
+    { do: 'compact', on: 1 },
+    publish(1, 1),
+    { do: 'kill', on: 1 },
+  ];
+  const steps = await play(new SimulatedSession(table), { ...table, operations });
+  expect(steps.at(-1)?.replicas).toContainEqual(expect.objectContaining({ on: 1, version: 4, rowsets: 3, oldest: 1 }));
+});

@@ -1,0 +1,76 @@
+import { type Operation, placeName, type TableKind } from '../model/operations.ts';
+import type { Answer, Request, Seen, Step } from '../model/steps.ts';
+
+const keyWords = {
+  duplicate: 'duplicate keys',
+  primary: 'primary keys',
+  persistent: 'primary keys and a persistent index',
+};
+const changeWords = { link: 'links its files', convert: 'converts v to BIGINT', sort: 'sorts it by v' };
+const downloadWords = { held: ', and hold its download', fails: ', with a download that finds no room' };
+
+/** The table of a sequence, as a sentence. */
+export function tableText({ keys, change }: TableKind, isAltered: boolean): string {
+  return `The table (k INT, v INT) has ${keyWords[keys]}.${isAltered ? ` Its schema change ${changeWords[change]}.` : ''}`;
+}
+
+/** An operation or a request in words. */
+export function operationText(table: TableKind, operation: Operation & Pick<Request, 'version'>): string {
+  const version = operation.version === undefined ? '' : ` at version ${operation.version}`;
+  switch (operation.do) {
+    case 'write': {
+      const { load, keys, deletes = [], to } = operation;
+      const rows = [
+        ...keys.map((key) => `${key}=${load}`),
+        ...(table.keys === 'duplicate' ? [] : deletes.map((key) => `delete ${key}`)),
+      ];
+      return `write load ${load} (${rows.join(', ') || 'no rows'}) to b${to.join(', b')}`;
+    }
+    case 'open':
+    case 'close':
+      return `${operation.do} the writer of load ${operation.load} on b${operation.on}`;
+    case 'publish':
+    case 'abort':
+      return `${operation.do} load ${operation.load} on b${operation.on}${version}`;
+    case 'clone':
+      return `clone from b${operation.from} to ${placeName(operation)}${version}${operation.download ? downloadWords[operation.download] : ''}`;
+    case 'resume':
+      return `let the clone to ${placeName(operation)} go on`;
+    case 'migrate':
+      return `migrate ${placeName(operation)} to its ${operation.disk}${operation.asClone ? ', by a local clone' : ''}`;
+    case 'drop':
+      return `drop ${placeName(operation)}${operation.force ? ' by force' : ''}`;
+    case 'kill':
+      return `kill and restart b${operation.on}${operation.during ? `, during: ${operationText(table, operation.during)}` : ''}`;
+    case 'race':
+      return `without waiting: ${operation.between.map((each) => operationText(table, each)).join('; ')}`;
+    case 'retry':
+      return `again and again: ${operationText(table, operation.clone)}`;
+    case 'sweep':
+      return 'all backends sweep';
+    default:
+      return `${operation.do} ${placeName(operation)}${version}`;
+  }
+}
+
+/** The heads of {@link stepRows}. */
+export const stepHeads = ['step', 'operation', 'answer', 'replicas afterwards'];
+
+/** A row for each step. */
+export function stepRows(table: TableKind, steps: readonly Step[]): readonly (readonly string[])[] {
+  return steps.map(({ operation, exchanges, replicas }, nth) => {
+    const [first] = exchanges;
+    const answers = exchanges.slice(operation.do === 'retry' ? -1 : 0).map(({ answer }) => answerText(answer));
+    const sent = first?.request.do === operation.do ? first.request : operation;
+    return [String(nth + 1), operationText(table, sent), answers.join('; '), replicas.map(replicaText).join('; ')];
+  });
+}
+
+function answerText({ status, message, stored, rows }: Answer): string {
+  const detail = message ?? stored?.map(placeName).join(', ') ?? rows?.join(', ');
+  return detail ? `${status}: ${detail}` : status;
+}
+
+function replicaText(replica: Seen): string {
+  return `${placeName(replica)} at ${replica.version}${replica.hasGap ? ' with a gap' : ''}`;
+}

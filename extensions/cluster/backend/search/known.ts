@@ -1,0 +1,67 @@
+import type { BackendGroup } from '../adapters/session.ts';
+import { backendNumbers, needsLuck, type Operation, type Sequence } from '../model/operations.ts';
+import { isAlike, runRound, type Sighting } from './round.ts';
+
+/** A bug that StarRocks is known to have. */
+export interface KnownBackendBug extends Pick<Sighting, 'property' | 'kind' | 'sequences'> {
+  readonly title: string;
+}
+
+/**
+ * Whether a failure is of the bug's kind, and its sequence contains one of the bug's: it has the same sort of keys, and one backend gets
+ * the same tasks in the same order.
+ */
+export function isCaseOf(sighting: Sighting, bug: KnownBackendBug): boolean {
+  return (
+    isAlike(sighting, bug) && sighting.sequences.some((whole) => bug.sequences.some((part) => contains(whole, part)))
+  );
+}
+
+/** The bugs whose fixtures fail on these backends. One that needs luck counts as present. */
+export async function presentBugs(
+  group: BackendGroup,
+  bugs: readonly KnownBackendBug[],
+): Promise<readonly KnownBackendBug[]> {
+  const sequences = bugs.flatMap((bug) => (bug.sequences.some(needsLuck) ? [] : bug.sequences));
+  const { played } = await runRound({ group, isOver: () => false }, [...sequences, ...sequences]);
+  return bugs.filter(
+    (bug) =>
+      bug.sequences.some(needsLuck) ||
+      played.some(
+        ({ sequence, sightings }) => bug.sequences.includes(sequence) && sightings.some((each) => isAlike(each, bug)),
+      ),
+  );
+}
+
+function contains(whole: Sequence, part: Sequence): boolean {
+  if ((whole.keys === 'duplicate') !== (part.keys === 'duplicate')) return false;
+  const given = backendNumbers.map((on) => whole.operations.flatMap((each) => readingsOn(on, each)));
+  const needed = backendNumbers.map((on) => part.operations.flatMap((each) => nameOn(on, each)));
+  return needed.every((names) => given.some((all) => isSubsequence(names, all)));
+}
+
+/** What an operation does to a backend, if anything. Loads only fill the replicas. */
+function nameOn(on: number, operation: Operation): readonly string[] {
+  if (operation.do === 'sweep') return ['sweep'];
+  if (operation.do === 'retry') return nameOn(on, operation.clone);
+  if ('load' in operation || operation.do === 'create') return [];
+  const parts = partsOn(on, operation);
+  const isThere = operation.do === 'race' ? parts.length > 0 : operation.on === on;
+  return isThere ? [[operation.do, ...parts].join(' ')] : [];
+}
+
+function partsOn(on: number, operation: Operation): readonly string[] {
+  if (operation.do === 'race') return operation.between.flatMap((each) => nameOn(on, each)).sort();
+  return operation.do === 'kill' && operation.during ? nameOn(on, operation.during) : [];
+}
+
+/** All that an operation may amount to: its parts may take effect in either order, and a clone that races may end last. */
+function readingsOn(on: number, operation: Operation): readonly string[] {
+  const parts = partsOn(on, operation);
+  const last = operation.do === 'kill' ? 'kill' : parts.includes('clone') ? 'resume' : 'race';
+  return [...nameOn(on, operation), ...(parts.length > 0 ? [...parts, ...parts, last] : [])];
+}
+
+function isSubsequence(needed: readonly string[], all: readonly string[]): boolean {
+  return all.reduce((met, each) => met + Number(each === needed[met]), 0) === needed.length;
+}

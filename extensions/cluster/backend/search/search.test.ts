@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import { type BackendEdit, backendEdits, EditedSession } from '../adapters/mutants.ts';
+import { simulatedGroup } from '../adapters/simulated.ts';
+import { keyKinds, type Sequence } from '../model/operations.ts';
+import { backendProperties } from '../properties/index.ts';
+import { drawRound } from './draw.ts';
+import { isCaseOf } from './known.ts';
+import { type BackendSearch, searchBackends, standingOf } from './search.ts';
+import { lengthOf } from './shrink.ts';
+
+/** The simulator has this bug of StarRocks too. */
+const trash = {
+  title: 'trash',
+  property: 'BE-6',
+  kind: 'each clone that is too old leaves files',
+  sequences: keyKinds.map((keys): Sequence => ({ keys, change: 'link', operations: [] })),
+};
+
+function search(edit: BackendEdit, options: Partial<BackendSearch> = {}) {
+  const group = simulatedGroup((table) => new EditedSession(table, edit));
+  return searchBackends({ group, seed: 1, runs: 16, spent: () => 0, shrink: 0, known: [trash], ...options });
+}
+
+async function violationsOf(edit: BackendEdit, options?: Partial<BackendSearch>) {
+  return (await search(edit, options)).findings.filter((each) => standingOf(each) === 'violation');
+}
+
+const mutants = backendEdits.filter(({ expected }) => expected);
+
+test('every property has a mutant', () => {
+  expect(new Set(mutants.map(({ expected }) => expected?.[0]))).toEqual(new Set(backendProperties.map(({ id }) => id)));
+});
+
+test.each(mutants)('$name is caught', async (edit) => {
+  const found: string[] = [];
+  const expected = String(edit.expected);
+  for (let seed = 1; seed <= 12 && !found.includes(expected); seed += 1)
+    found.push(...(await violationsOf(edit, { seed, runs: 8 })).map(({ property, kind }) => `${property},${kind}`));
+  expect(found).toContain(expected);
+});
+
+test.each(backendEdits.filter(({ expected }) => !expected))('$name conforms', async (edit) => {
+  expect(await violationsOf(edit, { runs: 32 })).toEqual([]);
+});
+
+test.each([
+  ['clone-forgets-deletes', 6],
+  ['drop-of-nothing-crashes', 1],
+])('%s shrinks to at most %i operations', async (name, length) => {
+  for (const edit of mutants.filter((each) => each.name === name))
+    expect(Math.min(...(await violationsOf(edit, { shrink: 1_000 })).map(lengthOf))).toBeLessThanOrEqual(length);
+  expect.hasAssertions();
+});
+
+test('a task that is slow once is no violation', async () => {
+  let compactions = 0;
+  const before: BackendEdit['before'] = (_, request) =>
+    request.do === 'compact' && ++compactions === 1 ? { status: 'silent' } : undefined;
+  const { findings } = await search({ name: 'slow', story: '', before });
+  expect(findings.filter(({ kind }) => kind === 'compact hangs').map(standingOf)).toEqual(['unconfirmed']);
+});
+
+test('a known bug excuses only its own tasks on one backend, with its sort of keys', () => {
+  const after = (keys: Sequence['keys'], ...operations: Sequence['operations']) =>
+    ({ ...trash, message: '', steps: [], sequences: [{ keys, change: 'link', operations }] }) as const;
+  const [compact, drop] = [
+    { do: 'compact', on: 1 },
+    { do: 'drop', on: 1 },
+  ] as const;
+  const cases = [
+    after('persistent', compact, { do: 'sweep' }, drop),
+    after('primary', { do: 'race', between: [drop, compact] }),
+    after('primary', drop, compact),
+    after('primary', compact, { ...drop, on: 2 }),
+    after('duplicate', compact, drop),
+  ];
+  const race = after('primary', { do: 'race', between: [compact, drop] });
+  expect(cases.filter((each) => isCaseOf(each, race))).toEqual([cases[1]]);
+  expect(cases.map((each) => isCaseOf(each, after('primary', compact, drop)))).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
+
+test('the seed and the round decide the sequences', () => {
+  expect(drawRound(1, 2, 2)).toEqual(drawRound(1, 2, 2));
+  expect(drawRound(1, 2, 2)).not.toEqual(drawRound(1, 3, 2));
+});
+
+test('with bail, a failure ends its round', async () => {
+  const edit = {
+    name: 'broken',
+    story: '',
+    before: (_, { do: kind }) => (kind === 'read' ? { status: 'failed' } : undefined),
+  } satisfies BackendEdit;
+  const { operations, findings } = await search(edit, { bail: true, runs: 1_000 });
+  expect(findings.map(standingOf)).toEqual(['violation']);
+  expect(operations).toBeLessThan(200);
+});

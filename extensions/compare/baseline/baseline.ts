@@ -1,0 +1,104 @@
+import type { Adapter } from '../../../adapters/adapter.ts';
+import type { CampaignOptions } from '../../../engine/campaign/options.ts';
+import { keep, withHarm } from '../../../engine/campaign/shrinkFindings.ts';
+import type { Underway } from '../../../engine/campaign/underway.ts';
+import { interruption } from '../../../engine/running/execute.ts';
+import { type Counterexample, findingKey, unshrunk } from '../../../engine/running/findings.ts';
+import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
+import { witnessed } from '../../../engine/shrinking/minimize.ts';
+import { checked } from '../../../engine/tolerating/accusations.ts';
+import { judgedWithBaseline } from '../../../engine/verdict/deviations.ts';
+import { type Gathered, resultOf } from '../../../engine/verdict/result.ts';
+import type { CampaignResult } from '../../../engine/verdict/types.ts';
+import { exerciseVacuous } from './overtime.ts';
+import { Tracker } from './tracker.ts';
+import { BaselineTriage, type Upheld } from './triage.ts';
+
+/** The time that is kept for each old bug that needs work, and the most of a time limit that all of them get. */
+const forOldBugs = { eachMs: { sync: 1_000, async: 60_000 }, share: 1 / 5 };
+
+/** The part of a campaign that holds its failures against an earlier build. */
+export class Baseline {
+  /** Those of the campaign: it replays the stored bugs first, and leaves time for them at its end. */
+  readonly options: CampaignOptions;
+  readonly #triage: BaselineTriage;
+  readonly #tracker: Tracker | undefined;
+  readonly #remarks: string[] = [];
+
+  /** @throws RangeError if the options divide the campaign, or have a list of known deviations */
+  constructor(given: CampaignOptions, baseline: Adapter, endMs: EndMs) {
+    const { adapter, oldBugs, earlier = [], timeLimitMs = 0, reportMs } = given;
+    if ((given.pool ?? given.runElsewhere ?? given.shard ?? given.resumed ?? given.known) !== undefined)
+      throw new RangeError('a campaign with a baseline takes none of pool, runElsewhere, shard, resumed and known');
+    this.#triage = new BaselineTriage(given, baseline, endMs);
+    this.#tracker = oldBugs && new Tracker(given, this.#triage);
+    const stored = (oldBugs ?? []).map(({ property, evidence }) => ({ property, ...evidence }));
+    const keptMs = (): number =>
+      Math.min(forOldBugs.share * timeLimitMs, forOldBugs.eachMs[adapter.mode] * (this.#tracker?.pending ?? 0));
+    this.options = {
+      ...given,
+      triage: this.#triage,
+      earlier: [...earlier, ...stored],
+      reportMs: (findings) => (reportMs?.(findings) ?? 0) + keptMs(),
+    };
+  }
+
+  /**
+   * After the search: exercises what is still vacuous, updates the old bugs, and adds the counterexamples of the new failures.
+   * @param tried gets their keys, since they must not be shrunk without the baseline
+   */
+  async conclude(underway: Underway, tried: Set<string>): Promise<void> {
+    const { gathered } = underway;
+    gathered.interrupted ??= await interruption(() => exerciseVacuous(underway));
+    if (!gathered.bailed) gathered.interrupted ??= await interruption(async () => this.#tracker?.update());
+    for (const [key, upheld] of this.#triage.upheld) {
+      if (!this.#counts(key, upheld)) continue;
+      keep(this.options, gathered, upheld.found);
+      tried.add(key);
+      gathered.counterexamples.push(await this.#told(upheld));
+    }
+  }
+
+  /** The result of the campaign, with the old failures as tolerated ones. A kind that is both old and new is reported as new. */
+  resultOf(gathered: Gathered): CampaignResult {
+    const { today = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length) } = this.options;
+    const own = new Set(gathered.counterexamples.map(findingKey));
+    const old = this.#old().filter((each) => !own.has(findingKey(each)));
+    const result = resultOf(this.options, { ...gathered, counterexamples: [...gathered.counterexamples, ...old] });
+    const reported = old.filter(({ soundSystem }) => soundSystem === undefined);
+    const oldBugs = this.#tracker?.results(reported, today);
+    const baseline = { target: this.#triage.pair.base.adapter.target, ...(oldBugs && { oldBugs }) };
+    const remarks = this.#remarks.length > 0 && { remarks: this.#remarks };
+    return judgedWithBaseline({ ...result, baseline, ...remarks }, reported);
+  }
+
+  #old(): readonly Counterexample[] {
+    const scenarios = [...this.#triage.old].map(([key, found]) => {
+      const harm = this.#tracker?.harmOf(key);
+      return { ...unshrunk(found, this.options.properties), ...(harm && { harm }) };
+    });
+    return [...this.#triage.oldLaws.values(), ...scenarios].map((each) => checked(this.options, each));
+  }
+
+  /** Whether a rare failure counts is known only now, when the baseline has had all its chances. */
+  #counts(key: string, { age, found }: Upheld): boolean {
+    if (age === 'incomparable')
+      this.#remarks.push(`'${key}' counts as new, since the baseline cannot run all of its scenario`);
+    if (age !== 'rare') return true;
+    const isOld = this.#triage.shownByBaseline.has(key) || this.#triage.old.has(key);
+    const verdict = isOld
+      ? 'old, since the baseline shows it in other scenarios'
+      : 'new, since the baseline never shows it';
+    this.#remarks.push(`'${key}' of run ${found.run} needs a rare schedule. It counts as ${verdict}`);
+    if (isOld && !this.#triage.old.has(key)) this.#triage.noteOld(found);
+    return !isOld;
+  }
+
+  /** A stepped target tells its steps and its harm later, when a fresh process has confirmed the finding. */
+  async #told({ found, foundCommands, shrinkExecutions }: Upheld): Promise<Counterexample> {
+    const { adapter, profile, properties } = this.#triage.pair.target;
+    const isUntold = adapter.stepping !== undefined;
+    const told = await witnessed(found.scenario, found, { adapter, profile, properties, executions: 0, isUntold });
+    return { ...(isUntold ? told : await withHarm(this.options, told)), foundCommands, shrinkExecutions };
+  }
+}

@@ -1,0 +1,48 @@
+import { failureOf } from '../../../engine/running/checker/incidents.ts';
+import type { Failure } from '../../../engine/running/checker/judge.ts';
+import type { Finding } from '../../../engine/running/findings.ts';
+import { hasCounterpart } from '../examining/counterparts.ts';
+import { isAmong } from '../examining/promises.ts';
+import type { Both } from '../types.ts';
+import type { Failed, Occurrence } from './replay.ts';
+
+/** The first failure of that property and kind in a run. */
+export function firstOf(finding: Finding, failed: Failed): Failure | undefined {
+  return occurrencesOf(finding, failed)[0]?.failure;
+}
+
+/** Whether the baseline fails in that way too, on any subject. */
+export function isShared(finding: Finding, runs: Both<Failed>): boolean {
+  return firstOf(finding, runs.base) !== undefined || isRenamed(finding, runs);
+}
+
+/**
+ * The first failure of that kind for which the baseline has no equal. Each failure of the baseline answers for one subject of the target.
+ *
+ * @param stepsLater by so many steps the baseline may be behind.
+ */
+export function unmatched(
+  finding: Finding,
+  runs: Both<Failed>,
+  stepsLater = Number.POSITIVE_INFINITY,
+): Failure | undefined {
+  const left = occurrencesOf(finding, runs.base);
+  if (left.length === 0 && isRenamed(finding, runs)) return undefined;
+  for (const { failure, signature } of occurrencesOf(finding, runs.target)) {
+    const nth = left.findIndex(
+      (each) => each.signature === signature && each.failure.index <= failure.index + stepsLater,
+    );
+    if (nth < 0) return failure;
+    left.splice(nth, 1);
+  }
+  return undefined;
+}
+
+function occurrencesOf({ property, kind }: Finding, { occurrences }: Failed): Occurrence[] {
+  return occurrences.filter(({ failure }) => failure.property === property && failure.kind === kind);
+}
+
+function isRenamed(finding: Finding, { base, target }: Both<Failed>): boolean {
+  const incident = target.incidents.find((each) => !each.isHarmless && isAmong([failureOf(each)], finding));
+  return incident !== undefined && hasCounterpart(incident, target.incidents, base.incidents);
+}

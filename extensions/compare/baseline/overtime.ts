@@ -1,0 +1,34 @@
+import { play, type Underway, walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { endAfter, isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
+import { scriptCount, scriptedEpisode } from '../../../engine/scenarios/scripts/goals/episodes.ts';
+import { seededFor } from '../../../engine/scenarios/seeded.ts';
+
+/** No script begins later than this share of the time limit after the search. */
+const OVERTIME_SHARE = 1 / 10;
+
+/**
+ * Plays the scripts of the MUSTs that are still vacuous when time has ended the search of a stepped frontend. Where the builds differ
+ * harmlessly, examining old failures can take so long that the search never comes to those scripts, and would give no verdict.
+ *
+ * @throws TargetError when a build breaks off
+ */
+export async function exerciseVacuous(underway: Underway): Promise<void> {
+  const { options, judged, gathered } = underway;
+  const { adapter, timeLimitMs = 0 } = options;
+  if (adapter.stepping === undefined || adapter.topology?.sharedData !== undefined) return;
+  const endMs = endAfter(OVERTIME_SHARE * timeLimitMs);
+  const isOpen = (): boolean => gathered.runs < options.runs && !gathered.bailed && !isOver(endMs);
+  const isVacuous = (id: string): boolean =>
+    !gathered.exercised.get(id) && judged.some((each) => each.id === id && each.level === 'must');
+  for (let nth = 0; nth < scriptCount && isOpen(); nth += 1) {
+    const episode = scriptedEpisode(nth, walkOptionsOf(options), seededFor(options.seed, 'script', nth));
+    const situations = episode?.stages.flatMap((stage) => stage.situations) ?? [];
+    if (episode !== undefined && situations.some(({ judgedBy }) => judgedBy.some(isVacuous)))
+      await play(
+        underway,
+        { scenario: episode.scenario, run: gathered.runs + 1, source: 'script' },
+        never,
+        () => undefined,
+      );
+  }
+}

@@ -1,0 +1,205 @@
+import type { LawCall } from '../../../adapters/adapter.ts';
+import { fits } from '../../../engine/campaign/earlier.ts';
+import { lawsOf } from '../../../engine/campaign/jobs.ts';
+import type { CampaignOptions, StoredBug } from '../../../engine/campaign/options.ts';
+import { type Finding, type Found, findingKey, type LastingHarm } from '../../../engine/running/findings.ts';
+import { askAgain } from '../../../engine/running/laws.ts';
+import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
+import { cutAfter, identityOf } from '../../../engine/scenarios/edits.ts';
+import { measureHarm } from '../../../engine/shrinking/recovery/measure.ts';
+import { isNote } from '../../../engine/tolerating/notes.ts';
+import type { OldBug, OldBugResult } from '../../../engine/verdict/types.ts';
+import { grouped } from '../../../model/util/lists.ts';
+import { essenceOf } from '../../../properties/questions/index.ts';
+import { schedulesFor } from '../examining/schedules.ts';
+import { Examination } from './examination.ts';
+import { firstOf } from './matching.ts';
+import { type Failed, replayOn } from './replay.ts';
+import type { BaselineTriage } from './triage.ts';
+
+/** A bug is not gone until its scenario has passed under so many other schedules too. */
+const OTHER_SCHEDULES = 10;
+
+/** The entries of one property and kind. A merge of two folders can leave several. */
+type Entries = readonly [StoredBug, ...StoredBug[]];
+
+/** How a fixture has fared: its failure, if it has one. */
+type Outcome = Finding | 'passes' | 'not tried';
+
+/** Brings the old bugs of earlier runs up to date with what one campaign has shown. */
+export class Tracker {
+  readonly #options: CampaignOptions;
+  readonly #triage: BaselineTriage;
+  readonly #stored: ReadonlyMap<string, Entries>;
+  /** Of the stored bugs that the search has not met. */
+  readonly #outcomes = new Map<string, Outcome>();
+  readonly #measured = new Map<string, Pick<OldBug, 'harm' | 'isShrunk'>>();
+
+  constructor(options: CampaignOptions, triage: BaselineTriage) {
+    this.#options = options;
+    this.#triage = triage;
+    this.#stored = grouped(options.oldBugs ?? [], findingKey);
+  }
+
+  /** How many bugs `update` would work on. */
+  get pending(): number {
+    return this.#unseen().length + this.#unshrunk().length;
+  }
+
+  /** Looks for bugs that are gone, then shrinks and measures the others. What finds no time is left to the next run. */
+  async update(): Promise<void> {
+    const { endMs } = this.#triage.budget;
+    for (const [key, entries] of this.#unseen())
+      if (!isOver(endMs)) this.#outcomes.set(key, await this.#outcomeOf(entries));
+    for (const found of this.#unshrunk()) if (!isOver(endMs)) await this.#shrink(found);
+  }
+
+  /** The harm of the shortest scenario of an old bug, if this run or an earlier one has measured it. */
+  harmOf(key: string): LastingHarm | undefined {
+    return this.#measuresOf(key).harm;
+  }
+
+  /**
+   * The stored bugs, and those that were seen for the first time.
+   * @param reported the old failures that the result has a counterexample of
+   */
+  results(reported: readonly Pick<OldBug, 'property' | 'kind'>[], today: string): readonly OldBugResult[] {
+    const seen = reported
+      .filter((each) => !this.#isReworded(findingKey(each)))
+      .map(({ property, kind }): OldBugResult => {
+        const key = findingKey({ property, kind });
+        const entries = this.#stored.get(key);
+        const stored = entries && merged(entries);
+        const dates = { firstSeen: stored?.firstSeen ?? today, lastSeen: today };
+        return { property, kind, status: statusWhenSeen(stored), ...dates, ...this.#measuresOf(key) };
+      });
+    const others = [...this.#stored].filter(([key]) => !seen.some((each) => findingKey(each) === key));
+    return [
+      ...seen,
+      ...others.flatMap(([key, entries]) => this.#withoutCounterexample(key, merged(entries), today) ?? []),
+    ];
+  }
+
+  #withoutCounterexample(key: string, stored: StoredBug, today: string): OldBugResult | undefined {
+    const { evidence: _, goneSince, ...bug } = stored;
+    const outcome = this.#isSeen(key) ? stored : (this.#outcomes.get(key) ?? 'not tried');
+    const failure = typeof outcome === 'string' ? undefined : { property: outcome.property, kind: outcome.kind };
+    const told = { ...bug, ...(failure && findingKey(failure) !== key && { failsAs: failure }) };
+    if (failure?.property === bug.property) return { ...told, status: statusWhenSeen(stored), lastSeen: today };
+    if (goneSince !== undefined) return undefined;
+    return outcome === 'passes' ? { ...bug, status: 'gone', goneSince: today } : { ...told, status: 'not tried' };
+  }
+
+  /** Whether a failure has no entry under its own kind, but one whose fixture shows it under other words. */
+  #isReworded(key: string): boolean {
+    const isShownBy = ([{ property }]: Entries, outcome: Outcome | undefined) =>
+      typeof outcome === 'object' && outcome.property === property && findingKey(outcome) === key;
+    return (
+      !this.#stored.has(key) && [...this.#stored].some(([own, entries]) => isShownBy(entries, this.#outcomes.get(own)))
+    );
+  }
+
+  #isSeen(key: string): boolean {
+    const { old, oldLaws, upheld } = this.#triage;
+    return old.has(key) || oldLaws.has(key) || upheld.has(key);
+  }
+
+  /** The campaign has replayed every fixture, so a bug that is gone needs another look only if its property has failed. */
+  #unseen(): readonly (readonly [string, Entries])[] {
+    const { old, oldLaws, upheld } = this.#triage;
+    const found = [...old.values(), ...[...upheld.values()].map((each) => each.found)];
+    const failed = new Set(
+      [...found.map(({ failure }) => failure), ...oldLaws.values()].map(({ property }) => property),
+    );
+    const mayShow = ({ goneSince, property }: StoredBug) => goneSince === undefined || failed.has(property);
+    return [...this.#stored].filter(([key, entries]) => !this.#isSeen(key) && entries.some(mayShow));
+  }
+
+  #unshrunk(): readonly Found[] {
+    const { old, upheld } = this.#triage;
+    return [...old].flatMap(([key, found]) =>
+      this.#measuresOf(key).isShrunk || upheld.has(key) || this.#isReworded(key) ? [] : [found],
+    );
+  }
+
+  /** What is stored holds as long as the scenario is the same. */
+  #measuresOf(key: string): Pick<OldBug, 'harm' | 'isShrunk'> {
+    const found = this.#triage.old.get(key);
+    const identity = found && identityOf(cutAfter(found.scenario, found.failure.index));
+    const stored = this.#stored
+      .get(key)
+      ?.find(({ evidence }) => 'scenario' in evidence && identityOf(evidence.scenario) === identity);
+    const { harm, isShrunk } = this.#measured.get(key) ?? stored ?? {};
+    return { ...(harm && { harm }), ...(isShrunk && { isShrunk }) };
+  }
+
+  async #shrink(met: Found): Promise<void> {
+    const [{ pair, budget, old }, key] = [this.#triage, findingKey(met.failure)];
+    const { scenario, failure, target } = await new Examination(pair, budget, met.failure).shortest(met.scenario);
+    const isShrunk = !isOver(budget.endMs);
+    // The shorter scenario may show another bug, which the baseline lacks.
+    old.delete(key);
+    await this.#triage.weigh({ ...met, scenario, failure }, { base: await replayOn(pair.base, scenario), target });
+    const found = old.get(key) ?? met;
+    old.set(key, found);
+    if (!isShrunk) return;
+    const { adapter, profile } = pair.target;
+    const harm = await measureHarm(adapter, cutAfter(found.scenario, found.failure.index), profile, failure);
+    this.#measured.set(key, { ...(harm && { harm }), ...(budget.executions > 0 && { isShrunk }) });
+  }
+
+  /** A bug passes only if the fixtures of all its entries do. */
+  async #outcomeOf(entries: Entries): Promise<Outcome> {
+    let worst: Outcome = 'passes';
+    for (const bug of entries) {
+      const outcome = await this.#replay(bug);
+      if (typeof outcome === 'object' && outcome.property === bug.property) return outcome;
+      if (outcome !== 'passes') worst = outcome;
+    }
+    return worst;
+  }
+
+  /** People edit the property and the kind in a record, so a fixture that fails in any way has not passed. */
+  async #replay(bug: StoredBug): Promise<Outcome> {
+    const [{ target }, { evidence }] = [this.#triage.pair, bug];
+    if ('calls' in evidence) return this.#askAgain(bug, evidence.calls);
+    const { scenario } = evidence;
+    if (!target.properties.some(({ id }) => id === bug.property) || !fits(scenario, target.adapter)) return 'not tried';
+    const others = bug.goneSince === undefined && target.hasSchedulesFor(scenario) ? OTHER_SCHEDULES : 0;
+    let otherFailure: Finding | undefined;
+    for (const schedule of [undefined, ...schedulesFor(0, others)]) {
+      const run = await replayOn(target, scenario, schedule);
+      if (firstOf(bug, run) !== undefined) return bug;
+      if (schedule === undefined) otherFailure = this.#nearestFailure(bug, run);
+      if (!run.isComplete || run.refusedPauses.length > 0) return otherFailure ?? 'not tried';
+    }
+    return otherFailure ?? 'passes';
+  }
+
+  /** A fixture ends with the failure that it was made for. */
+  #nearestFailure(bug: Finding, { occurrences }: Failed): Finding | undefined {
+    const failures = occurrences.map(({ failure }) => failure).filter((failure) => !isNote(this.#options, failure));
+    return failures.findLast(({ property }) => property === bug.property) ?? failures.at(-1);
+  }
+
+  async #askAgain({ property, kind }: StoredBug, calls: readonly LawCall[]): Promise<Outcome> {
+    const { adapter, profile } = this.#options;
+    const whole = lawsOf(this.#options).find(({ id }) => id === property);
+    const law = whole && (essenceOf(whole).find((each) => each.kind === kind) ?? whole);
+    // Questions from a file may make no sense any more.
+    const asked = law && (await askAgain(law, calls, adapter, profile).catch(() => undefined));
+    return asked === undefined || asked.exercised === 0 ? 'not tried' : (asked.counterexample ?? 'passes');
+  }
+}
+
+/** Several entries as one, which is gone only if all of them are. */
+function merged(entries: Entries): StoredBug {
+  const bug = entries.find(({ goneSince }) => goneSince === undefined) ?? entries[0];
+  const days = entries.flatMap(({ firstSeen, lastSeen }) => [firstSeen, lastSeen]).sort();
+  return { ...bug, firstSeen: days[0] ?? bug.firstSeen, lastSeen: days.at(-1) ?? bug.lastSeen };
+}
+
+function statusWhenSeen(stored: StoredBug | undefined): OldBugResult['status'] {
+  if (stored === undefined) return 'first seen';
+  return stored.goneSince === undefined ? 'seen' : 'back';
+}

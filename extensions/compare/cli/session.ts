@@ -1,0 +1,205 @@
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { Io } from '../../../cli/context.ts';
+import type { TargetSpec } from '../../../cli/targets/target.ts';
+import { isSharedDataSuite } from '../../../engine/index.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { CommandKind } from '../../../model/scenario.ts';
+import { suites as allSuites, type Suite } from '../../../properties/questions/index.ts';
+import { counted } from '../../../reports/text.ts';
+import {
+  type Acceptance,
+  type ClusterKind,
+  type ComparisonOptions,
+  type ComparisonResult,
+  changeCoverageOf,
+  clustersFor,
+  compareBuilds,
+  isAboutUpgrade,
+  mergedResults,
+  type RecordedBase,
+  verdictOf,
+} from '../index.ts';
+import { Builds, isFrontend } from './builds.ts';
+import { differingFiles } from './jars.ts';
+import type { Progress } from './progress.ts';
+
+/**
+ * Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the
+ * search gets its least. Where another kind of cluster follows, the first ends after its share.
+ */
+const shares = { ending: 0.04, least: 0.3, first: 0.55 };
+
+/** The ending takes no longer after a long search. */
+const MOST_ENDING_MS = 4_000;
+
+/** What the command line asks for. */
+export interface Request
+  extends Pick<
+    ComparisonOptions,
+    'seed' | 'runs' | 'length' | 'bail' | 'upgrade' | 'confirm' | 'fixedBugs' | 'shrinkExecutions'
+  > {
+  readonly base: TargetSpec | RecordedBase;
+  readonly target: TargetSpec;
+  readonly profile: Profile;
+  /** Undefined if they are left to the kit. */
+  readonly suites: readonly Suite[] | undefined;
+  readonly accepted: readonly Acceptance[];
+  readonly without: readonly CommandKind[];
+  readonly timeMs: number | undefined;
+  readonly out: string;
+  readonly env: Io['env'];
+  /** Gets what has been found when the command is interrupted, and the logs so far. */
+  readonly onInterrupt: (result: ComparisonResult, logs: readonly string[]) => void;
+}
+
+type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
+
+/** How long a search may take that must end so long after the command began. */
+export function timeLeft(endMs: number | undefined, { elapsedMs }: Progress): number | undefined {
+  return endMs && Math.max(shares.least * endMs, endMs - Math.min(MOST_ENDING_MS, shares.ending * endMs) - elapsedMs);
+}
+
+/** One run of `compare`. It starts two frontends once for each kind of cluster that their change concerns. */
+export class Session {
+  /** Within the folder of the report. */
+  readonly logs: string[] = [];
+  readonly #request: Request;
+  readonly #progress: Progress;
+  readonly #remarks: string[] = [];
+  /** The result with the first kind of cluster, once the second is compared. */
+  #earlier: ComparisonResult | undefined;
+  /** How long the builds took to start the first time. */
+  #startMs = 0;
+  #soFar: ((reason: string) => ComparisonResult) | undefined;
+
+  constructor(request: Request, progress: Progress) {
+    this.#request = request;
+    this.#progress = progress;
+  }
+
+  /** @throws TargetError if the builds do not start */
+  async run(): Promise<ComparisonResult> {
+    const { base, target, suites } = this.#request;
+    const hasSharedData = suites?.every(isSharedDataSuite) === true;
+    const mayChoose = 'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData;
+    const result = await (mayChoose
+      ? this.#byCluster(base)
+      : this.#with(hasSharedData, (opened) => this.#compare(opened)));
+    return { ...result, remarks: [...new Set([...result.remarks, ...this.#remarks])] };
+  }
+
+  async #byCluster(base: TargetSpec): Promise<ComparisonResult> {
+    const [one, other] = this.#orderFor(base);
+    const { kinds, first } = await this.#with(one === 'snapshots', async (opened) => {
+      const kinds = await this.#clustersOf(opened);
+      const share = kinds.length > 1 ? shares.first : 1;
+      return { kinds, first: kinds.includes(one) ? await this.#compare(opened, one, share) : undefined };
+    });
+    [this.#earlier, this.#soFar] = [first, undefined];
+    const second = () => this.#with(other === 'snapshots', (opened) => this.#compare(opened, other));
+    if (first === undefined) return second();
+    if (!kinds.includes(other)) return first;
+    if (first.reason !== undefined || (first.changes.length > 0 && !this.#goesOnAfterFinding())) {
+      this.#remarks.push(`the search ended before ${other} were compared`);
+      return first;
+    }
+    try {
+      return mergedResults(first, await second());
+    } catch (error) {
+      if (!(error instanceof TargetError)) throw error;
+      const reason = `with ${other === 'snapshots' ? 'shared data' : other}, ${error.message}`;
+      return { ...first, reason, verdict: verdictOf(first.changes, reason) };
+    }
+  }
+
+  /** Only builds that run tell exactly what has changed. If that may be code of shared data alone, a start with replicas could be in vain. */
+  #orderFor(base: TargetSpec): readonly [ClusterKind, ClusterKind] {
+    const { target, suites, upgrade } = this.#request;
+    const folderOf = ({ name }: TargetSpec): string => name.replace(/^frontend:|\?.*/gs, '');
+    const files = suites === undefined && upgrade !== true ? differingFiles(folderOf(base), folderOf(target)) : [];
+    const hasSharedData = files.some((file) => !clustersFor([file]).includes('replicas'));
+    return hasSharedData ? ['snapshots', 'replicas'] : ['replicas', 'snapshots'];
+  }
+
+  #goesOnAfterFinding(): boolean {
+    const { bail, timeMs = Number.POSITIVE_INFINITY } = this.#request;
+    return bail !== true && this.#progress.elapsedMs + this.#startMs < (1 - shares.least) * timeMs;
+  }
+
+  async #clustersOf(opened: Opened): Promise<readonly ClusterKind[]> {
+    const { suites } = this.#request;
+    if (suites !== undefined) return suites.some(isSharedDataSuite) ? ['replicas', 'snapshots'] : ['replicas'];
+    if (this.#request.upgrade === true) return ['replicas', 'snapshots'];
+    const files = (await changeCoverageOf(opened))?.files ?? [];
+    const kinds = clustersFor(files);
+    const choice = `chosen from ${counted(files.length, 'changed file')}: scenarios with ${kinds.join(' and with ')}`;
+    this.#progress.say(choice);
+    this.#remarks.push(`${choice}; --suite chooses others`);
+    return kinds;
+  }
+
+  async #with<T>(hasSharedData: boolean, work: (opened: Opened) => Promise<T>): Promise<T> {
+    const { base: given, target: spec, profile, without, out, env } = this.#request;
+    const builds = new Builds(profile, { without, hasSharedData, terminal: this.#progress.ofBuilds }, out);
+    this.#progress.show(
+      `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,
+    );
+    try {
+      return await builds.during(
+        async () => {
+          const [base, target] =
+            'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
+          this.#startMs ||= this.#progress.elapsedMs;
+          return work({ base, target });
+        },
+        () => this.#save(builds),
+      );
+    } finally {
+      this.logs.push(...builds.logs);
+      this.#remarks.push(...(await builds.remarks()));
+    }
+  }
+
+  async #save(builds: Builds): Promise<void> {
+    const reason = 'the comparison was interrupted';
+    const current = this.#soFar && (await builds.redacted(this.#soFar(reason)));
+    const found = this.#earlier && current ? mergedResults(this.#earlier, current) : (current ?? this.#earlier);
+    if (found === undefined) return;
+    const result = {
+      ...found,
+      reason,
+      verdict: verdictOf(found.changes, reason),
+      remarks: [...found.remarks, ...this.#remarks],
+    };
+    this.#request.onInterrupt(result, [...this.logs, ...builds.logs]);
+  }
+
+  /** @param kind keeps to its suites and accepted changes */
+  #compare(opened: Opened, kind?: ClusterKind, share = 1): Promise<ComparisonResult> {
+    const [{ suites = allSuites, accepted, timeMs, ...options }, progress] = [this.#request, this.#progress];
+    const fits = (hasSharedData: boolean): boolean => kind === undefined || hasSharedData === (kind === 'snapshots');
+    let number = 1;
+    const onProgress = (done: number): void => {
+      number = done + 1;
+      progress.show(`running scenario ${number}`);
+    };
+    onProgress(0);
+    return compareBuilds({
+      ...{ ...options, ...opened, onProgress },
+      suites: suites.filter((suite) => fits(isSharedDataSuite(suite))),
+      accepted: accepted.filter(
+        (each) => isAboutUpgrade(each.kind) || fits(each.example?.scenario.topology.sharedData !== undefined),
+      ),
+      timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
+      onStart: (soFar) => {
+        this.#soFar = soFar;
+      },
+      onFinding: (finding) => progress.found(finding),
+      onExtra: (doing) => progress.show(doing),
+      onActivity: (activity) =>
+        progress.show(
+          activity === 'examining' ? `examining scenario ${number}` : 'running a finding again on fresh JVMs',
+        ),
+    });
+  }
+}

@@ -1,0 +1,62 @@
+import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { UsageError } from '../../../cli/errors.ts';
+import type { OpenTarget } from '../../../cli/targets/target.ts';
+import type { BuildOrder, Reply } from '../../../cli/threads/buildOrders.ts';
+import { startThreads, type Threads } from '../../../cli/threads/threads.ts';
+import { sharedDataAbilities } from '../../simulation/sharedData/stepped/abilities.ts';
+import { steppedRefusalOf } from '../../simulation/virtualTime/refusals.ts';
+import { readSeedCorpus } from '../../simulation/virtualTime/seedCorpus.ts';
+import type { RemoteAdapter, ReplaysElsewhere } from '../index.ts';
+
+/** A build that has been started. Its remarks are complete once it is closed. */
+export type OpenBuild = Pick<OpenTarget, 'adapter' | 'close' | 'redact' | 'remarks'>;
+
+/** Starts a stepped frontend in a thread of its own. It takes turns with its backends, so a thread that drove two would keep both waiting. */
+export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
+  const thread = await startThreads(1);
+  const adapter = await adapterIn(thread, order).catch(async (error: unknown) => {
+    await thread.end();
+    throw error;
+  });
+  const remarks: string[] = [];
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => void remarks.push(...valueIn(await thread.run('closeBuild', undefined)));
+  return {
+    adapter,
+    redact: (text) => text,
+    remarks: () => remarks,
+    close: () => (closing ??= close().finally(thread.end)),
+  };
+}
+
+async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter & ReplaysElsewhere> {
+  const beganMs = performance.now();
+  const { switches, ...described } = valueIn(await thread.run('openBuild', order));
+  const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
+  const code = async (files?: readonly string[]) => valueIn(await thread.run('codeOfBuild', files));
+  return {
+    ...{ ...described, mode: 'async', takesSkew: true, refusalOf, open: refuse, law: refuse, close: refuse },
+    stepping: {
+      jobs: 1,
+      startMs: performance.now() - beganMs,
+      repeated: () => 0,
+      afresh: refuse,
+      openLarge: refuse,
+      code,
+      switches,
+      seeds: readSeedCorpus,
+    },
+    replay: async (replay) => valueIn(await thread.run('replayOnBuild', replay)),
+    execute: async (execution) => valueIn(await thread.run('executeOnBuild', execution)),
+  };
+}
+
+async function refuse(): Promise<never> {
+  throw new Error('a build in another thread only runs whole scenarios');
+}
+
+function valueIn<T>(reply: Reply<T>): T {
+  if ('value' in reply) return reply.value;
+  if (reply.fault === 'usage') throw new UsageError(reply.message);
+  throw reply.fault === 'unreliable' ? new UnreliableError(reply.message) : new TargetError(reply.fault, reply.message);
+}

@@ -1,0 +1,36 @@
+import { TargetError } from '../../../adapters/adapter.ts';
+import { failureOf, missingPointIn } from '../../../engine/index.ts';
+import type { Compared } from '../../../fixtures/documents.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { type Broken, type Build, cellOf, excessOver, isAmong, type Limit, sampled } from '../index.ts';
+
+/**
+ * How a build falls short of what a comparison has kept. Other promises do not count, since the base may break those too.
+ * @throws TargetError when it breaks off
+ */
+export async function shortfallsOf(
+  build: Build,
+  scenario: Scenario,
+  { keeps, shows, limit }: Compared,
+): Promise<Broken[]> {
+  const trace = await build.judge(scenario);
+  const failures = [...trace.broken, ...trace.incidents.map(failureOf)];
+  const broken = failures.filter((each, nth) => isAmong(keeps, each) && !isAmong(failures.slice(0, nth), each));
+  const missing = missingPointIn(trace.looks.flatMap(({ after }) => after ?? []));
+  if (broken.length === 0 && missing !== undefined) throw new TargetError('unable', missing);
+  if (broken.length === 0 && trace.steps < scenario.commands.length && shows.length === 0)
+    throw new TargetError('nonsense', `nobody knows how command ${trace.steps + 1} has ended`);
+  const changed = shows.flatMap(({ step, value, ...cell }) => {
+    const seen = cellOf(trace.at(step), cell);
+    const message = `${cell.name} has ${cell.column} = ${seen || 'none'}, where the base had ${value || 'none'}`;
+    return seen === value ? [] : [{ property: 'change', kind: cell.column, message, index: step - 1 }];
+  });
+  return [...broken, ...changed, ...(limit === undefined ? [] : await excessesOf(build, scenario, limit))];
+}
+
+async function excessesOf(build: Build, scenario: Scenario, limit: Limit): Promise<Broken[]> {
+  const total = excessOver(limit, scenario, await build.run(sampled(scenario)));
+  if (total === undefined) return [];
+  const message = `the measure '${limit.measure}' comes to ${Math.ceil(total)}, and its limit is ${Math.floor(limit.most)}`;
+  return [{ property: 'outcome', kind: limit.measure, message, index: scenario.commands.length - 1 }];
+}

@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest';
+import type { AsyncAdapter, Code } from '../../../adapters/adapter.ts';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { profiles } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { compareBuilds, recordBase } from '../index.ts';
+import { comparisonJobReport } from './github.ts';
+import { scopeLines, verdictLine } from './words.ts';
+
+const profile = profiles['documented-3.4'];
+const reference = memoryAdapter(profile);
+const search = { suites: ['replication'], runs: 2, length: 8 } as const;
+
+/** One method, with a line for each digest. The second line has two branches. */
+function codeOf(...digests: number[]): Code {
+  const lines = digests.map((digest, nth) => ({
+    number: nth + 1,
+    digest,
+    targets: [],
+    probe: nth,
+    branches: nth === 1 ? [8, 9] : [],
+  }));
+  return { methods: [{ file: 'a/A.java', name: 'A.run', digest: Number(digests.join('')), lines }], others: {} };
+}
+
+/** Only its first scenario gets to the second line, in step 4, and none gets further. */
+function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
+  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
+    const session = reference.open(topology);
+    // An upgrade comes first, and is not cut to the length of the search.
+    const isOfSearch = commands.length <= search.length;
+    return {
+      apply: async (command, choices) => session.apply(command, choices),
+      observe: async () => session.observe(),
+      hits: async () =>
+        new Map((isOfSearch && played.push(commands) === 1 ? [0, 1, 8] : [0]).map((probe) => [probe, 4])),
+      close: async () => undefined,
+    };
+  };
+  return {
+    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities: reference.capabilities, open },
+    ...{ law: async (call) => reference.law(call), close: async () => undefined },
+    stepping: { jobs: 1, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable(), code: async () => code },
+  };
+}
+
+test('"no change" says which changed lines have not run, also against a recorded base', { tags: 'long' }, async () => {
+  const running = build(codeOf(1, 2, 3, 4, 5));
+  // Line 2 is edited, and a line before line 4 is deleted.
+  const edited = { ...codeOf(1, 7, 3, 5), others: { 'a/B.java': 1 } };
+  for (const base of [running, await recordBase(running, search)]) {
+    const result = await compareBuilds({ base, target: build(edited), ...search });
+    expect(verdictLine(result)).toMatch(
+      /^no change; (2 of 3 changed lines|1 of 1 changed line) ran, but .* never went both ways and 1 changed file went unmeasured$/,
+    );
+    expect(scopeLines(result).slice(2, 5)).toEqual([
+      'changed code: A.run',
+      expect.stringMatching(/^A.run: new line 2 ran with a branch untaken(; old .* old line 4 never ran)?$/),
+      'other files that differ, and are not measured: B.java',
+    ]);
+  }
+});
+
+test('a deleted guard that never struck is named', {
+  tags: 'long',
+}, async () => {
+  const guarded = build(codeOf(1, 2, 3, 4, 5));
+  const { methods } = codeOf(1, 5);
+  const bare = methods.map((method) => ({ ...method, lines: method.lines.map((line) => ({ ...line, branches: [] })) }));
+  const result = await compareBuilds({ base: guarded, target: build({ methods: bare, others: {} }), ...search });
+  expect(verdictLine(result)).toBe(
+    'no change; 1 of 3 changed lines ran, but 1 edited or deleted condition never went both ways',
+  );
+  expect(scopeLines(result)).toContain('A.run: old line 2 ran with a branch untaken; old lines 3-4 never ran');
+});
+
+test.each([
+  ['an edited line', codeOf(1, 2, 3), codeOf(1, 2, 7), 'the 2 changed lines ran in no scenario'],
+  ['a deleted line', codeOf(1, 2, 3), codeOf(1, 2), 'the changed line ran in no scenario'],
+  ['a file without probes', codeOf(1), { ...codeOf(1), others: { 'B.java': 1 } }, 'the changed code is not measured'],
+])('%s that is not seen to run is not checked', { tags: 'long' }, async (_, base, target, words) => {
+  const result = await compareBuilds({ base: build(base), target: build(target), ...search });
+  expect(result).toMatchObject({ verdict: 'unchanged', code: { noneRan: true } });
+  expect(verdictLine(result)).toBe(`not checked: ${words}`);
+  expect(comparisonJobReport(result, 'out')).toEqual({
+    summary: expect.stringMatching(/^## tabletproof: not checked/),
+    annotations: [expect.stringMatching(/^::warning .*not checked/)],
+  });
+});
+
+test('what runs only at the start is named apart', { tags: 'long' }, async () => {
+  const result = await compareBuilds({
+    base: build(codeOf(1, 2, 3)),
+    target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
+    ...search,
+  });
+  expect(scopeLines(result).slice(3)).toEqual([
+    'ran at most while the frontend started: A.run',
+    // These builds have no journal or image.
+    expect.stringContaining('the metadata could not be handed over'),
+  ]);
+});
+
+test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {
+  const variations = async (code: Code): Promise<number> => {
+    const played: (readonly Command[])[] = [];
+    await compareBuilds({ base: build(codeOf(1, 2)), target: build(code, played), ...search, runs: 30 });
+    // A variation keeps all up to the table.
+    const openingOf = (commands: readonly Command[]) =>
+      commands.slice(0, 1 + commands.findIndex((command) => command.do === 'createTable'));
+    const [first, ...others] = played.map((commands) => JSON.stringify(openingOf(commands)));
+    return others.filter((start) => start === first).length;
+  };
+  expect(await variations(codeOf(1, 2))).toBe(0);
+  expect(await variations(codeOf(1, 7))).toBeGreaterThan(0);
+});

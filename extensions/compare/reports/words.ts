@@ -1,0 +1,48 @@
+import { counted } from '../../../reports/text.ts';
+import { type ComparisonResult, isUnchecked } from '../index.ts';
+import { codeLines, codeShare } from './code.ts';
+
+/** The verdict in one line. */
+export function verdictLine(result: ComparisonResult): string {
+  const { verdict, changes, accepted, reason, code, runs, upgrades } = result;
+  if (code !== undefined && isUnchecked(result)) return `not checked: ${codeShare(code)}`;
+  const nothing = runs === 0 && upgrades !== undefined ? 'no incompatibility' : 'no change';
+  const lines = {
+    unchanged: accepted.length === 0 ? nothing : `${nothing} but what is accepted`,
+    changed: `changed: ${counted(changes.length, 'change')} to review`,
+    violates: 'violates: the target breaks a promise that the base keeps',
+    unknown: `no verdict: ${reason}`,
+  };
+  return verdict === 'unchanged' && code !== undefined ? `${lines.unchanged}; ${codeShare(code)}` : lines[verdict];
+}
+
+/** What stands above `scopeLines`. */
+export const SCOPE = 'What was compared';
+
+/** What was compared, and what was not. */
+export function scopeLines(result: ComparisonResult): string[] {
+  const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
+  const { upgrades } = result;
+  const held = result.code === undefined ? '' : ' or a thread was held';
+  const fixtures = result.replayed === undefined ? '' : ` and ${counted(result.replayed, 'fixture')} of fixed bugs`;
+  const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
+  return [
+    `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
+    (runs > 0 || upgrades === undefined) &&
+      `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
+    result.races !== undefined && `a thread was held in ${counted(result.races, 'race')}`,
+    result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
+    upgrades !== undefined &&
+      `one build read the other's journal and image ${counted(upgrades.readings, 'time')}, and took over as the leader in ${upgrades.takeOvers} of them`,
+    (upgrades?.restores ?? 0) > 0 &&
+      `one build was started from the other's snapshot ${counted(upgrades?.restores ?? 0, 'time')}`,
+    cosmetic + freeChoices > 0 &&
+      `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
+    result.incomparable !== undefined &&
+      `${counted(result.incomparable, 'more scenario')} could not be compared, because the kit has changed`,
+    accepted.length > 0 && `accepted: ${[...new Set(accepted.map(({ kind }) => kind))].join('; ')}`,
+    result.verdict === 'violates' && reason !== undefined && `the search ended early: ${reason}`,
+    ...(result.code === undefined ? [] : codeLines(result.code)),
+    ...result.remarks,
+  ].filter((line) => line !== false);
+}

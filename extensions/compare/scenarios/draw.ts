@@ -1,0 +1,148 @@
+import {
+  type Abilities,
+  type Adapter,
+  type ChangedMethod,
+  carriesOut,
+  type SeedCorpus,
+  TargetError,
+} from '../../../adapters/adapter.ts';
+import { sampleFor } from '../../../engine/campaign/steering/sample.ts';
+import { walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
+import type { Prefix } from '../../../engine/scenarios/edits.ts';
+import { cutAfter, withUnequalTablets } from '../../../engine/scenarios/edits.ts';
+import { oneIn } from '../../../engine/scenarios/random.ts';
+import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { type Change, type Drawing, sourcesFor, turnOf } from '../../../engine/scenarios/sources.ts';
+import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
+import { drawableSuites, isSharedDataSuite } from '../../../engine/scenarios/walking/suites.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { suites as allSuites } from '../../../properties/questions/index.ts';
+import { topicsOf } from '../../simulation/scenarios/topics.ts';
+import type { Build } from '../traces/build.ts';
+import type { SearchOptions } from '../types.ts';
+import { seedsToward } from './seeds.ts';
+import { withFlips, withShortIntervals } from './switches.ts';
+
+/** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
+const STEPPED_LENGTH = 60;
+/** A source that keeps missing the change gets one in so many of its turns. */
+const ASTRAY_TURNS = 3;
+/** The code that finds, fetches, checks or loads a snapshot. */
+const RESTORING = /restor|SnapshotConfig|ImageLoader|loadImage|checksum|MetaBlockReader|persist\/Storage\./i;
+
+/** What is known of the code in which two builds differ. */
+export interface Guide {
+  readonly changed: readonly ChangedMethod[];
+  /** The source files that differ, and have no probes. */
+  readonly otherFiles: readonly string[];
+  /** The steps of earlier runs that have reached a rare part of it. */
+  prefixes(): readonly Prefix[];
+  /** Whether the scenarios of a source keep missing it. */
+  isAstray?(source: string): boolean;
+  /** Whether it has a method that no run has entered. */
+  hasUnentered?(): boolean;
+}
+
+/** The scenario of a run. */
+export interface Drawn {
+  readonly scenario: Scenario;
+  /** The name of its source; absent if it was recorded. */
+  readonly source?: string;
+}
+
+/**
+ * Gives the scenario of each run in turn. Without a guide it depends on the base alone, so that a base can be recorded.
+ * @throws TargetError if the base can do nothing of the suites
+ */
+export function scenariosFor(
+  { adapter, profile }: Build,
+  search: SearchOptions,
+  target?: Adapter,
+): (guide?: Guide) => Drawn {
+  const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = search;
+  const suites = drawableSuites(search.suites ?? allSuites, adapter.capabilities);
+  if (suites.length === 0) throw new TargetError('unable', `${adapter.target} can do nothing of these suites`);
+  const options = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
+  const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, options) : undefined;
+  const drawing = { options, choose: sample && ((draw: () => Scenario) => sample.choose(draw)) };
+  const hasTablets = adapter.topology?.sharedData === undefined && !suites.every(isSharedDataSuite);
+  const corpus =
+    adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
+  let scenarios: Generator<Drawn, never> | undefined;
+  const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
+  const intervals = (hasTablets && target?.stepping?.intervals) || [];
+  const flipping = seededFor(seed, 'switches', 0);
+  const sizing = seededFor(seed, 'sizes', 0);
+  const takesSkew = corpus !== undefined || (adapter.takesSkew === true && target?.takesSkew === true);
+  return (guide) => {
+    scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
+    const { scenario, ...drawn } = scenarios.next().value;
+    // A script that is cut loses the end at which its promise is judged.
+    const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
+    // With other sizes, a seed or a variation could miss the branch for which it was chosen.
+    const isSkewed = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation' && oneIn(sizing, 2);
+    const hurried = withShortIntervals(isSkewed ? withUnequalTablets(cut) : cut, intervals, codeOf(guide), flipping);
+    return {
+      ...drawn,
+      scenario: {
+        ...withFlips(hurried, switches, codeOf(guide), flipping),
+        profile: profile.name,
+        suite: options.suite,
+      },
+    };
+  };
+}
+
+/** The scenarios of successive runs. A source that has nothing in its turn is passed over. */
+export function* guidedScenarios(
+  drawing: Drawing,
+  seed: number,
+  corpus?: SeedCorpus,
+  guide?: Guide,
+): Generator<Drawn, never> {
+  const sources = sourcesFor({
+    ...drawing,
+    ...(corpus && { change: changeOf(corpus, drawing.options, guide) }),
+    restoresFirst: codeOf(guide).some((name) => RESTORING.test(name)),
+  });
+  for (let turn = 1; ; turn += 1) {
+    const { source, nth } = turnOf(sources, turn);
+    if (guide?.isAstray?.(source.name) === true && !oneIn(seededFor(seed, 'astray', turn), ASTRAY_TURNS)) continue;
+    const scenario = source.draw(nth, seededFor(seed, source.name, nth));
+    if (scenario !== undefined) yield { scenario, source: source.name };
+  }
+}
+
+function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undefined): Change {
+  return {
+    corpus: corpus.scenarios.filter((scenario) => fits(scenario, options)),
+    aimed: seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options)),
+    topics: topicsOf(codeOf(guide)),
+    prefixes: () => guide?.prefixes() ?? [],
+    hasUnentered: () => guide?.hasUnentered?.() === true,
+  };
+}
+
+/** The names of the changed methods and files, with their packages. */
+function codeOf(guide: Guide | undefined): string[] {
+  const methods = (guide?.changed ?? []).map(({ method }) => method.file.replace(/[^/]*$/, () => method.name));
+  return [...new Set(methods), ...(guide?.otherFiles ?? [])];
+}
+
+function fits({ commands }: Scenario, options: Abilities): boolean {
+  return commands.every((command) => carriesOut(options, command));
+}
+
+function lengthFor({ stepping }: Adapter): number {
+  return stepping === undefined ? campaignDefaults.length : STEPPED_LENGTH;
+}
+
+/** The numbers of the runs that the options and the time allow. There is always a first one. */
+export function* runNumbers({ runs, timeLimitMs, onProgress }: SearchOptions, endMs: number): Generator<number> {
+  const most = runs ?? (timeLimitMs === undefined ? campaignDefaults.runs : Number.POSITIVE_INFINITY);
+  for (let run = 1; run <= most && (run === 1 || performance.now() < endMs); run += 1) {
+    yield run;
+    onProgress?.(run);
+  }
+}

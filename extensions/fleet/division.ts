@@ -1,0 +1,156 @@
+import type { Command } from 'commander';
+import { tuneForShortRun } from '../../cli/compiling.ts';
+import type { Io } from '../../cli/context.ts';
+import type { Custom, CustomOptions } from '../../cli/customProperties.ts';
+import { UsageError } from '../../cli/errors.ts';
+import { exits } from '../../cli/exits.ts';
+import type { DrawOptions, ProfileOptions } from '../../cli/options.ts';
+import { tallyWithoutSecrets } from '../../cli/secrets.ts';
+import type { OpenTarget, TargetSpec } from '../../cli/targets/target.ts';
+import type { TargetOptions } from '../../cli/targets/wishes.ts';
+import { runInThreads, worthwhileThreads } from '../../cli/threads/campaignThreads.ts';
+import type { CampaignOrder } from '../../cli/threads/jobs.ts';
+import { type OtherFrontends, otherFrontends } from '../../cli/threads/otherFrontends.ts';
+import { type JobsOptions, threadCount, withJobs } from '../../cli/threads/threads.ts';
+import {
+  type CampaignOptions,
+  type CampaignResult,
+  type Checkpoint,
+  nothingGathered,
+  OPENING_RUNS,
+  runCampaign,
+  type Shard,
+  tallyOf,
+} from '../../engine/index.ts';
+import type { Terms } from '../../fixtures/parts/format.ts';
+import { profileNamed } from '../../model/profile.ts';
+import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
+import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
+import { shardValue, writeShard } from './shards.ts';
+
+/** Options of `certify` that divide a campaign among cores, machines and successive processes. */
+export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
+
+type Drawn = CustomOptions & Custom & DrawOptions & ProfileOptions & TargetOptions;
+type Options = DivisionOptions &
+  Drawn & { readonly out: string; readonly terms: Terms; readonly others?: OtherFrontends | undefined };
+
+/** Adds `--jobs`, `--shard` and `--resume`. */
+export function withDivision(command: Command): Command {
+  return withJobs(command)
+    .option('--shard <part/parts>', 'do one part of the runs, such as 1/8; `merge` joins the reports', shardValue)
+    .option('--resume', 'continue from the checkpoint of a run that was killed, if there is one');
+}
+
+/** How one run of `certify` does its campaign. */
+export interface Division {
+  /** Whether it is only a shard, which cannot tell that anything never happens. */
+  readonly isPart: boolean;
+  run(campaign: CampaignOptions): Promise<CampaignResult>;
+  /** To be called when the report is written, with the exit code of its verdict. Gives the exit code of the command. */
+  finish(code: number): number;
+}
+
+const undivided: Division = { isPart: false, run: runCampaign, finish: (code) => code };
+
+/** @throws UsageError when the options ask for something that the target does not allow. */
+export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Options, io: Io): Division {
+  if (target.baseline !== undefined) return undivided;
+  if (options.shard !== undefined) expectDivisible('--shard', target);
+  const threads = threadsFor(spec, target, options, io);
+  if (target.recording === undefined) return divided(spec, target, threads, options, io);
+  if (options.resume === true)
+    throw new UsageError('--resume has no use with a recording, which is always checked as a whole');
+  return undivided;
+}
+
+/** Code of the user's own is started several times only on request: two copies might want the same port or file. */
+function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options, { stderr }: Io): number {
+  const { jobs = 1 } = options;
+  if (copies === 'freely') return threadCount(options, worthwhileThreads(options));
+  if (copies === 'onRequest' && isDivisible(target)) return jobs;
+  const processes = target.adapter.stepping?.jobs ?? 1;
+  if (jobs > processes && processes > 1) stderr.write(`--jobs: at most ${processes} frontends run at a time\n`);
+  else if (jobs > processes) stderr.write('--jobs has no effect: there is only one of this target\n');
+  return processes;
+}
+
+/**
+ * Starts the second stepped frontend of a long campaign, while the first replays known bugs and earlier findings.
+ * @param work hands it to the campaign
+ */
+export async function withOtherFrontends<T>(
+  spec: TargetSpec,
+  target: OpenTarget,
+  options: Drawn,
+  io: Io,
+  work: (others?: OtherFrontends) => Promise<T>,
+): Promise<T> {
+  const count = (target.adapter.stepping?.jobs ?? 1) - 1;
+  // The replays for a reconfigured target start a frontend of their own, and memory may not hold three.
+  if (count === 0 || options.runs <= OPENING_RUNS || target.baseline !== undefined || target.isReconfigured === true)
+    return work();
+  tuneForShortRun();
+  const others = await otherFrontends(count, orderOf(spec, target, options, io));
+  others.startEarly();
+  return work(others).finally(others.end);
+}
+
+function orderOf(spec: TargetSpec, target: OpenTarget, options: Drawn, { env }: Io): CampaignOrder {
+  return {
+    manifest: manifestOf(spec.name, target, options),
+    target: options.target,
+    customProperties: options.customProperties,
+    without: options.without ?? [],
+    env: { ...env },
+    ...(target.adapter.stepping && {
+      stepped: {
+        release: profileNamed(target.release ?? '')?.name,
+        hasSharedData: target.adapter.topology?.sharedData !== undefined,
+      },
+    }),
+  };
+}
+
+function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
+  const { out, terms, others, shard = { index: 1, count: 1 } } = options;
+  const order = orderOf(spec, target, options, io);
+  const owner = { manifest: { ...order.manifest, terms }, shard };
+  const resumed = checkpointToResume(out, owner, options.resume === true, io);
+  const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
+  let tally = resumed?.tally ?? tallyOf(nothingGathered());
+  const onCheckpoint = (checkpoint: Checkpoint): void => {
+    tally = checkpoint.tally;
+    save(checkpoint);
+  };
+  return {
+    isPart: options.shard !== undefined,
+    run: async (campaign) => {
+      const result = await runInThreads(
+        { ...continued(campaign, resumed), shard, onCheckpoint },
+        threads,
+        order,
+        others,
+      );
+      const { setAside = [], interrupted } = result;
+      const counterexamples = [...result.counterexamples, ...setAside];
+      tally = { ...tally, counterexamples, ...(interrupted === undefined ? {} : { interrupted }) };
+      return result;
+    },
+    finish: (code) => {
+      const ranToEnd = tally.interrupted === undefined;
+      if (ranToEnd) removeCheckpoint(out);
+      if (options.shard === undefined) return code;
+      writeShard(out, { ...owner, tally: tallyWithoutSecrets(tally, target.redact) });
+      io.stderr.write(`this was shard ${shard.index}/${shard.count}; \`tabletproof merge\` gives the verdict of all\n`);
+      // What this shard has not exercised may be the work of another.
+      return code === exits.unknown && ranToEnd ? exits.conforms : code;
+    },
+  };
+}
+
+function continued(campaign: CampaignOptions, resumed?: Checkpoint & { elapsedMs: number }): CampaignOptions {
+  if (resumed === undefined) return campaign;
+  const { timeLimitMs: limitMs } = campaign;
+  return { ...campaign, resumed, timeLimitMs: limitMs && Math.max(0, limitMs - resumed.elapsedMs) };
+}

@@ -1,0 +1,60 @@
+import type { Command } from 'commander';
+import {
+  type DeviationOptions,
+  expectWritable,
+  givenDeviations,
+  knowledgeOf,
+  leavingOut,
+  promisedBy,
+  withDeviations,
+  writeFound,
+} from '../../cli/certifying/deviations.ts';
+import { publish, type ReportingOptions, withReporting } from '../../cli/certifying/publish.ts';
+import type { Context } from '../../cli/context.ts';
+import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
+import { type Gathered, resultOf } from '../../engine/index.ts';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
+import { campaignOf } from './manifest.ts';
+import { expectCausesNoted } from './terms.ts';
+
+/** Options of the commands that give the verdict on work done elsewhere. */
+export type VerdictOptions = ReportingOptions & DeviationOptions & CustomOptions;
+
+/** Adds them. */
+export function withVerdict(command: Command): Command {
+  return withReporting(withDeviations(withCustomProperties(command)));
+}
+
+/**
+ * Writes the report of what others have gathered, and prints the certificate as `certify` does. The terms are those under
+ * which the work was done, unless the options name others.
+ *
+ * @returns the exit code.
+ */
+export async function giveVerdict(
+  manifest: Manifest,
+  gathered: Gathered,
+  options: VerdictOptions,
+  context: Context,
+): Promise<number> {
+  expectReportFolder(options.out);
+  expectWritable(options);
+  const { terms } = manifest;
+  // A first list is drafted from a run that knows nothing.
+  const list = givenDeviations(options) ?? (options.writeDeviations === undefined ? terms?.deviations : undefined);
+  const deviations = list && listFor(manifest.title, list);
+  const campaign = promisedBy(deviations, campaignOf(manifest, await customPropertiesFor(manifest, options)), true);
+  const knowledge = knowledgeOf(
+    leavingOut(deviations, { ...options, profile: campaign.profile, without: terms?.without ?? [] }),
+    campaign.adapter.capabilities,
+    context.now?.() ?? new Date(),
+  );
+  const conventions = options.conventions ?? terms?.conventions;
+  const result = resultOf({ ...campaign, conventions, known: knowledge.known }, gathered);
+  expectCausesNoted(manifest, result.counterexamples, knowledge.known);
+  writeFound(result, options, context);
+  const named = { target: manifest.target, profile: manifest.profile, customProperties: options.customProperties };
+  return publish({ result: knowledge.judge(result, result.interrupted === undefined), named }, options, context);
+}

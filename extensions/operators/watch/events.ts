@@ -1,0 +1,111 @@
+import type { Health } from '../../../adapters/starrocks/bystander/sight.ts';
+import type { Failure } from '../../../engine/index.ts';
+import type { Verdict } from '../../../properties/questions/index.ts';
+import { worstOf } from '../../../properties/questions/index.ts';
+import type { NamedCause } from './causes.ts';
+import { bystanderProperties, type Judgement } from './judging/index.ts';
+
+/** Something that must not be, as a look has shown it. */
+export interface Violation extends Pick<Failure, 'property' | 'kind' | 'message'> {
+  readonly clauses: readonly string[];
+  readonly title: string;
+}
+
+/** A failure that a list of known deviations tolerates. */
+export interface KnownFailure extends Pick<Failure, 'property' | 'kind' | 'message'> {
+  /** The names of those deviations. */
+  readonly deviations: readonly string[];
+}
+
+/** What one look told, as `watch --format json` prints it (`schemas/watch.schema.json`). */
+export interface LookEvent {
+  readonly event: 'look';
+  /** When, as ISO 8601 in UTC. */
+  readonly at: string;
+  readonly verdict: Verdict;
+  /** How many statements it cost. */
+  readonly statements: number;
+  readonly health?: Health;
+  readonly violations: readonly Violation[];
+  /** Absent when there are none. */
+  readonly known?: readonly KnownFailure[];
+  /** What is wrong with the cluster, whether or not it keeps its promises; absent when nothing is. */
+  readonly problems?: readonly NamedCause[];
+  /** Why nothing could be seen. */
+  readonly reason?: string;
+}
+
+/** What the whole watch told: its last line. */
+export interface EndEvent {
+  readonly event: 'end';
+  readonly at: string;
+  readonly verdict: Verdict;
+  readonly looks: number;
+  /** Looks at which nothing could be seen. */
+  readonly blindLooks: number;
+  readonly statements: number;
+  readonly properties: readonly { readonly id: string; readonly verdict: Verdict; readonly exercised: number }[];
+}
+
+export type WatchEvent = LookEvent | EndEvent;
+
+/** What is added up from look to look. */
+export interface Tally {
+  readonly looks: number;
+  readonly blindLooks: number;
+  readonly statements: number;
+  readonly exercised: readonly number[];
+  readonly failed: ReadonlySet<string>;
+}
+
+/** Before the first look. */
+export const emptyTally: Tally = {
+  looks: 0,
+  blindLooks: 0,
+  statements: 0,
+  exercised: bystanderProperties.map(() => 0),
+  failed: new Set(),
+};
+
+/** The tally after one more look; without a judgement nothing could be seen. */
+export function counted(tally: Tally, event: LookEvent, judgement: Judgement | undefined): Tally {
+  return {
+    looks: tally.looks + 1,
+    blindLooks: tally.blindLooks + (judgement === undefined ? 1 : 0),
+    statements: tally.statements + event.statements,
+    exercised: tally.exercised.map((count, nth) => count + (judgement?.exercised[nth] ?? 0)),
+    failed: new Set([...tally.failed, ...event.violations.map(({ property }) => property)]),
+  };
+}
+
+/** What is violated, with what the properties promise. */
+export function violationsIn({ failures }: Judgement): readonly Violation[] {
+  return failures.map(({ property: id, kind, message }) => {
+    const property = bystanderProperties.find((each) => each.id === id);
+    return { property: id, clauses: property?.clauses ?? [], title: property?.title ?? '', kind, message };
+  });
+}
+
+/** The verdict of one look. */
+export function verdictOf({ failures, exercised }: Judgement): Verdict {
+  if (failures.length > 0) return 'fail';
+  return exercised.some((count) => count > 0) ? 'pass' : 'vacuous';
+}
+
+/** What the whole watch comes to. A property that never had anything to judge is no flaw of a quiet system. */
+export function endOf(tally: Tally, at: string): EndEvent {
+  const { looks, blindLooks, statements, exercised, failed } = tally;
+  const properties = bystanderProperties.map(({ id }, nth) => {
+    const count = exercised[nth] ?? 0;
+    const verdict: Verdict = failed.has(id) ? 'fail' : count > 0 ? 'pass' : 'vacuous';
+    return { id, verdict, exercised: count };
+  });
+  const seen = worstOf(properties.map(({ verdict }) => (verdict === 'vacuous' ? 'pass' : verdict)));
+  const isQuiet = properties.every(({ verdict }) => verdict === 'vacuous');
+  const verdict = worstOf([
+    seen,
+    ...(isQuiet ? ['vacuous' as const] : []),
+    ...(blindLooks > 0 ? ['unknown' as const] : []),
+  ]);
+  return { event: 'end', at, verdict, looks, blindLooks, statements, properties };
+}

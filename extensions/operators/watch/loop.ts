@@ -1,0 +1,100 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { Bystander } from '../../../adapters/starrocks/bystander/bystander.ts';
+import type { Redact } from '../../../reports/text.ts';
+import { createCauses } from './causes.ts';
+import {
+  counted,
+  type EndEvent,
+  emptyTally,
+  endOf,
+  type LookEvent,
+  verdictOf,
+  violationsIn,
+  type WatchEvent,
+} from './events.ts';
+import { droppedTablets, type Judgement, lookAndJudge, type Tolerance } from './judging/index.ts';
+
+/** How long it is watched, and who is told. */
+export interface LoopOptions extends Pick<Tolerance, 'knownFor'> {
+  readonly intervalMs: number;
+  /** Ends the watch after so long; undefined: never. */
+  readonly timeLimitMs: number | undefined;
+  /** Whether one look is enough. */
+  readonly isOnce: boolean;
+  /** Whether it goes on after a violation. */
+  readonly keepsWatching: boolean;
+  /** Ends it from outside. */
+  readonly signal: AbortSignal;
+  readonly redact: Redact;
+  readonly tell: (event: WatchEvent) => void;
+}
+
+/** Looks again and again, until a violation, the time or somebody ends it. A system that is away is looked for at each interval. */
+export async function watchLoop(bystander: Bystander, options: LoopOptions): Promise<EndEvent> {
+  const { intervalMs, timeLimitMs = Number.POSITIVE_INFINITY, isOnce, keepsWatching, signal, tell } = options;
+  const startMs = performance.now();
+  const causesOf = createCauses(bystander, options.redact, signal);
+  const tolerance = { knownFor: options.knownFor, isDropped: droppedTablets(bystander.ask) };
+  let tally = emptyTally;
+  for (let nth = 1; !signal.aborted; nth += 1) {
+    const { event, judgement } = await lookOnce(bystander, tolerance, options.redact, causesOf);
+    tally = counted(tally, event, judgement);
+    tell(event);
+    const nextMs = nth * intervalMs;
+    if (isOnce || nextMs > timeLimitMs || (event.verdict === 'fail' && !keepsWatching)) break;
+    const waitMs = Math.max(0, startMs + nextMs - performance.now());
+    await sleep(waitMs, undefined, { signal }).catch(() => undefined);
+  }
+  const end = endOf(tally, now());
+  tell(end);
+  return end;
+}
+
+interface Looked {
+  readonly event: LookEvent;
+  readonly judgement: Judgement | undefined;
+}
+
+async function lookOnce(
+  bystander: Bystander,
+  tolerance: Tolerance,
+  redact: Redact,
+  causesOf: ReturnType<typeof createCauses>,
+): Promise<Looked> {
+  const before = bystander.statements();
+  const cost = (): number => bystander.statements() - before;
+  try {
+    const { sight, judgement } = await lookAndJudge(bystander, tolerance);
+    const violations = violationsIn(judgement).map((each) => ({ ...each, message: redact(each.message) }));
+    const known = (judgement.known ?? []).map(({ property, kind, message, deviations }) => ({
+      property,
+      kind,
+      message: redact(message),
+      deviations,
+    }));
+    const verdict = verdictOf(judgement);
+    const at = now();
+    const problems = await causesOf(sight.profile).catch(unlessAway);
+    const event = { event: 'look', at, verdict, statements: cost(), health: sight.health, violations } as const;
+    return {
+      event: { ...event, ...(known.length > 0 && { known }), ...(problems.length > 0 && { problems }) },
+      judgement,
+    };
+  } catch (error) {
+    if (!(error instanceof TargetError)) throw error;
+    const reason = redact(error.message);
+    const event = { event: 'look', at: now(), verdict: 'unknown', statements: cost(), violations: [], reason } as const;
+    return { event, judgement: undefined };
+  }
+}
+
+/** What a look has found stands, even if the cluster goes away while it is asked for causes. */
+function unlessAway(error: unknown): readonly never[] {
+  if (error instanceof TargetError) return [];
+  throw error;
+}
+
+function now(): string {
+  return new Date().toISOString();
+}

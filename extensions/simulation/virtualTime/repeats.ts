@@ -1,0 +1,102 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type AsyncSession, type Observation, UnreliableError } from '../../../adapters/adapter.ts';
+import type { Command, Topology } from '../../../model/scenario.ts';
+
+/** The first scenario is repeated, and then one in so many. */
+const ONE_IN = 25;
+
+/** A command and its outcome, or an observation. */
+interface Event {
+  readonly command?: Command;
+  readonly result: object;
+}
+
+interface Sample {
+  readonly topology: Topology;
+  readonly events: Event[];
+}
+
+/** Runs a sample of the scenarios a second time, to prove that the target is deterministic. */
+export class Repeats {
+  /** How many have gone the same way twice. */
+  count = 0;
+  readonly #due: Sample[] = [];
+  #opened = 0;
+
+  /** The session, recorded if it belongs to the sample. */
+  sampled(topology: Topology, session: AsyncSession): AsyncSession {
+    this.#opened += 1;
+    if (this.#opened % ONE_IN !== 1) return session;
+    const events: Event[] = [];
+    let isUsual = true;
+    const noted = <T extends object>(result: T, cause: Pick<Event, 'command'> = {}): T => {
+      events.push({ ...cause, result });
+      return result;
+    };
+    return {
+      ...session,
+      apply: async (command, choices) => noted(await session.apply(command, choices), { command }),
+      observe: async () => {
+        const seen = await session.observe();
+        noted(comparable(seen));
+        return seen;
+      },
+      reschedule: async (schedule) => {
+        isUsual = false;
+        await session.reschedule?.(schedule);
+      },
+      handOver: async (order) => {
+        isUsual = false;
+        return session.handOver?.(order);
+      },
+      close: () => {
+        if (isUsual) this.#due.push({ topology, events });
+        return session.close();
+      },
+    };
+  }
+
+  /**
+   * Repeats those that have ended.
+   * @throws UnreliableError with the step at which one goes another way
+   */
+  async check(open: (topology: Topology) => Promise<AsyncSession>): Promise<void> {
+    for (const { topology, events } of this.#due.splice(0)) {
+      const session = await open(topology);
+      await repeat(session, events).finally(() => session.close());
+      this.count += 1;
+    }
+  }
+}
+
+/** The images in a snapshot hold the ports of their JVM, so only the names of its files are compared. */
+function comparable({ sharedData, parts, ...rest }: Observation): object {
+  if (parts !== undefined) return { ...rest, parts: parts.map(({ indices: _, ...part }) => part) };
+  const folders = sharedData?.bucket.folders.map((folder) => ({
+    ...folder,
+    files: folder.files.map(({ path }) => path),
+  }));
+  return sharedData === undefined ? rest : { ...rest, ...sharedData, bucket: { ...sharedData.bucket, folders } };
+}
+
+async function repeat(session: AsyncSession, events: readonly Event[]): Promise<void> {
+  const commands: Command[] = [];
+  for (const { command, result } of events) {
+    // It would start a JVM.
+    if (command?.do === 'restore') break;
+    if (command !== undefined) commands.push(command);
+    const again = new Map(
+      Object.entries(await (command === undefined ? session.observe().then(comparable) : session.apply(command, []))),
+    );
+    // All observations of a session share one map of indices, which goes on growing.
+    const [field] =
+      Object.entries(result).find(([key, value]) => key !== 'indices' && !isDeepStrictEqual(value, again.get(key))) ??
+      [];
+    if (field === undefined) continue;
+    const place = `in '${field}' after step ${commands.length} (${commands.at(-1)?.do ?? 'the start'})`;
+    throw new UnreliableError(
+      `the frontend is not deterministic: two runs of a scenario differ ${place}. Use ?clock=real`,
+    );
+  }
+  await session.confirm?.([]);
+}
