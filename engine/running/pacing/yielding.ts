@@ -5,7 +5,7 @@ const longestMs = 50;
 export function yielding(): () => Promise<void> | undefined {
   let lastMs = performance.now();
   return () => {
-    if (performance.now() - lastMs < longestMs) return undefined;
+    if (Math.abs(performance.now() - lastMs) < longestMs) return undefined;
     return new Promise((resolve) => {
       setImmediate(() => {
         lastMs = performance.now();

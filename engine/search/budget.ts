@@ -1,0 +1,113 @@
+import { TargetError } from '../../adapters/adapter.ts';
+import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
+
+/** Why a target could not be tested any further. */
+export interface Interruption {
+  readonly fault: string;
+  readonly message: string;
+}
+
+/** Why a search has ended early. It is part of the results, since such a search certifies nothing. */
+export interface EarlyEnd {
+  interrupted?: Interruption | undefined;
+  /** A violation has ended the search. */
+  bailed?: true;
+}
+
+/** What the user allows a search. */
+export interface Limits {
+  /** When everything must be over. */
+  readonly endMs: EndMs;
+  /** The first violation ends the search. */
+  readonly bail?: boolean | undefined;
+  /** Ends the search as interrupted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The time that the later phases need. It grows with what is found, so it is asked for anew each time. */
+export interface Reserves {
+  /** To repeat and shrink what has failed. */
+  shrinkingMs(): number;
+  /** To confirm and report it. */
+  closingMs(): number;
+  /** How long all shrinking may take once a violation has ended the search. */
+  readonly afterBailMs: number;
+}
+
+/** Decides when each phase of a search ends: by the time limit, by `bail`, or because the target has broken off. */
+export class Budget {
+  readonly #limits: Limits;
+  readonly #reserves: Reserves;
+  readonly #end: EarlyEnd;
+  #bailEndMs: EndMs | undefined;
+
+  /** @param end where an early end is recorded */
+  constructor(limits: Limits, reserves: Reserves, end: EarlyEnd = {}) {
+    this.#limits = limits;
+    this.#reserves = reserves;
+    this.#end = end;
+  }
+
+  /** When everything must be over. */
+  get endMs(): EndMs {
+    return this.#limits.signal?.aborted ? 0 : this.#limits.endMs;
+  }
+
+  /** When repeating and shrinking must end. */
+  get shrinkEndMs(): EndMs {
+    return Math.min(this.endMs - this.#reserves.closingMs(), this.#bailEndMs ?? this.endMs);
+  }
+
+  /** When new cases must end, unless a violation ends them sooner. */
+  get plannedSearchEndMs(): EndMs {
+    return this.shrinkEndMs - this.#reserves.shrinkingMs();
+  }
+
+  /** When new cases must end. */
+  get searchEndMs(): EndMs {
+    return this.hasBailed ? 0 : this.plannedSearchEndMs;
+  }
+
+  /** Whether no further case may begin. */
+  get isSearchOver(): boolean {
+    return this.isInterrupted || isOver(this.searchEndMs);
+  }
+
+  get hasBailed(): boolean {
+    return this.#end.bailed === true;
+  }
+
+  get isInterrupted(): boolean {
+    return this.#end.interrupted !== undefined;
+  }
+
+  /** Ends the search if the user has asked for `bail`. */
+  noteViolation(): void {
+    if (this.#limits.bail === true) this.#end.bailed = true;
+  }
+
+  /** After a bail this starts the one short time that all findings share, also those that shrinking meets. */
+  beginShrinking(): void {
+    if (this.hasBailed) this.#bailEndMs ??= endAfter(this.#reserves.afterBailMs);
+  }
+
+  /** Does work on the target, unless that has broken off. If it breaks off now, the search ends with what it has. */
+  async guard(work: () => Promise<unknown>): Promise<void> {
+    if (this.isInterrupted) return;
+    const interrupted = await interruption(work);
+    this.#end.interrupted ??= this.#limits.signal?.aborted ? stopped : interrupted;
+  }
+}
+
+const stopped: Interruption = { fault: 'unable', message: 'the run was interrupted' };
+
+/** Gives the `TargetError` that ends some work, if one does. Any other error is a defect of the kit, and is thrown. */
+export async function interruption(work: () => Promise<unknown>): Promise<Interruption | undefined> {
+  try {
+    await work();
+    return undefined;
+  } catch (error) {
+    if (error instanceof TargetError) return { fault: error.fault, message: error.message };
+    throw error;
+  }
+}

@@ -1,0 +1,34 @@
+import type { Budget } from '../budget.ts';
+import type { Shard } from '../jobs.ts';
+import type { CaseResult } from './result.ts';
+import type { CaseFailure, CaseTarget } from './target.ts';
+
+/** What a search on a target with its own kind of case is told to do. */
+export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
+  readonly seed: number;
+  /** How many cases all shards generate together. May be 0, or infinite with a time limit. */
+  readonly runs: number;
+  /** How many runs it may cost to shrink one finding. */
+  readonly shrinkExecutions: number;
+  /** For the whole search, shrinking included. */
+  readonly timeLimitMs?: number | undefined;
+  /** The first violation ends the search, and is shrunk only briefly. */
+  readonly bail?: boolean | undefined;
+  /** Ends the search as interrupted, with what it has. */
+  readonly signal?: AbortSignal | undefined;
+  readonly shard?: Shard | undefined;
+  /** An earlier build. A failure counts only if its case does not fail alike there. */
+  readonly baseline?: CaseTarget<Case, Run, F> | undefined;
+  /** Cases from files. They run first, each with all the attempts that the target asks for. */
+  readonly stored?: readonly Case[] | undefined;
+  /** Called whenever the result has changed, so that a process that is killed has not lost it. */
+  readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: 'search' | 'shrink' | 'confirm') => void) | undefined;
+}
+
+/** What the workload, the driver and the oracle of such a search share. */
+export interface CaseContext<Case, Run, F extends CaseFailure> {
+  readonly target: CaseTarget<Case, Run, F>;
+  readonly options: CaseOptions<Case, Run, F>;
+  readonly budget: Budget;
+  readonly result: CaseResult<Case, F>;
+}

@@ -1,0 +1,75 @@
+import type { EarlyEnd } from '../budget.ts';
+import { type Finding, findingKey } from '../finding.ts';
+import type { CaseFailure, Goal } from './target.ts';
+
+/**
+ * How a finding bears on the verdict, the gravest first. Only a `violation` counts. One that is `untried` still had to be run again,
+ * on the target or its baseline, so the verdict is unknown. The baseline has an `old` one too, and one that is `unconfirmed` did not recur.
+ */
+export const findingStatuses = ['violation', 'untried', 'old', 'unconfirmed', 'known', 'note'] as const;
+
+/** One of {@link findingStatuses}. */
+export type FindingStatus = (typeof findingStatuses)[number];
+
+/** A finding, with what the search has learnt about it. */
+export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure> extends Finding<Case, F> {
+  readonly status: FindingStatus;
+  /** How many runs have shown its kind. */
+  readonly times: number;
+  /** The size of the case before it was shrunk. */
+  readonly foundSize: number;
+  readonly shrinkExecutions: number;
+}
+
+/** What became of a goal. It was reached unless it has an obstacle. */
+export type CaseGoalResult = Omit<Goal<never>, 'cases'>;
+
+/** What a search or one of its shards has shown, as plain JSON. */
+export interface CaseResult<Case = unknown, F extends CaseFailure = CaseFailure> extends EarlyEnd {
+  /** Generated cases. */
+  runs: number;
+  /** Of all cases, without repetitions and shrinking. */
+  steps: number;
+  readonly exercised: Record<string, number>;
+  readonly counts: Record<string, number>;
+  readonly goals: CaseGoalResult[];
+  readonly findings: CaseFinding<Case, F>[];
+}
+
+/** The result of a search that has not begun. */
+export function emptyResult<Case, F extends CaseFailure>(): CaseResult<Case, F> {
+  return { runs: 0, steps: 0, exercised: {}, counts: {}, goals: [], findings: [] };
+}
+
+/** Whether two failures belong to one finding. A known bug must not hide another failure of its kind. */
+export function isSameKind(one: CaseFailure, other: CaseFailure): boolean {
+  return findingKey(one) === findingKey(other) && one.known === other.known;
+}
+
+/** Adds figures to those of the same names. */
+export function addCounts(sums: Record<string, number>, counts: Readonly<Record<string, number>> = {}): void {
+  for (const [name, count] of Object.entries(counts)) sums[name] = (sums[name] ?? 0) + count;
+}
+
+/** What the shards of a search have shown together. They come in their order, since the first has the goals. */
+export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseResult<Case, F>[]): CaseResult<Case, F> {
+  const sum: CaseResult<Case, F> = { ...emptyResult(), goals: shards[0]?.goals ?? [] };
+  for (const shard of shards) {
+    sum.runs += shard.runs;
+    sum.steps += shard.steps;
+    addCounts(sum.exercised, shard.exercised);
+    addCounts(sum.counts, shard.counts);
+    sum.interrupted ??= shard.interrupted;
+    if (shard.bailed) sum.bailed = true;
+  }
+  const rank = ({ status }: CaseFinding): number => findingStatuses.indexOf(status);
+  const all = shards
+    .flatMap(({ findings }) => findings)
+    .sort((one, other) => rank(one) - rank(other) || one.foundSize - other.foundSize || one.run - other.run);
+  for (const finding of all) {
+    const alike = all.filter(({ failure }) => isSameKind(failure, finding.failure));
+    if (alike[0] === finding)
+      sum.findings.push({ ...finding, times: alike.reduce((total, { times }) => total + times, 0) });
+  }
+  return sum;
+}

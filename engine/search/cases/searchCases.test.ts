@@ -1,0 +1,138 @@
+import fc from 'fast-check';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { CaseOptions } from './context.ts';
+import { mergeResults } from './result.ts';
+import { searchCases } from './searchCases.ts';
+import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
+import { caseVerdict } from './verdict.ts';
+
+type Target = CaseTarget<number[], boolean>;
+
+function failingIf(
+  fails: (numbers: number[], options: RunOptions) => boolean,
+  more: Partial<CaseFailure> = {},
+): Target {
+  const failure = { property: 'P-1', kind: 'lost', message: 'a number is lost', ...more };
+  return {
+    properties: [{ id: 'P-1', title: 'numbers are kept' }],
+    arbitrary: fc.array(fc.nat(100)),
+    sizeOf: ({ length }) => length,
+    run: async (numbers, options) => fails(numbers, options),
+    check: (numbers, hasFailed) => ({
+      failures: hasFailed ? [failure] : [],
+      exercised: { 'P-1': numbers.length },
+      situations: numbers.includes(0) ? ['zero was stored'] : [],
+    }),
+  };
+}
+
+const hasLarge = (numbers: number[]): boolean => numbers.some((each) => each >= 50);
+const sound = failingIf(() => false);
+
+async function searched(target: Target, options: Partial<CaseOptions<number[], boolean>> = {}) {
+  const result = await searchCases(target, { seed: 1, runs: 40, shrinkExecutions: 500, ...options });
+  return { ...result, ...caseVerdict(target.properties, result) };
+}
+
+test('a sound target conforms, but only if its property was checked', async () => {
+  expect(await searched(sound)).toMatchObject({ verdict: 'conforms', runs: 40 });
+  expect(await searched(sound, { runs: 0 })).toMatchObject({
+    verdict: 'unknown',
+    properties: [{ verdict: 'vacuous' }],
+  });
+});
+
+test('a failure is shrunk, also where the arbitrary needs its context for that', async () => {
+  const arbitrary = fc.array(fc.nat(50).map((each) => 2 * each));
+  expect(await searched({ ...failingIf(hasLarge), arbitrary })).toMatchObject({
+    verdict: 'violates',
+    runs: 40,
+    findings: [{ scenario: [50] }],
+  });
+});
+
+test('a shrunk case that passes on a fresh target is not reported', async () => {
+  const soiled = failingIf((numbers, { purpose }) => purpose === 'shrink' || hasLarge(numbers));
+  expect((await searched(soiled, { runs: 0, stored: [[1, 70]] })).findings).toMatchObject([{ scenario: [1, 70] }]);
+});
+
+test('a failure that may be an accident counts only if it recurs', async () => {
+  const once = failingIf((_, { purpose }) => purpose === 'search', { mustRecur: true });
+  expect(await searched({ ...once, attempts: 3 })).toMatchObject({
+    verdict: 'conforms',
+    findings: [{ status: 'unconfirmed', repetition: { runs: 3, failures: 0 } }],
+  });
+  expect((await searched(failingIf(hasLarge, { mustRecur: true }))).verdict).toBe('violates');
+});
+
+test('a property passes only if a fixed case shows the situation of its goal', async () => {
+  const goal = { situation: 'zero was stored', bug: 'zero is lost', decides: ['P-1'] };
+  const withCases = (...all: number[][]) =>
+    searched({ ...sound, goals: [{ ...goal, cases: all.map((scenario) => ({ name: `${scenario}`, scenario })) }] });
+  expect(await withCases([1])).toMatchObject({ verdict: 'unknown', caught: [] });
+  expect(await withCases([1], [0])).toMatchObject({ verdict: 'conforms', caught: ['zero is lost'], runs: 40 });
+});
+
+test('an old bug does not count, and does not hide a new one of its kind', async () => {
+  const baseline = failingIf(hasLarge);
+  expect(await searched(baseline, { baseline })).toMatchObject({ verdict: 'conforms', findings: [{ status: 'old' }] });
+  const worse = failingIf((numbers) => numbers.some((each) => each >= 10));
+  expect(await searched(worse, { baseline, stored: [[99]] })).toMatchObject({
+    verdict: 'violates',
+    findings: [{ scenario: [10] }],
+  });
+});
+
+test('shards add up to the whole search', async () => {
+  const options = { seed: 3, runs: 40, shrinkExecutions: 500 };
+  const shards = [1, 2, 3].map((index) => searchCases(failingIf(hasLarge), { ...options, shard: { index, count: 3 } }));
+  expect(mergeResults(await Promise.all(shards))).toEqual(await searchCases(failingIf(hasLarge), options));
+});
+
+test('a target that breaks off, or a signal, leaves the verdict unknown', async () => {
+  const gone = { ...sound, run: () => Promise.reject(new TargetError('timeout', 'gone')) };
+  expect(await searched(gone)).toMatchObject({ verdict: 'unknown', interrupted: { message: 'gone' } });
+  const user = new AbortController();
+  const stopped = await searched(sound, { signal: user.signal, onProgress: ({ runs }) => runs === 9 && user.abort() });
+  expect(stopped).toMatchObject({ verdict: 'unknown', runs: 9 });
+});
+
+describe('where each run takes ten seconds', () => {
+  afterEach(() => vi.restoreAllMocks());
+
+  function slow(target: Target) {
+    const startMs = performance.now();
+    const clock = { seconds: 0 };
+    vi.spyOn(performance, 'now').mockImplementation(() => Math.floor(startMs) + 1000 * clock.seconds);
+    const run: Target['run'] = (numbers, options) => {
+      clock.seconds += 10;
+      return target.run(numbers, options);
+    };
+    return { clock, target: { ...target, run } };
+  }
+
+  test('the time limit includes shrinking', async () => {
+    const { clock, target } = slow(failingIf(hasLarge));
+    const { findings } = await searched(target, { runs: Number.POSITIVE_INFINITY, timeLimitMs: 100_000 });
+    expect(findings[0]?.shrinkExecutions).toBeGreaterThan(3);
+    expect(clock.seconds).toBeLessThanOrEqual(100);
+  });
+
+  test('bail leaves half a minute for shrinking', async () => {
+    const { target } = slow(failingIf(hasLarge));
+    expect(await searched(target, { bail: true, stored: [[1, 99, 2, 3]] })).toMatchObject({
+      bailed: true,
+      runs: 0,
+      findings: [{ shrinkExecutions: 3 }],
+    });
+  });
+
+  test('a failure that there was no time to repeat forbids a certificate', async () => {
+    const { target } = slow(failingIf(() => true, { mustRecur: true }));
+    expect(await searched(target, { timeLimitMs: 5_000 })).toMatchObject({
+      verdict: 'unknown',
+      findings: [{ status: 'untried' }],
+    });
+  });
+});

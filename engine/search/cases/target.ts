@@ -1,0 +1,87 @@
+/** What a target with its own kind of case provides. `searchCases` makes a workload, a driver and an oracle of it. */
+import type * as fc from 'fast-check';
+import type { EndMs } from '../../running/pacing/timeLimit.ts';
+import type { Failure, Finding, Repetition } from '../finding.ts';
+
+/** A failure, with what decides whether it counts. A target may extend it by plain JSON for its reports. */
+export interface CaseFailure extends Failure {
+  /** It may be an accident of timing, so it counts only if it recurs on a fresh target. */
+  readonly mustRecur?: boolean | undefined;
+  /** The title of the known bug that it is. It does not count, and is not shrunk. */
+  readonly known?: string | undefined;
+  /** It is shrunk and reported, but does not count. */
+  readonly isNote?: boolean | undefined;
+}
+
+/** What the check of one run has shown. */
+export interface Checked<F> {
+  readonly failures: readonly F[];
+  /** How often each property had something to check. One that never has does not pass. */
+  readonly exercised: Readonly<Record<string, number>>;
+  /** How many steps were run; the size of the case when absent. */
+  readonly steps?: number;
+  /** The situations of goals that the run has shown. A run that was cut short must name none. */
+  readonly situations?: readonly string[];
+  /** Why it has shown no more of them. */
+  readonly obstacle?: string | undefined;
+  /** Further figures, which the search adds up. */
+  readonly counts?: Readonly<Record<string, number>>;
+}
+
+/** A situation in which some bug could not stay hidden. Its properties pass only if a fixed case has shown it. */
+export interface Goal<Case> {
+  readonly situation: string;
+  /** Completes "this run would have caught". */
+  readonly bug: string;
+  readonly decides: readonly string[];
+  /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */
+  readonly cases: readonly { readonly name: string; readonly scenario: Case }[];
+  /** Why this target cannot run them. */
+  readonly obstacle?: string | undefined;
+}
+
+/** How one case is to be run. */
+export interface RunOptions {
+  /** When the run must end, as `performance.now()` counts. */
+  readonly endMs: EndMs;
+  /** Whether it must end now, by that time or because the user has interrupted it. */
+  isOver(): boolean;
+  /** A run that is to `confirm` a failure must start on a target that no other case has touched. */
+  readonly purpose: 'search' | 'shrink' | 'confirm';
+}
+
+/** A target with its own kind of case. Cases and failures are plain JSON, since shards store them. */
+export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
+  /** The target conforms if all of them pass. */
+  readonly properties: readonly { readonly id: string; readonly title: string }[];
+  /** Generates and shrinks cases. It shrinks fixed and stored ones only if its `canShrinkWithoutContext` accepts them. */
+  readonly arbitrary: fc.Arbitrary<Case>;
+  readonly goals?: readonly Goal<Case>[];
+  /** How many chances a case gets to fail again, or to show its situation. 1, the default, is for a target whose runs repeat exactly. */
+  readonly attempts?: number;
+  /** How many steps a case has. */
+  sizeOf(scenario: Case): number;
+  /** @throws TargetError if the target breaks off, which ends the search as `unknown` */
+  run(scenario: Case, options: RunOptions): Promise<Run>;
+  check(scenario: Case, run: Run): Checked<F>;
+  /** The part of a case that has led to a failure. */
+  cut?(scenario: Case, failure: F): Case;
+  /** For a target that runs many cases in the time of one. */
+  readonly batch?: BatchTarget<Case, Run, F>;
+}
+
+/** How a target runs many cases concurrently. */
+export interface BatchTarget<Case, Run, F extends CaseFailure> {
+  readonly size: number;
+  /** So many cases that can run together. */
+  arbitrary(count: number): fc.Arbitrary<readonly Case[]>;
+  /** Gives their runs in their order, as far as they were begun. */
+  run(scenarios: readonly Case[], options: RunOptions): Promise<readonly Run[]>;
+  /** Runs many copies of a finding's case. */
+  repeat(finding: Finding<Case, F>, options: RunOptions): Promise<Repetition>;
+  /** Shrinks a finding by `shrink`, with many candidates at once. */
+  shrink(
+    finding: Finding<Case, F>,
+    options: RunOptions & { readonly executions: number },
+  ): Promise<Finding<Case, F> & { readonly shrinkExecutions: number }>;
+}

@@ -1,0 +1,54 @@
+import type { Verdict } from '../../../properties/questions/index.ts';
+import type { CaseResult, FindingStatus } from './result.ts';
+import type { CaseTarget } from './target.ts';
+
+/** What a search says of one property. */
+export interface CaseProperty {
+  readonly id: string;
+  readonly title: string;
+  readonly exercised: number;
+  readonly verdict: Verdict;
+  /** Why the verdict is not `pass`. */
+  readonly reason?: string;
+  /** It fails only by known bugs, or by those that the baseline has too. */
+  readonly tolerated?: true;
+}
+
+/** What a search says of its target. Beside a baseline, `conforms` means no more than that the target is no worse. */
+export interface CaseVerdict {
+  readonly verdict: 'conforms' | 'violates' | 'unknown';
+  readonly properties: readonly CaseProperty[];
+  /** The bugs that this run would have caught. */
+  readonly caught: readonly string[];
+}
+
+/** A target conforms if the search came to its end, and each property was checked, reached its goals and has no violation. */
+export function caseVerdict(listed: CaseTarget<never, never>['properties'], result: CaseResult): CaseVerdict {
+  const properties = listed.map(
+    ({ id, title }): CaseProperty => ({ id, title, exercised: result.exercised[id] ?? 0, ...verdictOf(id, result) }),
+  );
+  const passed = properties.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
+  const reached = result.goals.filter(
+    ({ obstacle, decides }) => obstacle === undefined && decides.every((id) => passed.includes(id)),
+  );
+  const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
+  const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
+  const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
+  const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
+  return { verdict, properties, caught: [...new Set(reached.map(({ bug }) => bug))] };
+}
+
+function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict' | 'reason' | 'tolerated'> {
+  const messageOf = (...statuses: readonly FindingStatus[]): string | undefined =>
+    result.findings.find(({ failure, status }) => failure.property === id && statuses.includes(status))?.failure
+      .message;
+  const [violation, untried, excused] = [messageOf('violation'), messageOf('untried'), messageOf('known', 'old')];
+  const missed = result.goals.find(({ decides, obstacle }) => decides.includes(id) && obstacle !== undefined);
+  if (violation !== undefined) return { verdict: 'fail', reason: violation };
+  if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
+  if (untried !== undefined) return { verdict: 'unknown', reason: `seen once, and not run again: ${untried}` };
+  if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
+  if (missed !== undefined) return { verdict: 'unknown', reason: `not shown: ${missed.situation}; ${missed.obstacle}` };
+  if (result.exercised[id]) return { verdict: 'pass' };
+  return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
+}

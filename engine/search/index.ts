@@ -1,0 +1,20 @@
+/** What others may use of this folder; the rest is private. */
+export { Budget, type EarlyEnd, type Interruption, interruption } from './budget.ts';
+export type { CaseOptions } from './cases/context.ts';
+export {
+  type CaseFinding,
+  type CaseGoalResult,
+  type CaseResult,
+  emptyResult,
+  type FindingStatus,
+  findingStatuses,
+  mergeResults,
+} from './cases/result.ts';
+export { searchCases } from './cases/searchCases.ts';
+export type { BatchTarget, CaseFailure, CaseTarget, Checked, Goal, RunOptions } from './cases/target.ts';
+export { type CaseProperty, type CaseVerdict, caseVerdict } from './cases/verdict.ts';
+export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
+export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';
+export { isFirstShard, type Shard } from './jobs.ts';
+export { search } from './search.ts';
+export { ShrinkableCase, shrink, withoutContext } from './shrink.ts';
