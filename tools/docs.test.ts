@@ -14,9 +14,9 @@ describe('generated pages say what the code says', () => {
 
 describe('generated pages', () => {
   test.each([
-    ['docs/reference/internals/mutants.md', ['Conforming implementations', 'https://github.com/']],
-    ['docs/reference/releases.md', ['hint-lasts-seconds', 'starrocks-3.4']],
-    ['docs/reference/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
+    ['docs/contributing/mutants.md', ['Conforming implementations', 'https://github.com/']],
+    ['docs/starrocks/releases.md', ['hint-lasts-seconds', 'starrocks-3.4']],
+    ['docs/contributing/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
     ['docs/reference/properties.md', ['WQ-1', 'SL-4', '(convention)', '#write-quorum', 'R03', 'S16']],
     ['docs/reference/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
   ])('%s holds something of each kind', (path, words) => {

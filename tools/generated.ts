@@ -37,10 +37,10 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'docs/reference/action.md', render: renderAction },
   { path: 'docs/reference/bugs.md', render: renderBugs },
   { path: 'docs/reference/fixedScenarios.md', render: renderFixedScenarios },
-  { path: 'docs/reference/releases.md', render: renderReleases },
+  { path: 'docs/starrocks/releases.md', render: renderReleases },
   { path: 'fixtures/deviations/habits/README.md', render: renderRecognition },
-  { path: 'docs/reference/internals/mutants.md', render: renderMutants },
-  { path: 'docs/reference/internals/profiles.md', render: renderProfiles },
+  { path: 'docs/contributing/mutants.md', render: renderMutants },
+  { path: 'docs/contributing/profiles.md', render: renderProfiles },
   { path: 'docs/reference/properties.md', render: renderProperties },
   { path: 'docs/reference/views.md', render: renderViews },
   {

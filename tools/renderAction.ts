@@ -12,7 +12,7 @@ In a matrix, the default name of the artifact ends with the index of the job. If
 GitHub Enterprise Server does not support this version of \`upload-artifact\`: set \`upload: false\`, and upload the folder yourself.`;
 
 const runner = `The runner needs Linux, and [a JDK, memory and disk](machine.md) for the frontend. The action needs no permissions and no secrets of yours.
-It changes no setting of the system, so on Ubuntu 24.04 the frontend is [confined](frontendTarget.md#what-runs-on-your-machine) only if an earlier step allows namespaces.
+It changes no setting of the system, so on Ubuntu 24.04 the frontend is [confined](../targets/frontendOptions.md#what-runs-on-your-machine) only if an earlier step allows namespaces.
 
 Build in StarRocks' development image, but run the action outside it. Node.js 22 cannot start in \`dev-env-centos7\`, whose glibc is too old.
 \`dev-env-ubuntu\` lacks \`ip\` and the right to make namespaces, so a frontend would run unconfined there. Both facts are from the images' Dockerfiles.
@@ -28,7 +28,7 @@ export function renderAction(): string {
   const outputs = Object.entries(manifest.outputs).map(([name, { description }]) => [`\`${name}\``, description]);
   return page(
     'The GitHub Action',
-    '[gate.md](../gate.md#in-your-ci) has examples.',
+    '[frontend.md](../targets/frontend.md#in-your-ci) has examples.',
     markdownTable(['input', 'is'], inputs),
     markdownTable(['output', 'is'], outputs),
     '## What it does',

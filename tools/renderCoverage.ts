@@ -6,7 +6,7 @@ const intro = `A clause is one thing that the StarRocks documentation promises, 
 tablets, S01 to S16 about cluster snapshots. The edition 4.0 adds R32 to R34 and S17 to S21, which only the profile
 \`documented-4.0\` checks. \`npx tabletproof spec R05\` prints a clause's rules in the reference, its mutants and its cases.
 
-A clause counts as covered when it has a rule in the reference, a property that checks it, a [mutant](internals/mutants.md) that this
+A clause counts as covered when it has a rule in the reference, a property that checks it, a [mutant](../contributing/mutants.md) that this
 property catches, a recorded case, and a run over the MySQL protocol. \`npx tabletproof spec --coverage\` counts them.`;
 
 /** The section of `docs/reference/properties.md` that says what the kit has for each clause. */

@@ -2,14 +2,14 @@ import { fixedScenarios } from '../engine/index.ts';
 import { markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 
-const rules = `Fixed scenarios decide the [main promises](../subjects.md). They run before the random search on every target, with replicas on every backend, and \`--runs\` does not count them.
+const rules = `Fixed scenarios decide the [main promises](../targets/module.md). They run before the random search on every target, with replicas on every backend, and \`--runs\` does not count them.
 Their faults are the same in every run. Each wait ends when the target shows its effect, so a busy machine makes them longer but no weaker.
 
 A promise passes only if its scenarios have ended, and the target has shown each **goal** below. A load or query that a property has excused, as just after a restart, is sent again until it is checked.
 In real time a scenario gets three attempts. \`goals\` in \`report.json\` says what became of each goal.`;
 
 const legend = `A conforming system may never get into an optional goal. Its scenario must still end, and its bugs are claimed only if it was reached. A bug is also claimed only if the property beside it has passed.
-The kit's tests hold each claim against [mutants](internals/mutants.md), under varied choices and placements. A bug that needs more than the goal says, such as a race or a tenth load, is left to the random search.`;
+The kit's tests hold each claim against [mutants](../contributing/mutants.md), under varied choices and placements. A bug that needs more than the goal says, such as a race or a tenth load, is left to the random search.`;
 
 const limits = `## Limits
 

@@ -9,16 +9,16 @@ documentation says.
 
 | profile | describes |
 | --- | --- |
-| \`documented-3.4\` (default) | the documentation to the letter. Where it leaves something open, [interpretations.md](interpretations.md) says what the reference does |
-| \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](properties.md#by-clause) |
+| \`documented-3.4\` (default) | the documentation to the letter. Where it leaves something open, [interpretations.md](../reference/interpretations.md) says what the reference does |
+| \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](../reference/properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |
-| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](tested.md): as the main branch, except in how a snapshot job finishes |
+| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](../reference/tested.md): as the main branch, except in how a snapshot job finishes |
 | \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../../fixtures/vectors/README.md) |
 
-[internals/profiles.md](internals/profiles.md) has every value of every profile.`;
+[profiles.md](../contributing/profiles.md) has every value of every profile.`;
 
-const introOfFields = `These are the values of each [profile](../releases.md#profiles). Unless the last column says otherwise, \`documented-4.0\` is like \`documented-3.4\`, and each release is like main. Each field is explained
+const introOfFields = `These are the values of each [profile](../starrocks/releases.md#profiles). Unless the last column says otherwise, \`documented-4.0\` is like \`documented-3.4\`, and each release is like main. Each field is explained
 beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. Values in which main departs from the documentation are bold.`;
 
 /** What releases do that no field says: what it is, where it is described, and why there is no field. */
@@ -55,10 +55,10 @@ const unexpressed: readonly (readonly [release: string, does: string, reason: st
   ],
 ];
 
-/** The section of `docs/reference/releases.md` that says which profiles there are. */
+/** The section of `docs/starrocks/releases.md` that says which profiles there are. */
 export const profilesSection: readonly string[] = ['## Profiles', intro];
 
-/** `docs/reference/internals/profiles.md`: every field of every profile. */
+/** `docs/contributing/profiles.md`: every field of every profile. */
 export function renderProfiles(): string {
   const fields = [...new Set(Object.values(profiles).flatMap(Object.keys))].filter((field) => field !== 'name');
   const common = fields.filter(

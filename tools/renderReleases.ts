@@ -6,12 +6,12 @@ import { markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { profilesSection } from './renderProfiles.ts';
 
-const intro = `A [deviation list](deviations.md) names these under the key \`habits\`. Each name links to its description, and [bugs.md](bugs.md) has the harm and the fixtures.
+const intro = `A [deviation list](../reference/deviations.md) names these under the key \`habits\`. Each name links to its description, and [bugs.md](../reference/bugs.md) has the harm and the fixtures.
 A **bold** one also tolerates lost rows. [A table](../../fixtures/deviations/habits/README.md) says how each is recognised, and what is no longer checked after it.`;
 
 const releases = Object.values(profiles).filter(isRelease);
 
-/** `docs/reference/releases.md`: the profiles, and the names of the habits of each release. */
+/** `docs/starrocks/releases.md`: the profiles, and the names of the habits of each release. */
 export function renderReleases(): string {
   return page(
     'Profiles and known deviations of releases',
@@ -24,9 +24,9 @@ export function renderReleases(): string {
     'No simulation of a frontend has shown these. They are tolerated only on a model with the capability `laws`, such as `memory:starrocks-main`:',
     tableOf('unreproduced'),
     '## Not tolerated on the virtual clock',
-    'With replicas, the [simulation](simulation.md) tolerates only consequences that were reproduced there. So these fail a run:',
+    'With replicas, the [simulation](../reference/simulation.md) tolerates only consequences that were reproduced there. So these fail a run:',
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
-    'If your release shows one of them, check it with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
+    'If your release shows one of them, check it with `?clock=real`, or [list them](../reference/deviations.md#the-file) under `deviations`.',
   );
 }
 
@@ -44,7 +44,7 @@ export function renderRecognition(): string {
 
 function recognitionRow({ name, link, shows, by, facts = {}, subject, losesRows }: Habit): readonly string[] {
   return [
-    `[${name}](../../../docs/reference/starrocks/${link})`,
+    `[${name}](../../../docs/starrocks/${link})`,
     Object.keys(shows).join(', '),
     [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
     subject === undefined ? '' : `its ${subject}`,
@@ -69,7 +69,7 @@ function releasesOf(habit: Habit): string {
 }
 
 function linkTo({ name, link, losesRows }: Habit): string {
-  return `[${losesRows ? `**${name}**` : name}](starrocks/${link})`;
+  return `[${losesRows ? `**${name}**` : name}](${link})`;
 }
 
 function rowsNotWhenStepped({ name, notWhenStepped }: Habit): readonly (readonly string[])[] {

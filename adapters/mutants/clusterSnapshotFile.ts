@@ -33,7 +33,7 @@ const sourceMutants: readonly Mutant[] = [
     clauses: ['S13'],
     expected: ['YM-3'],
     story: 'A missing path is noticed only when the snapshot is downloaded, after the local metadata was deleted.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ snapshotPath: (written) => reference.snapshotPath(written) ?? String(written ?? '') }),
   },
   {
@@ -41,7 +41,7 @@ const sourceMutants: readonly Mutant[] = [
     clauses: ['S13'],
     expected: ['YM-12'],
     story: 'The folder of all images is taken for a snapshot, and the cluster comes up empty.',
-    source: 'docs/reference/starrocks/restore.md#steps-of-the-leader',
+    source: 'docs/starrocks/restore.md#steps-of-the-leader',
     ...withFault({
       snapshotPath: (written) =>
         reference.snapshotPath(written) ??
@@ -108,7 +108,7 @@ const volumeMutants: readonly Mutant[] = [
     clauses: ['S16'],
     expected: ['YM-8'],
     story: 'One volume may be defined twice, and which definition counts depends on who asks.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ isSameVolume: () => false }),
   },
 ];

@@ -38,7 +38,7 @@ export const restoreNodeMutants: readonly Mutant[] = [
     clauses: ['S14'],
     expected: ['YM-4'],
     story: 'An FE whose type is left empty becomes an observer, as whatever is not a follower does.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ frontendType: (written) => (written === null ? 'observer' : reference.frontendType(written)) }),
   },
   {
@@ -58,7 +58,7 @@ export const restoreNodeMutants: readonly Mutant[] = [
     clauses: ['S14', 'S15'],
     expected: ['YM-5'],
     story: 'Ports of 0, below, and above 65535 are taken, and fail when the cluster has been changed.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ portOf: (written) => (typeof written === 'number' ? written : reference.portOf(written)) }),
   },
   {
@@ -66,7 +66,7 @@ export const restoreNodeMutants: readonly Mutant[] = [
     clauses: ['S14', 'S15'],
     expected: ['YM-5'],
     story: 'The fraction of a port is cut off.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({
       portOf: (written) => reference.portOf(typeof written === 'number' ? Math.trunc(written) : written),
     }),
@@ -93,7 +93,7 @@ export const restoreNodeMutants: readonly Mutant[] = [
     clauses: ['S14', 'S15'],
     expected: ['YM-8'],
     story: 'One host may be listed twice, so that one node is added as two.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ isSameHost: () => false }),
   },
   {
@@ -101,7 +101,7 @@ export const restoreNodeMutants: readonly Mutant[] = [
     clauses: ['S14'],
     expected: ['YM-9'],
     story: 'The leader may be listed among the frontends and is there twice then.',
-    source: 'docs/reference/starrocks/restore.md#keys-of-the-file',
+    source: 'docs/starrocks/restore.md#keys-of-the-file',
     ...withFault({ isLeader: () => false }),
   },
 ];

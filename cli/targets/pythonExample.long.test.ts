@@ -194,8 +194,8 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     },
   );
 
-  it('answers what docs/programs.md and docs/reference/protocol.md show', () => {
-    const page = ['programs.md', 'reference/protocol.md']
+  it('answers what docs/targets/stdio.md and docs/reference/protocol.md show', () => {
+    const page = ['targets/stdio.md', 'reference/protocol.md']
       .map((name) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8'))
       .join('\n');
     const [, conversation = ''] = /```text\n(> {"id":1,"ask":"hello".*?)```/s.exec(page) ?? [];

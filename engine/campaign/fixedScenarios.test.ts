@@ -22,7 +22,7 @@ const profile = profiles['documented-3.4'];
 const drift = { looks: 3, commands: 20 };
 const tables: readonly Capability[] = ['createTable', 'load', 'query', 'advance'];
 
-/** The commands that `subjects.md` asks for. */
+/** The commands that `module.md` asks for. */
 const minimum: Readonly<Record<SubjectName, readonly Capability[]>> = {
   quorum: [...tables, 'crashBackend', 'restartBackend'],
   clones: [...tables, 'crashBackend', 'restartBackend'],

@@ -1,4 +1,4 @@
-# For .github/workflows/ of a fork of StarRocks: compares each pull request with its base. docs/gate.md explains it.
+# For .github/workflows/ of a fork of StarRocks: compares each pull request with its base. docs/targets/frontend.md explains it.
 name: tabletproof
 on:
   pull_request:

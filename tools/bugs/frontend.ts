@@ -24,7 +24,7 @@ export function frontendRow(bug: KnownBug): BugRow {
     cluster: clusterCell(bug),
     report: reportOf(bug),
     links: [
-      `[cause](starrocks/${bug.cause})`,
+      `[cause](../starrocks/${bug.cause})`,
       ...bug.fixtures.map(({ name }) => `[${name.split('-', 2).join('-')}](../../examples/found/${name}.json)`),
     ],
   };

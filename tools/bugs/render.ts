@@ -5,7 +5,7 @@ import { backendBugs, backendRow } from './backend.ts';
 import { frontendRow } from './frontend.ts';
 import { type BugRow, isSevere } from './row.ts';
 
-const legend = `- **Backend** marks the bugs of [real backends](../realBackends.md). The others are bugs of the frontend, found with simulated backends.
+const legend = `- **Backend** marks the bugs of [real backends](../targets/backend.md). The others are bugs of the frontend, found with simulated backends.
 - **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
 - **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
 - **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit played the frontend; by its source, a real one can send the same tasks.
@@ -36,7 +36,7 @@ The [recordings](../../fixtures/frontends/README.md) show many of these bugs wit
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](../realCluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](tested.md) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
+[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](tested.md) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the report's shell script showed the bug without the kit, and that a [control](../../fixtures/controls), which differs in one circumstance, passed.
 
 The harm there is what clients see about a minute after the faults have ended, and can be less than in the simulation.
@@ -44,12 +44,12 @@ A backend answers for a dropped tablet until its next sweep, which comes every 3
 
 const limits = `## Limits
 
-- The [harm](failures.md#harm) is that of the fixtures. One more fault can make it worse.
+- The [harm](reports.md#harm) is that of the fixtures. One more fault can make it worse.
 - The harm of a backend's bug is model-labelled, without the wait of 20 minutes, and for a replica that no frontend repairs. Its report says what was tried.
-- Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](failures.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
+- Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](reports.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
-- Two further bugs have no fixture: a compute node that runs during a restore [can leave every query failing](starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](starrocks/metadata.md#older-releases). [releases.md](releases.md#known-deviations) has other departures from the documentation.`;
+- Two further bugs have no fixture: a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
 export function renderBugs(): string {

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { anchorsOf, proseOf } from './markdown.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-/** Comments name a page by its name alone: `loads.md#commit` is a section of `docs/reference/starrocks/loads.md`. */
-const shelves = ['', 'docs', 'docs/reference', 'docs/reference/starrocks', 'docs/reference/internals'];
+/** Comments name a page by its name alone: `loads.md#commit` is a section of `docs/starrocks/loads.md`. */
+const shelves = ['', 'docs', 'docs/reference', 'docs/starrocks', 'docs/contributing', 'docs/targets'];
 /** Files of a report, which no page is. */
 const written = ['report.md', 'trace.md', 'summary.md', 'bug-report.md', 'comparison.md'];
 

@@ -18,7 +18,7 @@ export const tabletStatuses = [
 ] as const;
 export type TabletStatus = (typeof tabletStatuses)[number];
 
-/** What a replica is being used for. docs/reference/starrocks/README.md#words. */
+/** What a replica is being used for. docs/starrocks/README.md#words. */
 export const replicaStates = [
   'NORMAL',
   'CLONE',
