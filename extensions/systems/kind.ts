@@ -1,0 +1,60 @@
+/** How a kind of system contributes its steps, fixed scenarios and checks. `kinds.ts` lists the kinds. */
+import type * as fc from 'fast-check';
+import type { SchemaOf } from '../../model/util/schema.ts';
+import type { SubjectName } from '../../properties/questions/index.ts';
+import type { SystemDriver } from './driver.ts';
+import type { Run } from './run.ts';
+
+/** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */
+export interface Step {
+  readonly do: string;
+}
+
+/** A property of the kit, in words that fit any system of a kind. */
+export interface SystemProperty {
+  readonly id: string;
+  readonly title: string;
+  readonly subjects: readonly SubjectName[];
+}
+
+/** A bug that fixed scenarios look for. Its properties pass only if one of them ended and showed the situation. */
+export interface Bug<Driver, S extends Step> {
+  /** Completes "this run would have caught that ...". */
+  readonly title: string;
+  readonly properties: readonly string[];
+  /** What the session must pass to `Run.saw`. Completes "it was not seen that ...". */
+  readonly situation: string;
+  /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are unknown. */
+  readonly needs?: readonly (keyof Driver & string)[];
+  /** Alternatives of at most six steps, tried in order until one shows the situation. */
+  readonly scenarios: readonly { readonly name: string; readonly steps: readonly S[] }[];
+}
+
+/** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
+export interface Session<S extends Step> {
+  apply(step: S): Promise<void>;
+  /** Ends all faults, waits for health and makes the final checks. Called after opening and after each scenario. */
+  heal(): Promise<void>;
+}
+
+/** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
+export type MemberType = `${'function' | 'count' | 'string' | 'names' | 'object'}${'' | '?'}`;
+
+/** Replicated stores, sharded stores or backup jobs. */
+export interface Kind<Driver extends SystemDriver, S extends Step> {
+  readonly name: string;
+  /** The member by which its drivers are recognised. */
+  readonly marker: keyof Driver & string;
+  readonly members: Readonly<Record<Exclude<keyof Driver, keyof SystemDriver>, MemberType>>;
+  readonly properties: readonly SystemProperty[];
+  readonly stepSchema: SchemaOf<S>;
+  /** What is wrong with a driver whose members have the right types. */
+  problems?(driver: Driver): readonly string[];
+  /** In the order in which they are looked for. A property that no bug names is shown as not applicable. */
+  bugs(driver: Driver): readonly Bug<Driver, S>[];
+  /** One random step that this driver can take. */
+  steps(driver: Driver): fc.Arbitrary<S>;
+  /** The step in words, such as "crash follower1". */
+  describe(step: S): string;
+  attach(driver: Driver, run: Run): Session<S>;
+}
