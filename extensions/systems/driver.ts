@@ -35,6 +35,10 @@ export interface Replicated extends Store {
   readonly quorum: number;
   /** Without failover: the node without which no write need succeed. */
   readonly fixedLeader?: string;
+  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
+  readonly staleReads?: boolean;
+  /** How long a write without a quorum is watched for an answer. By default `settleMs`, but at most 12 s. */
+  readonly writeTimeoutMs?: number;
   /** With failover: the node that leads now, so that faults can aim at it. */
   leader?(): Promise<string | undefined>;
   /** The copy of this very node, however stale. Rejects if it cannot be read. */

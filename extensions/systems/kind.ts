@@ -38,7 +38,7 @@ export interface Session<S extends Step> {
 }
 
 /** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
-export type MemberType = `${'function' | 'count' | 'string' | 'names' | 'object'}${'' | '?'}`;
+export type MemberType = `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'object'}${'' | '?'}`;
 
 /** Replicated stores, sharded stores or backup jobs. */
 export interface Kind<Driver extends SystemDriver, S extends Step> {
@@ -52,6 +52,10 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   problems?(driver: Driver): readonly string[];
   /** In the order in which they are looked for. A property that no bug names is shown as not applicable. */
   bugs(driver: Driver): readonly Bug<Driver, S>[];
+  /** The steps with which every random scenario begins. */
+  readonly prelude?: readonly S[];
+  /** The members or nodes that a driver lacks to take a step of a fixture. */
+  lacking?(step: S, driver: Driver): readonly string[];
   /** One random step that this driver can take. */
   steps(driver: Driver): fc.Arbitrary<S>;
   /** The step in words, such as "crash follower1". */

@@ -84,6 +84,8 @@ const blank = (): Observations => ({ events: [], violations: [], situations: new
 export class Run {
   /** The index of the step under way. */
   step = 0;
+  /** A session clears this if the system has not healed, though it broke no promise that is checked. */
+  isReusable = true;
   #observations = blank();
   #beganMs = performance.now();
   readonly #over = new AbortController();
@@ -101,17 +103,17 @@ export class Run {
     setMaxListeners(0, this.#over.signal);
   }
 
-  /** Starts the record of a new scenario. */
+  /** Starts the record of a new scenario. A violation by an answer that came between two scenarios is kept. */
   begin(): Observations {
     this.step = 0;
     this.#beganMs = performance.now();
-    this.#observations = blank();
+    this.#observations = { ...blank(), violations: this.#observations.violations };
     return this.#observations;
   }
 
-  /** Ends all waits, now and later. */
-  stop(): void {
-    this.#over.abort();
+  /** Ends all waits, now and later, with this error. */
+  stop(error: unknown = new Stopped('the scenario was cut short')): void {
+    this.#over.abort(error);
   }
 
   get isStopped(): boolean {
@@ -139,6 +141,11 @@ export class Run {
     if (outcome.is === 'rejected' && outcome.error instanceof DriverError) throw outcome.error;
     this.#problems.set(method, problemOf(outcome, ms));
     return undefined;
+  }
+
+  /** Why the latest attempt of a method gave no answer; undefined if it gave one. */
+  problemWith(method: string): string | undefined {
+    return this.#problems.get(method);
   }
 
   async sleep(ms: number): Promise<void> {
@@ -200,7 +207,7 @@ export class Run {
 
   async #within<T>(ms: number, work: () => T | Promise<T>): Promise<Outcome<T>> {
     const outcome = this.isStopped ? undefined : await within(ms, work, this.#over.signal);
-    if (outcome === undefined || this.isStopped) throw new Stopped('the scenario was cut short');
+    if (outcome === undefined || this.isStopped) throw this.#over.signal.reason;
     return outcome;
   }
 }

@@ -1,0 +1,100 @@
+/** The steps of a scenario on a replicated store. */
+import * as fc from 'fast-check';
+import { between, flag, listOf, matching, optional, tagged } from '../../../model/util/schema.ts';
+import type { Replicated } from '../driver.ts';
+
+/**
+ * A node by its role when the scenario began (`leader`, `follower1`), or by its place in the driver's list (`node1`).
+ * So a scenario means the same after an election, and on another system.
+ */
+export type NodeRef = string;
+
+/** `stepSchema` says what each does. */
+export type ReplicatedStep =
+  | { readonly do: 'write'; readonly patient?: boolean }
+  | { readonly do: 'read'; readonly patient?: boolean }
+  | { readonly do: 'startWriters' }
+  | { readonly do: 'wait'; readonly ms: number }
+  | { readonly do: 'stop' | 'start' | 'restart' | 'freeze' | 'resume'; readonly nodes: readonly NodeRef[] }
+  | { readonly do: 'replace'; readonly node: NodeRef }
+  | { readonly do: 'compact' };
+
+const node = matching('^(leader|(follower|node)[1-9][0-9]?)$');
+const nodes = listOf(node, 100, 1);
+
+/** The schema of a step in a fixture. */
+export const stepSchema = tagged<ReplicatedStep, 'do'>('do', {
+  write: [
+    'Writes until one write is acknowledged. Without a quorum it tries once.',
+    { patient: optional('Without a quorum, keeps writing and waits for the answers.', flag) },
+  ],
+  read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
+  startWriters: ['Starts three writers and a reader, which go on until the scenario ends.', {}],
+  wait: ['Lets time pass.', { ms: between(0, 600_000) }],
+  stop: ['Crashes nodes.', { nodes }],
+  start: ['Starts those of the nodes that are stopped.', { nodes }],
+  restart: ['Crashes nodes and starts them again.', { nodes }],
+  freeze: ['Suspends those of the nodes that run.', { nodes }],
+  resume: ['Resumes those of the nodes that are frozen.', { nodes }],
+  replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
+  compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
+});
+
+/** The followers, then the leader. */
+export function rolesOf({ nodes }: Pick<Replicated, 'nodes'>): readonly NodeRef[] {
+  return [...nodes.slice(1).map((_, nth) => `follower${nth + 1}`), 'leader'];
+}
+
+/** One random step that the driver can take. */
+export function randomStep(driver: Replicated): fc.Arbitrary<ReplicatedStep> {
+  const roles = [...rolesOf(driver)];
+  const any = fc.subarray(roles, { minLength: 1 });
+  const few = fc.oneof(fc.subarray(roles, { minLength: 1, maxLength: 1 }), any);
+  const on = (action: Extract<ReplicatedStep, { nodes: unknown }>['do'], chosen: fc.Arbitrary<string[]>) =>
+    chosen.map((nodes) => ({ do: action, nodes }));
+  const weighted: readonly (readonly [number, fc.Arbitrary<ReplicatedStep>])[] = [
+    [4, fc.constant({ do: 'write' })],
+    [2, fc.constant({ do: 'read' })],
+    [3, fc.nat(Math.ceil(Math.min(1000, driver.settleMs / 20))).map((ms) => ({ do: 'wait', ms }))],
+    [4, on('stop', few)],
+    [4, on('start', any)],
+    [2, on('restart', few)],
+    [driver.freeze ? 2 : 0, on('freeze', few)],
+    [driver.freeze ? 2 : 0, on('resume', any)],
+    [driver.compact ? 1 : 0, fc.constant({ do: 'compact' })],
+    [driver.replace && driver.readNode && roles.length > 1 ? 1 : 0, fc.constant({ do: 'replace', node: 'follower1' })],
+  ];
+  return fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitrary })));
+}
+
+/** The step in words. */
+export function describeStep(step: ReplicatedStep): string {
+  switch (step.do) {
+    case 'write':
+      return step.patient ? 'write, and wait for the answer' : 'write';
+    case 'read':
+      return step.patient ? 'read once a stale node answers' : 'read';
+    case 'startWriters':
+      return 'start concurrent writers';
+    case 'wait':
+      return `wait ${step.ms} ms`;
+    case 'replace':
+      return `give ${step.node} an empty disk`;
+    case 'compact':
+      return 'discard the old log';
+    case 'stop':
+      return `crash ${step.nodes.join(', ')}`;
+    case 'restart':
+      return `crash and start ${step.nodes.join(', ')}`;
+    default:
+      return `${step.do} ${step.nodes.join(', ')}`;
+  }
+}
+
+/** What a driver lacks to take a step of a fixture. */
+export function lackingFor(step: ReplicatedStep, driver: Replicated): readonly string[] {
+  const known = [...rolesOf(driver), ...driver.nodes.map((_, nth) => `node${nth + 1}`)];
+  const named = 'nodes' in step ? step.nodes : 'node' in step ? [step.node] : [];
+  const methods = (['freeze', 'replace', 'compact'] as const).filter((each) => each === step.do && !driver[each]);
+  return [...named.filter((each) => !known.includes(each)), ...methods];
+}
