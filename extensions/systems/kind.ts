@@ -52,6 +52,12 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   problems?(driver: Driver): readonly string[];
   /** In the order in which they are looked for. A property that no bug names is shown as not applicable. */
   bugs(driver: Driver): readonly Bug<Driver, S>[];
+  /** How many random scenarios run unless the user says so; 5 when absent. */
+  readonly runs?: number;
+  /** The most random steps in one of them; 10 when absent. */
+  readonly maxSteps?: number;
+  /** What shrinking tries in the place of a step that it cannot drop. */
+  simpler?(step: S): readonly S[];
   /** The steps with which every random scenario begins. */
   readonly prelude?: readonly S[];
   /** The members or nodes that a driver lacks to take a step of a fixture. */
@@ -61,4 +67,24 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   /** The step in words, such as "crash follower1". */
   describe(step: S): string;
   attach(driver: Driver, run: Run): Session<S>;
+}
+
+/** A kind as the kit sees it. It gets only drivers and steps that were validated against it. */
+export interface AnyKind extends Omit<Kind<SystemDriver, Step>, 'marker' | 'members' | 'stepSchema' | 'bugs'> {
+  readonly marker: string;
+  readonly members: Readonly<Record<string, MemberType>>;
+  readonly stepSchema: SchemaOf<never>;
+  bugs(driver: SystemDriver): readonly AnyBug[];
+}
+
+/** A bug of any kind. */
+export type AnyBug = Omit<Bug<SystemDriver, Step>, 'needs'> & { readonly needs?: readonly string[] };
+
+/** The case of a `system:` target. It starts on a healthy system, and ends by healing it. */
+export interface SystemScenario {
+  /** The name of its kind. */
+  readonly system: string;
+  /** Only a fixed scenario has one. */
+  readonly name?: string;
+  readonly steps: readonly Step[];
 }

@@ -78,7 +78,8 @@ export function seconds(ms: number): string {
   return `${Math.round(ms / 100) / 10} s`;
 }
 
-const blank = (): Observations => ({ events: [], violations: [], situations: new Set(), checks: new Map() });
+/** The record of a scenario that has not begun. */
+export const noObservations = (): Observations => ({ events: [], violations: [], situations: new Set(), checks: new Map() });
 
 /** One for each open system. Every wait throws `Stopped` once a promise is broken or the system is being closed. */
 export class Run {
@@ -86,7 +87,7 @@ export class Run {
   step = 0;
   /** A session clears this if the system has not healed, though it broke no promise that is checked. */
   isReusable = true;
-  #observations = blank();
+  #observations = noObservations();
   #beganMs = performance.now();
   readonly #over = new AbortController();
   readonly #problems = new Map<string, string>();
@@ -107,7 +108,7 @@ export class Run {
   begin(): Observations {
     this.step = 0;
     this.#beganMs = performance.now();
-    this.#observations = { ...blank(), violations: this.#observations.violations };
+    this.#observations = { ...noObservations(), violations: this.#observations.violations };
     return this.#observations;
   }
 

@@ -98,3 +98,9 @@ export function lackingFor(step: ReplicatedStep, driver: Replicated): readonly s
   const methods = (['freeze', 'replace', 'compact'] as const).filter((each) => each === step.do && !driver[each]);
   return [...named.filter((each) => !known.includes(each)), ...methods];
 }
+
+/** The same fault on fewer nodes. */
+export function simplerSteps(step: ReplicatedStep): readonly ReplicatedStep[] {
+  if (!('nodes' in step) || step.nodes.length === 1) return [];
+  return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
+}

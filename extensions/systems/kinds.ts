@@ -1,0 +1,5 @@
+import type { AnyKind } from './kind.ts';
+import { replicated } from './replicated/kind.ts';
+
+/** Every kind of system. A driver is of the first whose marker it has. */
+export const kinds: readonly AnyKind[] = [replicated];

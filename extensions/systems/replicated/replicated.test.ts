@@ -1,0 +1,168 @@
+import { describe, expect, test } from 'vitest';
+import { checkSystem, type SystemOptions, type SystemResult } from '../check.ts';
+import type { OpenSystem, Replicated } from '../driver.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
+import { type Flaw, type Freedom, memoryCluster, never } from '../testing/memoryCluster.ts';
+import { replicated } from './kind.ts';
+
+const check = (open: OpenSystem, options: SystemOptions = {}) =>
+  inFakeTime(() => checkSystem(open, { runs: 0, ...options }));
+const violations = ({ findings }: SystemResult) => findings.filter(({ status }) => status === 'violation');
+const failed = (result: SystemResult) => violations(result).map(({ failure }) => failure.property);
+const changed = (change: object, ...traits: (Flaw | Freedom)[]) => () => ({ ...memoryCluster(...traits), ...change });
+
+const mutants: readonly (readonly [Flaw, property: string, ...Freedom[]])[] = [
+  ['memory only', 'DU-1'],
+  ['memory only', 'DU-1', 'fixed leader'],
+  ['followers keep nothing on disk', 'DU-1'],
+  ['counts connections', 'WQ-3'],
+  ['counts connections', 'WQ-3', 'five nodes'],
+  ['counts connections', 'WQ-3', 'quorum of all'],
+  ['acknowledges after a timeout', 'WQ-3', 'fixed leader'],
+  ['lowers its quorum', 'WQ-13'],
+  ['timeout is failure', 'WQ-6'],
+  ['needs all nodes', 'WQ-12'],
+  ['hangs without all nodes', 'WQ-12'],
+  ['waits for frozen nodes', 'WQ-12'],
+  ['no failover', 'WQ-12'],
+  ['reads any node', 'DU-1', 'fixed leader'],
+  ['reads any node', 'DU-1', 'silent until joined'],
+  ['reads the last node', 'DU-1', 'slow start'],
+  ['former leader reads', 'DU-1'],
+  ['elects a stale node', 'DU-1'],
+  ['keeps its own tail', 'CL-4'],
+  ['never catches up', 'SC-24', 'fixed leader'],
+  ['needs the log', 'SC-24'],
+  ['always copies in full', 'CL-1'],
+  ['empty node stays empty', 'SC-11'],
+];
+
+describe('the fixed scenarios', () => {
+  test.each(mutants)('catch "%s" by %s (case %#)', async (flaw, property, ...freedoms) => {
+    const result = await check(() => memoryCluster(flaw, ...freedoms), { properties: [property], bail: true });
+    expect(failed(result)).toEqual([property]);
+    expect(violations(result)[0]?.scenario.steps.length).toBeLessThanOrEqual(6);
+  });
+
+  test('have a mutant for each property', () => {
+    expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(replicated.properties.map(({ id }) => id)));
+  });
+});
+
+test.each<Freedom[]>([
+  ['fixed leader', 'writes wait for a quorum'],
+  ['five nodes'],
+  ['quorum of all'],
+  ['slow start'],
+  ['lagging copies'],
+  ['rejects instead of answering'],
+  ['silent until joined'],
+])('a sound cluster conforms: %s', async (...freedoms) => {
+  const result = await check(() => memoryCluster(...freedoms), { runs: 5 });
+  expect(result.properties.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
+});
+
+test('one cluster serves all scenarios, and is closed', async () => {
+  const calls: string[] = [];
+  await check(() => {
+    calls.push('open');
+    return { ...memoryCluster(), close: async () => calls.push('close') };
+  });
+  expect(calls).toEqual(['open', 'close']);
+});
+
+test('a missed deadline that does not recur on a fresh cluster is no violation', async () => {
+  const flaws: Flaw[] = ['needs the log'];
+  const result = await check(() => memoryCluster(...flaws.splice(0)), { properties: ['SC-24'] });
+  expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
+});
+
+test('random scenarios find and shrink what the fixed ones miss', async () => {
+  const open = (): Replicated => {
+    const sound = memoryCluster('fixed leader');
+    let wasLeaderFrozen = false;
+    const freeze = async (node: string, on: boolean) => {
+      wasLeaderFrozen ||= node === 'a';
+      await sound.freeze?.(node, on);
+    };
+    return { ...sound, freeze, read: async () => (await sound.read()).slice(Number(wasLeaderFrozen)) };
+  };
+  const [finding] = violations(await check(open, { runs: 10, properties: ['DU-1'] }));
+  expect(finding?.scenario.steps).toEqual([{ do: 'freeze', nodes: ['leader'] }]);
+});
+
+describe('what a driver declares', () => {
+  test('a promise that is not made is shown, and not checked', async () => {
+    const result = await check(changed({ notPromised: { 'CL-1': 'it has no log' } }, 'always copies in full'));
+    expect(result).toMatchObject({ verdict: 'conforms', omitted: [{ id: 'CL-1', status: 'not promised' }] });
+    expect(result.caught).not.toContain('a short outage costs a full copy');
+  });
+
+  test('stale reads excuse a lag, but no loss', async () => {
+    const options = { properties: ['DU-1'], bail: true };
+    expect((await check(changed({ staleReads: true }, 'reads any node'), options)).verdict).toBe('conforms');
+    expect(failed(await check(changed({ staleReads: true }, 'memory only'), options))).toEqual(['DU-1']);
+  });
+
+  test.each(['freeze', 'readNode'])('without %s nothing is certified', async (method) => {
+    const { verdict, properties } = await check(changed({ [method]: undefined }));
+    expect(verdict).toBe('unknown');
+    expect(properties.find((each) => each.verdict === 'unknown')?.reason).toContain(`add ${method} to the driver`);
+  });
+
+  test('without replace, clones are not certified', async () => {
+    const open = changed({ replace: undefined });
+    expect(await check(open)).toMatchObject({ verdict: 'conforms', omitted: [{ id: 'SC-11', status: 'not checked' }] });
+    expect((await check(open, { suites: ['clones'] })).verdict).toBe('unknown');
+  });
+
+  test.each([
+    [{ quorum: 4 }, 'only 3 nodes'],
+    [{ nodes: ['a', 'a'], read: 1 }, 'nodes must be a list of distinct names; read must be a function'],
+    [{ settleMs: Number.NaN }, 'settleMs must be a whole number'],
+    [{ quorum: undefined }, 'must have one of'],
+    [{ fixedLeader: 'x' }, 'fixedLeader must be one of the nodes'],
+    [{ notPromised: { 'XY-1': 'no' } }, 'notPromised names XY-1'],
+  ])('%j is refused', (change, message) => expect(check(changed(change))).rejects.toThrow(message));
+});
+
+describe('a faulty driver gives unknown, and its method is named', () => {
+  const throwing = (): never => {
+    throw new Error('oops');
+  };
+  const expectBlamed = async (method: string, open: OpenSystem): Promise<void> => {
+    const result = await check(open);
+    expect(result).toMatchObject({ verdict: 'unknown', findings: [] });
+    expect(result.interrupted?.message).toContain(`the driver's ${method}()`);
+  };
+  const methods = ['write', 'read', 'readNode', 'stop', 'start', 'freeze', 'leader', 'replace', 'compact', 'fullCopies'];
+
+  test.each(methods)('%s throws', (method) => expectBlamed(method, changed({ [method]: throwing })));
+
+  test.each(methods)('%s hangs', (method) => expectBlamed(method, changed({ [method]: never })));
+
+  test.each([
+    ['write', true],
+    ['read', [1]],
+    ['read', ['key:w1']],
+    ['readNode', undefined],
+    ['leader', 'x'],
+    ['fullCopies', '0'],
+    ['freeze', 'without freezing'],
+    ['stop', 'without stopping'],
+  ])('%s answers %j', (method, value) => expectBlamed(method, changed({ [method]: async () => value })));
+
+  test.each(['write', 'read', 'readNode'])('%s never works again after a crash', (method) =>
+    expectBlamed(method, () => {
+      const sound = memoryCluster();
+      const stop = (node: string) => sound.stop(node).then(() => Object.assign(driver, { [method]: throwing }));
+      const driver: Replicated = { ...sound, stop };
+      return driver;
+    }),
+  );
+
+  test.each([throwing, never])('open does not return (case %#)', (open) =>
+    expect(check(open)).rejects.toThrow("the driver's open()"),
+  );
+});

@@ -1,0 +1,201 @@
+/** A replicated store in this process, with switches for flaws and for what a sound design may do differently. */
+import type { Answer, Replicated } from '../driver.ts';
+
+/** Each breaks a promise. */
+export type Flaw =
+  | 'memory only'
+  | 'followers keep nothing on disk'
+  | 'counts connections'
+  | 'acknowledges after a timeout'
+  | 'lowers its quorum'
+  | 'timeout is failure'
+  | 'needs all nodes'
+  | 'hangs without all nodes'
+  | 'waits for frozen nodes'
+  | 'reads any node'
+  | 'reads the last node'
+  | 'former leader reads'
+  | 'no failover'
+  | 'elects a stale node'
+  | 'keeps its own tail'
+  | 'never catches up'
+  | 'needs the log'
+  | 'always copies in full'
+  | 'empty node stays empty';
+
+/** None breaks a promise. */
+export type Freedom =
+  | 'fixed leader'
+  | 'five nodes'
+  | 'quorum of all'
+  | 'slow start'
+  | 'lagging copies'
+  | 'writes wait for a quorum'
+  | 'rejects instead of answering'
+  | 'silent until joined';
+
+interface Member {
+  readonly name: string;
+  state: 'running' | 'frozen' | 'stopped';
+  ids: Set<string>;
+  /** The term of the latest write that it has. */
+  term: number;
+  hasJoined: boolean;
+  needsFullCopy: boolean;
+  isStuck: boolean;
+  fullCopies: number;
+  believesToLead: boolean;
+}
+
+/** The global timer, so that tests can fake it. */
+export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** A call that hangs. */
+export const never = (): Promise<never> => new Promise(() => {});
+
+class MemoryCluster {
+  readonly members: readonly Member[];
+  readonly quorum: number;
+  #leader: Member | undefined;
+  #term = 0;
+
+  constructor(readonly has: (trait: Flaw | Freedom) => boolean) {
+    this.members = [...(has('five nodes') ? 'abcde' : 'abc')].map((name) => ({
+      ...{ name, state: 'running', ids: new Set(), term: 0, fullCopies: 0 },
+      ...{ hasJoined: false, needsFullCopy: false, isStuck: false, believesToLead: false },
+    }));
+    this.quorum = has('quorum of all') ? this.members.length : Math.ceil(this.members.length / 2);
+  }
+
+  member(name: string): Member {
+    const found = this.members.find((each) => each.name === name);
+    if (found === undefined) throw new Error(`no node ${name}`);
+    return found;
+  }
+
+  that(state: Member['state']): readonly Member[] {
+    return this.members.filter((each) => each.state === state);
+  }
+
+  get hasMajority(): boolean {
+    return 2 * this.that('running').length > this.members.length;
+  }
+
+  /** Elects a leader if need be, and lets it replicate. */
+  leader(): Member | undefined {
+    if (this.has('fixed leader') || this.has('no failover')) this.#leader = this.member('a');
+    else if (this.#leader?.state !== 'running' && this.hasMajority) {
+      const byProgress = this.that('running').toSorted((a, b) => b.term - a.term || b.ids.size - a.ids.size);
+      this.#leader = byProgress.at(this.has('elects a stale node') ? -1 : 0);
+      this.#term += 1;
+    }
+    if (this.#leader?.state !== 'running') return undefined;
+    for (const each of this.that('running')) this.#copy(this.#leader, each);
+    return this.#leader;
+  }
+
+  async write(id: string): Promise<Answer> {
+    await pause(100);
+    const leader = this.leader();
+    const stopped = this.that('stopped').length;
+    if (leader === undefined || (this.has('needs all nodes') && stopped > 0)) return 'failed';
+    if (this.has('hangs without all nodes') && stopped > 0) return never();
+    leader.ids.add(id);
+    leader.term = this.#term;
+    for (let tries = 0; tries < (this.has('writes wait for a quorum') ? 100 : 10); tries += 1) {
+      if (this.leader() === leader && this.#isStored(id, tries)) return 'ok';
+      await pause(500);
+    }
+    if (this.has('rejects instead of answering')) throw new Error('timed out');
+    if (this.has('acknowledges after a timeout')) return 'ok';
+    return this.has('timeout is failure') ? 'failed' : 'unknown';
+  }
+
+  async read(): Promise<readonly string[]> {
+    const leader = this.leader();
+    const source = this.that('running').find((each) => {
+      if (this.has('reads any node')) return true;
+      if (this.has('reads the last node')) return each === this.members.at(-1);
+      if (this.has('former leader reads')) return each.believesToLead;
+      return each === leader && (this.hasMajority || this.has('fixed leader'));
+    });
+    if (source === undefined) throw new Error('no leader');
+    return this.readNode(source);
+  }
+
+  async readNode(member: Member): Promise<readonly string[]> {
+    this.leader();
+    if (member.state === 'frozen') return never();
+    if (member.state === 'stopped' || (this.has('silent until joined') && !member.hasJoined)) throw new Error('refused');
+    return [...member.ids];
+  }
+
+  stop(member: Member): void {
+    if (this.has('memory only') || (this.has('followers keep nothing on disk') && !member.believesToLead))
+      member.ids = new Set();
+    if (member === this.#leader) this.#leader = undefined;
+    Object.assign(member, { state: 'stopped', hasJoined: false, believesToLead: false });
+    member.needsFullCopy ||= this.has('always copies in full');
+  }
+
+  #isStored(id: string, tries: number): boolean {
+    const frozen = this.that('frozen').length;
+    const holders = this.that('running').filter(({ ids }) => ids.has(id)).length;
+    if (this.has('waits for frozen nodes') && frozen > 0) return false;
+    if (this.has('lowers its quorum') && tries > 2) return holders + this.that('stopped').length >= this.quorum;
+    return holders + (this.has('counts connections') ? frozen : 0) >= this.quorum;
+  }
+
+  #copy(leader: Member, to: Member): void {
+    to.isStuck ||= this.has('never catches up') && !to.hasJoined && to.ids.size < leader.ids.size;
+    Object.assign(to, { hasJoined: true, believesToLead: to === leader });
+    if (to === leader || to.isStuck) return;
+    to.fullCopies += Number(to.needsFullCopy);
+    const ids = new Set([...(this.has('keeps its own tail') ? to.ids : []), ...leader.ids]);
+    Object.assign(to, { ids, term: leader.term, needsFullCopy: false });
+  }
+}
+
+/** The driver of a new cluster with these traits. */
+export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicated {
+  const cluster = new MemoryCluster((trait) => traits.includes(trait));
+  const starting = new Map<string, NodeJS.Timeout>();
+  const applied = new Map<string, readonly string[]>();
+  const set = (node: string, change: Partial<Member>) => Object.assign(cluster.member(node), change);
+  const start = async (node: string) => {
+    const run = () => starting.delete(node) && set(node, { state: 'running' });
+    starting.set(node, setTimeout(run, cluster.has('slow start') ? 8000 : 10));
+  };
+  return {
+    nodes: cluster.members.map(({ name }) => name),
+    quorum: cluster.quorum,
+    settleMs: 20_000,
+    ...(cluster.has('fixed leader') ? { fixedLeader: 'a' } : { leader: async () => cluster.leader()?.name }),
+    write: (id) => cluster.write(id),
+    read: () => cluster.read(),
+    async readNode(node) {
+      const ids = await cluster.readNode(cluster.member(node));
+      setTimeout(() => applied.set(node, ids), 3000);
+      return cluster.has('lagging copies') ? (applied.get(node) ?? []) : ids;
+    },
+    start,
+    async stop(node) {
+      clearTimeout(starting.get(node));
+      cluster.stop(cluster.member(node));
+    },
+    async freeze(node, on) {
+      clearTimeout(starting.get(node));
+      set(node, { state: on ? 'frozen' : 'running' });
+    },
+    replace(node) {
+      set(node, { ids: new Set(), term: 0, needsFullCopy: true, isStuck: cluster.has('empty node stays empty') });
+      return start(node);
+    },
+    async compact() {
+      for (const { name } of cluster.that('stopped'))
+        set(name, { needsFullCopy: true, isStuck: cluster.has('needs the log') });
+    },
+    fullCopies: async (node) => cluster.member(node).fullCopies,
+    close: async () => starting.forEach(clearTimeout),
+  };
+}

@@ -1,0 +1,67 @@
+/** Checks what a driver's file has opened, which may have been written without types. */
+import { didYouMean } from '../../model/util/closest.ts';
+import type { SystemDriver } from './driver.ts';
+import type { AnyKind, MemberType } from './kind.ts';
+import { kinds } from './kinds.ts';
+import { DriverError } from './run.ts';
+
+/** A day. Timers overflow at a few times as much. */
+const LARGEST = 86_400_000;
+const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
+  settleMs: 'count',
+  notPromised: 'object?',
+  close: 'function',
+};
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
+
+function misfit(type: MemberType, value: unknown): string | undefined {
+  if (value === undefined && type.endsWith('?')) return undefined;
+  const required = type.replace('?', '');
+  if (required === 'object') return isObject(value) && !Array.isArray(value) ? undefined : 'an object';
+  if (required === 'count') {
+    const isCount = typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= LARGEST;
+    return isCount ? undefined : `a whole number from 1 to ${LARGEST}`;
+  }
+  if (required !== 'names') return typeof value === required ? undefined : `a ${required}`;
+  const areNames = Array.isArray(value) && value.length > 0 && value.every(isName);
+  return areNames && new Set(value).size === value.length ? undefined : 'a list of distinct names';
+}
+
+function refuse(problems: readonly string[]): void {
+  if (problems.length > 0) throw new DriverError('open', `returned an invalid driver: ${problems.join('; ')}`);
+}
+
+function expectMembers(value: object, kind: AnyKind): asserts value is SystemDriver {
+  refuse(
+    Object.entries({ ...common, ...kind.members }).flatMap(([name, type]) => {
+      const expected = misfit(type, Reflect.get(value, name));
+      return expected === undefined ? [] : [`${name} must be ${expected}`];
+    }),
+  );
+}
+
+function declarationProblems({ notPromised = {} }: SystemDriver, kind: AnyKind): readonly string[] {
+  const ids = kind.properties.map(({ id }) => id);
+  return Object.entries(notPromised).flatMap(([id, reason]) => {
+    if (!ids.includes(id)) return [`notPromised names ${id}${didYouMean(id, ids)}; there are: ${ids.join(', ')}`];
+    return isName(reason) ? [] : [`notPromised must give a reason for ${id}`];
+  });
+}
+
+/**
+ * A driver with its kind.
+ * @throws DriverError with all that is wrong with it.
+ */
+export function validated(value: unknown): { readonly driver: SystemDriver; readonly kind: AnyKind } {
+  if (!isObject(value)) throw new DriverError('open', 'returned no object');
+  const kind = kinds.find(({ marker }) => Reflect.get(value, marker) !== undefined);
+  if (kind === undefined) {
+    const markers = kinds.map(({ marker, name }) => `${marker} (${name})`).join(', ');
+    throw new DriverError('open', `returned an invalid driver: it must have one of ${markers}`);
+  }
+  expectMembers(value, kind);
+  refuse([...declarationProblems(value, kind), ...(kind.problems?.(value) ?? [])]);
+  return { driver: value, kind };
+}
