@@ -1,0 +1,43 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+
+/** Something that a driver has opened with the kit's help. */
+export interface Resource {
+  /** May be called more than once. */
+  close(): Promise<void>;
+  /** A sentence for each program that has ended although nobody stopped it. */
+  crashes?(): readonly string[];
+}
+
+const current = new AsyncLocalStorage<Scope>();
+
+/** Collects the resources of one driver, so that the kit can close them even if the driver throws or hangs. */
+export class Scope implements Resource {
+  readonly #resources: Resource[] = [];
+  #isClosed = false;
+
+  /**
+   * Adds a resource to the scope in which the caller runs, if there is one.
+   *
+   * @throws Error if that scope is closed: the kit has given up on the driver.
+   */
+  static adopt(resource: Resource): void {
+    const scope = current.getStore();
+    if (scope === undefined) return;
+    if (scope.#isClosed) throw new Error('the system has been closed');
+    scope.#resources.push(resource);
+  }
+
+  /** Calls a driver. What it opens, now or later, belongs to this scope. */
+  run<Result>(work: () => Result): Result {
+    return current.run(this, work);
+  }
+
+  crashes(): readonly string[] {
+    return this.#resources.flatMap((resource) => resource.crashes?.() ?? []);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled(this.#resources.map((resource) => resource.close()));
+  }
+}
