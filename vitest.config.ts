@@ -29,6 +29,7 @@ export default defineConfig({
     alias: [
       { find: /^tabletproof$/, replacement: source('index.ts') },
       { find: /^tabletproof\/server$/, replacement: source('extensions/server/serve.ts') },
+      { find: /^tabletproof\/systems$/, replacement: source('extensions/systems/index.ts') },
       { find: /^tabletproof\/starrocks$/, replacement: source('adapters/starrocks/adapter.ts') },
     ],
   },

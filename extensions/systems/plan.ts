@@ -30,7 +30,8 @@ export class SelectionError extends RangeError {}
 function selected({ name, properties: all }: AnyKind, { suites = [], properties = [] }: Selection) {
   const expectAmong = (names: readonly string[], known: readonly string[]): void => {
     const stray = names.find((each) => !known.includes(each));
-    if (stray) throw new SelectionError(`a ${name} driver has no ${stray}; there are: ${[...new Set(known)].join(', ')}`);
+    if (stray)
+      throw new SelectionError(`a ${name} driver has no ${stray}; there are: ${[...new Set(known)].join(', ')}`);
   };
   const subjects = all.flatMap((each) => each.subjects);
   expectAmong(suites, subjects);

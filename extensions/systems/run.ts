@@ -79,7 +79,12 @@ export function seconds(ms: number): string {
 }
 
 /** The record of a scenario that has not begun. */
-export const noObservations = (): Observations => ({ events: [], violations: [], situations: new Set(), checks: new Map() });
+export const noObservations = (): Observations => ({
+  events: [],
+  violations: [],
+  situations: new Set(),
+  checks: new Map(),
+});
 
 /** One for each open system. Every wait throws `Stopped` once a promise is broken or the system is being closed. */
 export class Run {

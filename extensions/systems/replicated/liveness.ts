@@ -158,6 +158,9 @@ export class Liveness {
   }
 
   #silent(method: string): DriverError {
-    return new DriverError(method, `${this.run.problemWith(method) ?? 'gave no answer'}, although all nodes were started`);
+    return new DriverError(
+      method,
+      `${this.run.problemWith(method) ?? 'gave no answer'}, although all nodes were started`,
+    );
   }
 }

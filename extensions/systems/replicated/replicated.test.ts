@@ -9,9 +9,11 @@ const check = (open: OpenSystem, options: SystemOptions = {}) =>
   inFakeTime(() => checkSystem(open, { runs: 0, ...options }));
 const violations = ({ findings }: SystemResult) => findings.filter(({ status }) => status === 'violation');
 const failed = (result: SystemResult) => violations(result).map(({ failure }) => failure.property);
-const changed = (change: object, ...traits: (Flaw | Freedom)[]) => () => ({ ...memoryCluster(...traits), ...change });
+const changed =
+  (change: object, ...traits: (Flaw | Freedom)[]) =>
+  () => ({ ...memoryCluster(...traits), ...change });
 
-const mutants: readonly (readonly [Flaw, property: string, ...Freedom[]])[] = [
+const mutants: readonly [Flaw, property: string, ...Freedom[]][] = [
   ['memory only', 'DU-1'],
   ['memory only', 'DU-1', 'fixed leader'],
   ['followers keep nothing on disk', 'DU-1'],
@@ -136,7 +138,18 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     expect(result).toMatchObject({ verdict: 'unknown', findings: [] });
     expect(result.interrupted?.message).toContain(`the driver's ${method}()`);
   };
-  const methods = ['write', 'read', 'readNode', 'stop', 'start', 'freeze', 'leader', 'replace', 'compact', 'fullCopies'];
+  const methods = [
+    'write',
+    'read',
+    'readNode',
+    'stop',
+    'start',
+    'freeze',
+    'leader',
+    'replace',
+    'compact',
+    'fullCopies',
+  ];
 
   test.each(methods)('%s throws', (method) => expectBlamed(method, changed({ [method]: throwing })));
 

@@ -126,7 +126,8 @@ class MemoryCluster {
   async readNode(member: Member): Promise<readonly string[]> {
     this.leader();
     if (member.state === 'frozen') return never();
-    if (member.state === 'stopped' || (this.has('silent until joined') && !member.hasJoined)) throw new Error('refused');
+    if (member.state === 'stopped' || (this.has('silent until joined') && !member.hasJoined))
+      throw new Error('refused');
     return [...member.ids];
   }
 
