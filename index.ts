@@ -45,6 +45,8 @@ export type {
   WireSharedDataObservation as PlainSharedDataObservation,
 } from './adapters/stdio/wireTypes.ts';
 export type { Config } from './cli/config.ts';
+export { executeFixture } from './cli/executeFixture.ts';
+export { compareBuilds, recordBase, replay } from './cli/library.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
 export {
   type AsyncModelCommands,
@@ -76,9 +78,7 @@ export {
   type Change,
   type ComparisonOptions,
   type ComparisonResult,
-  compareBuilds,
   type RecordedBase,
-  recordBase,
   type Symptom,
 } from './extensions/compare/index.ts';
 export { writeComparison } from './extensions/compare/reports/folder.ts';
@@ -86,9 +86,8 @@ export { readRecordedBase, writeRecordedBase } from './extensions/compare/report
 export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
 export { DataError, MissingInputError } from './fixtures/errors.ts';
-export { executeFixture } from './fixtures/executeFixture.ts';
 export { readFixture, readReplayable } from './fixtures/read.ts';
-export { type ReplayFailure, type ReplayResult, replay } from './fixtures/replay.ts';
+export { type ReplayFailure, type ReplayResult } from './fixtures/replay.ts';
 export { type Profile, type ProfileName, profileNamed, profileNames } from './model/profile.ts';
 export type { Choose } from './model/replication/draft.ts';
 export { type Rules, referenceRules } from './model/replication/rules.ts';

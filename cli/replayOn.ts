@@ -22,6 +22,7 @@ import type { Io } from './context.ts';
 import { type CustomOptions, loadCustomProperties } from './customProperties.ts';
 import { UsageError } from './errors.ts';
 import { closedOnInterrupt } from './interrupt.ts';
+import { replayCompared } from './library.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
 import type { OpenTarget } from './targets/target.ts';
 import type { TargetOptions } from './targets/wishes.ts';
@@ -186,6 +187,7 @@ async function replayAsItIs(
           judging.properties,
           judging.profile,
           options.trace && follow,
+          replayCompared,
         ));
     const measured = await (options.save === undefined
       ? measureReplay(replayable, options.harm === true ? failures : [], adapter, judging)

@@ -1,29 +1,5 @@
 /** What others may use of this folder; the rest is private. */
 
-export { compareWithSimulator } from '../extensions/cluster/backend/search/compare.ts';
-export { isCaseOf, type KnownBackendBug, presentBugs } from '../extensions/cluster/backend/search/known.ts';
-export { DIFFERENCE, isAlike, runRound, sightingsIn } from '../extensions/cluster/backend/search/round.ts';
-export {
-  type BackendFinding,
-  type BackendResult,
-  searchBackends,
-  standingOf,
-} from '../extensions/cluster/backend/search/search.ts';
-export { copiesOf, lengthOf, repeat } from '../extensions/cluster/backend/search/shrink.ts';
-export { type Rehearsal, rehearse } from '../extensions/cluster/staging/rehearsal.ts';
-export {
-  type StagedRun,
-  type Staging,
-  stage,
-  stageUnrehearsed,
-  unstaged,
-  whyInvisible,
-} from '../extensions/cluster/staging/stage.ts';
-export { BACKENDS_REVISION } from '../extensions/compare/traces/otherKit.ts';
-export { exploringSwarm, variation } from '../extensions/simulation/scenarios/exploring.ts';
-export { overlapScenario } from '../extensions/simulation/scenarios/overlaps/overlap.ts';
-export { isUnfollowedSetting } from '../extensions/simulation/scenarios/settled.ts';
-export { type Topic, topicsOf } from '../extensions/simulation/scenarios/topics.ts';
 export type { ClientSymptom, Played as PlayedStep } from '../properties/core/index.ts';
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
@@ -99,7 +75,10 @@ export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
 export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededFor } from './scenarios/seeded.ts';
-export { OPENING_RUNS, type Source, sourcesFor } from './scenarios/sources.ts';
+export { OPENING_RUNS, sourcesFor } from './scenarios/sources.ts';
+export { type Source } from './scenarios/sourceTable.ts';
+export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
+export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
 export { emphases } from './scenarios/tablets/emphasis.ts';
 export { drawPlan } from './scenarios/tablets/plan.ts';
 export { settling } from './scenarios/tablets/settling.ts';

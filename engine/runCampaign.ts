@@ -1,5 +1,5 @@
 import type { SyncAdapter } from '../adapters/adapter.ts';
-import { Baseline } from '../extensions/compare/index.ts';
+import { Baseline } from '../extensions/compare/baseline/baseline.ts';
 import { isCorePromise } from '../properties/incidents.ts';
 import { bailing, briefIfBailed, tellingAccusations } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';

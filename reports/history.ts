@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseJson } from '../adapters/documents/json.ts';
 import type { EarlierCase } from '../engine/index.ts';
-import { backendFixtureFile } from '../extensions/cluster/backend/fixture.ts';
 import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readAs } from '../fixtures/fileForm.ts';
 import { readReplayable } from '../fixtures/read.ts';
+import backendSchema from '../fixtures/schemas/backend-fixture.schema.json' with { type: 'json' };
+import { checkOf } from '../fixtures/schemas.ts';
 import { kindFoundOn } from './counterexample.ts';
 import { findingFolders } from './earlier.ts';
 
@@ -53,6 +55,8 @@ function readable(file: string, warn: (line: string) => void): Replayable[] {
     return [];
   }
 }
+
+const backendFixtureFile = { parse: parseJson, check: checkOf(backendSchema) };
 
 /** A finding of `backend:FOLDER` is for no other target, but nothing is wrong with its file. */
 function isOfBackends(file: string): boolean {

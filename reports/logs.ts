@@ -1,6 +1,19 @@
 import { lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { logsOf, MOST_FRONTENDS } from '../extensions/simulation/launching/logs.ts';
+
+/** The name of the frontend's log beside a report. */
+export const FRONTEND_LOG = 'frontend.log';
+/** And that of the backends. */
+export const BACKENDS_LOG = 'backends.log';
+
+/** One process judges all frontends of a run, and keeps up with no more. */
+export const MOST_FRONTENDS = 3;
+
+/** The logs of the nth frontend of a run, from 1: those of the second are `frontend-2.log` and `backends-2.log`. */
+export function logsOf(nth: number): readonly [frontend: string, backends: string] {
+  const named = (name: string): string => (nth === 1 ? name : name.replace('.', `-${nth}.`));
+  return [named(FRONTEND_LOG), named(BACKENDS_LOG)];
+}
 
 /** The files that a target may write into the folder of the report, from the moment it opens until it closes. */
 export const logNames: readonly string[] = Array.from({ length: MOST_FRONTENDS }, (_, nth) => logsOf(nth + 1)).flat();

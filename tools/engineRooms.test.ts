@@ -6,12 +6,11 @@ const root = join(import.meta.dirname, '..');
 
 /** The core in the order in which data flows, and what drives it. */
 const core = ['scenarios', 'running', 'search', 'tolerating', 'shrinking', 'verdict', 'campaign'];
-const beside = ['realTime', 'comparing', 'exploring'];
-const order = [...core, ...beside, 'runCampaign.ts', 'selfCheck', 'index.ts'];
+const order = [...core, 'realTime', 'runCampaign.ts', 'selfCheck', 'index.ts'];
 
 const frontendOrder = [
   ...['wire', 'backends', 'keeper', 'launching', 'stepping'],
-  ...['replicas', 'sharedData', 'realTime', 'virtualTime', 'frontend.ts'],
+  ...['replicas', 'sharedData', 'scenarios', 'realTime', 'virtualTime', 'knownBugs', 'frontend.ts'],
 ];
 const orders = { 'engine/': order, 'extensions/simulation/': frontendOrder };
 

@@ -9,18 +9,7 @@ import { build } from 'rolldown';
  */
 const linked = {
   'model/linked': ['model'],
-  'engine/linked': [
-    'properties',
-    'engine',
-    ...[
-      'compare',
-      'explore',
-      'simulation/scenarios',
-      'cluster/staging',
-      'cluster/backend/search',
-      'cluster/backend/properties',
-    ].map((name) => `extensions/${name}`),
-  ],
+  'engine/linked': ['properties', 'engine', ...['compare', 'simulation/scenarios'].map((name) => `extensions/${name}`)],
 };
 
 /**
@@ -43,7 +32,7 @@ export async function link(root, dist) {
 function linkFolders(root, dist, name, folders) {
   const modules = folders
     .flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`))
-    .filter((each) => !/\/(cli|reports|files)\//.test(each));
+    .filter((each) => !/\/(cli|reports|files|vitest)\//.test(each));
   /** @param {string} id */
   const isInside = (id) => folders.some((folder) => id.startsWith(join(root, folder) + sep));
   return build({

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { searchBackends, standingOf } from '../engine/index.ts';
 import { openBackends } from '../extensions/cluster/backend/cli/open.ts';
 import { knownBackendBugs } from '../extensions/cluster/backend/fixture.ts';
+import { searchBackends, standingOf } from '../extensions/cluster/backend/search/search.ts';
 
 /** Records one round of a search on real backends, for `extensions/cluster/backend/recorded.test.ts`: `recordBackends.ts FOLDER SEED`. */
 

@@ -1,7 +1,18 @@
 import { existsSync, readdirSync } from 'node:fs';
 
 /** The rooms from the inside out: each imports only what stands before it. */
-const rooms = ['model', 'adapters', 'properties', 'engine', 'fixtures', 'reports', 'cli', 'bench', 'tools'] as const;
+const rooms = [
+  'model',
+  'adapters',
+  'properties',
+  'engine',
+  'fixtures',
+  'reports',
+  'extensions',
+  'cli',
+  'bench',
+  'tools',
+] as const;
 type Room = (typeof rooms)[number];
 
 /** Modules that must not be imported: patterns as in a `.gitignore`, compared with what an import statement says. */
@@ -9,6 +20,12 @@ interface Ban {
   readonly group: readonly string[];
   readonly message: string;
 }
+
+const inMemory = ban(
+  'mutants are run, and scenarios previewed, in memory.',
+  '**/adapters/starrocks/**',
+  '**/extensions/server/**',
+);
 
 /** What holds besides the order of the rooms; of several rows that fit a file only the last one counts. */
 const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string[]], ...more: readonly Ban[]])[] = [
@@ -18,14 +35,10 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ban('tests of the model need vitest and fast-check, nothing else.', ...packagesBut('vitest', 'fast-check')),
   ],
   [['adapters/**']],
+  [['adapters/**/*.test.ts', 'adapters/**/testing/**']],
   [
     ['adapters/starrocks/**', '!**/*.test.ts'],
-    ban(
-      'an adapter that reaches a system must not know how the reference is served.',
-      '**/server/**',
-      '**/mutants/**',
-      '**/memory.ts',
-    ),
+    ban('an adapter that reaches a system must not know how the reference is served.', '**/mutants/**', '**/memory.ts'),
   ],
   [
     ['properties/**'],
@@ -35,17 +48,29 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
       '!**/adapters/adapter.ts',
     ),
   ],
-  [
-    // Tests of properties run them in the engine.
-    ['engine/**', 'properties/**/*.test.ts', 'properties/**/testing/**'],
-    ban('mutants are run, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
-  ],
+  [['engine/**'], inMemory],
+  // Tests of properties run them in the engine.
+  [['engine/**/*.test.ts', 'properties/**/*.test.ts', 'properties/**/testing/**'], inMemory],
   [['fixtures/**']],
-  [['reports/**', 'fixtures/**/*.test.ts']],
-  [['cli/**', 'index.ts', 'fixtures/deviations/*.long.test.ts']],
+  [['reports/**']],
+  [['extensions/**']],
+  [
+    ['extensions/server/**'],
+    ban('the server must not know who reaches it, nor which mutant it serves.', '**/starrocks/**', '**/mutants/**'),
+  ],
+  [
+    ['extensions/operators/**'],
+    ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
+  ],
+  [['cli/**', 'index.ts', 'fixtures/**/*.test.ts', 'reports/**/*.test.ts']],
   [['bench/**']],
   [['tools/**']],
 ];
+
+/** The parts of extensions that belong to the command line. */
+const commandLineParts = ['**/cli/**', 'fleet/**', '**/*.test.ts', '**/testing/**'].map(
+  (files) => `extensions/${files}`,
+);
 
 function ban(message: string, ...group: readonly string[]): Ban {
   return { group, message };
@@ -59,12 +84,18 @@ function packagesBut(...allowed: readonly string[]): readonly string[] {
 export function renderRooms(): string {
   const overrides = rules.map(([includes, ...more]) => {
     const room = roomOf(includes[0]);
-    const patterns = [...outer(room), privateParts(room), ...more];
-    const noRestrictedImports = { level: 'error', options: { patterns } };
-    return { includes, linter: { rules: { style: { noRestrictedImports } } } };
+    // A test may use an extension as its target, such as the server.
+    const isTest = room !== 'model' && includes[0].endsWith('.test.ts');
+    const hidden = room === 'extensions' ? [] : [privateParts(room)];
+    return override(includes, [...outer(room, isTest ? 'extensions' : undefined), ...hidden, ...more]);
   });
+  overrides.push(override(commandLineParts, outer('cli')));
   const $schema = 'https://biomejs.dev/schemas/2.5.15/schema.json';
   return `${JSON.stringify({ $schema, overrides }, undefined, 2)}\n`;
+}
+
+function override(includes: readonly string[], patterns: readonly Ban[]) {
+  return { includes, linter: { rules: { style: { noRestrictedImports: { level: 'error', options: { patterns } } } } } };
 }
 
 function roomOf(file: `${Room}/${string}`): Room {
@@ -72,8 +103,11 @@ function roomOf(file: `${Room}/${string}`): Room {
 }
 
 /** Rooms further out; the package by its own name is everything at once, and tools are for nobody. */
-function outer(room: Room): readonly Ban[] {
-  const further = rooms.slice(rooms.indexOf(room) + 1).map((name) => `**/${name}/**`);
+function outer(room: Room, except?: Room): readonly Ban[] {
+  const further = rooms
+    .slice(rooms.indexOf(room) + 1)
+    .filter((name) => name !== except)
+    .map((name) => `**/${name}/**`);
   if (further.length === 0) return [];
   const itself = room === 'cli' || room === 'bench' ? [] : ['tabletproof', 'tabletproof/**'];
   return [ban(`${room} must not import what lies further out: ${rooms.join(' <- ')}.`, ...further, ...itself)];

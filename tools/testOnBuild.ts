@@ -11,7 +11,7 @@ export function builtPathOf(source: string): string {
 
 /**
  * Gives tests the built module for each source that they import. Vitest would translate all sources again, and turn every call
- * between modules into the call of a getter. It keeps `reports/vitest`, whose tests mock vitest itself.
+ * between modules into the call of a getter. It keeps the `vitest` folders, whose tests mock vitest itself.
  */
 export const testOnBuild: Plugin = {
   name: 'test on the build',
@@ -20,6 +20,6 @@ export const testOnBuild: Plugin = {
   applyToEnvironment: ({ name }) => name === 'ssr',
   resolveId(name, importer = root) {
     const built = builtPathOf(resolve(importer, '..', name));
-    return name.endsWith('.ts') && !built.includes(join('reports', 'vitest')) && existsSync(built) ? built : null;
+    return name.endsWith('.ts') && !relative(root, built).includes('vitest') && existsSync(built) ? built : null;
   },
 };

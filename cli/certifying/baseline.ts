@@ -2,15 +2,14 @@ import { resolve, sep } from 'node:path';
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import type { StoredBug } from '../../engine/index.ts';
-import { deterministicTarget, fitsThread } from '../../extensions/compare/cli/builds.ts';
-import { type OpenBuild, openInThread } from '../../extensions/compare/cli/threadedBuild.ts';
-import type { DivisionOptions } from '../../extensions/fleet/division.ts';
+import type { OpenBuild } from '../../extensions/compare/cli/threadedBuild.ts';
 import { expectOldBugFolder, readOldBugs } from '../../reports/oldBugs/folder.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import type { Io } from '../context.ts';
 import type { CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import type { ProfileOptions } from '../options.ts';
+import type { DivisionOptions } from '../sharding/division.ts';
 import { openTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts';
 import { coresForTwo, pinTo } from '../threads/affinity.ts';
@@ -65,6 +64,8 @@ export async function openWithBaseline(
   env: Io['env'],
 ): Promise<OpenTarget> {
   expectUndivided(options);
+  const { deterministicTarget, fitsThread } = await import('../../extensions/compare/cli/builds.ts');
+  const { openInThread } = await import('../../extensions/compare/cli/threadedBuild.ts');
   const [spec, base] = [deterministicTarget(options.target, env), deterministicTarget(name, env)];
   const { profile } = options;
   const { without = [], release, hasSharedData = false } = given;

@@ -1,6 +1,5 @@
 import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
-import { isAmong } from '../../extensions/compare/index.ts';
-import type { Division } from '../../extensions/fleet/division.ts';
+import { findingKey } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { fixedBugs } from '../../fixtures/fixedBugs.ts';
 import { writeReport } from '../../reports/folder.ts';
@@ -15,6 +14,7 @@ import type { DrawOptions, OutputOptions, ProfileOptions } from '../options.ts';
 import { progressLine, silent } from '../progress.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { judgedIn, type Only } from '../selecting.ts';
+import type { Division } from '../sharding/division.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type Watching, watchCampaign } from './campaign.ts';
 import type { Verbosity } from './certificate.ts';
@@ -115,7 +115,8 @@ export async function judge(
     const remembers = options.history !== false && options.writeDeviations === undefined;
     // The first finding replaces the report.
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
-    const wasOld = (property: string, kind: string): boolean => isAmong(last?.tolerated ?? [], { property, kind });
+    const wasOld = (property: string, kind: string): boolean =>
+      (last?.tolerated ?? []).some((each) => findingKey(each) === findingKey({ property, kind }));
     const judged = {
       target: target.redact(target.adapter.target),
       profile: campaign.profile.name,
@@ -183,7 +184,7 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
     judge: async (options) =>
       recording.form === 'campaign'
         ? (await import('../../reports/recordings/runs/judge.ts')).judgeRecording(recording, options)
-        : (await import('../../reports/recordings/sessions/judgeSession.ts')).judgeSession(recording, options),
+        : (await import('../../extensions/operators/sessions/judgeSession.ts')).judgeSession(recording, options),
   };
 }
 

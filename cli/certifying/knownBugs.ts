@@ -6,9 +6,9 @@ import {
   type KnownDeviation,
   type Shard,
 } from '../../engine/index.ts';
+import type { Presence } from '../../extensions/simulation/knownBugs/presence.ts';
+import type { KnownBuild } from '../../extensions/simulation/knownBugs/replayed.ts';
 import { snapshotHabits } from '../../fixtures/deviations/habits/snapshots.ts';
-import { ListedBugs, type Presence } from '../../fixtures/deviations/presence.ts';
-import { type KnownBuild, unlistedBugs } from '../../fixtures/deviations/replayed.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { checkOf } from '../../properties/incidents.ts';
@@ -58,6 +58,8 @@ export async function listingFor(
 }
 
 async function replayedListing(build: KnownBuild, list: Deviations, replaysAll: boolean): Promise<Listing> {
+  const { ListedBugs } = await import('../../extensions/simulation/knownBugs/presence.ts');
+  const { unlistedBugs } = await import('../../extensions/simulation/knownBugs/replayed.ts');
   const [added, bugs, possible] = [await unlistedBugs(build), new ListedBugs(build), possibleOn(build)];
   const absent = new Set<string>();
   const listingAfter = async (asked: readonly KnownDeviation[]): Promise<Listing> => {

@@ -1,16 +1,8 @@
 import type { Command } from 'commander';
 import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index.ts';
-import {
-  campaignOf,
-  expectDivisible,
-  expectSameCampaign,
-  judgedWith,
-  manifestOf,
-} from '../../extensions/fleet/manifest.ts';
 import { busyWorkers, queueJobs, withQueue } from '../../extensions/fleet/queue.ts';
 import { REDIS_VARIABLE, withRedis } from '../../extensions/fleet/redis.ts';
 import { CampaignStore } from '../../extensions/fleet/store.ts';
-import { termsOf } from '../../extensions/fleet/terms.ts';
 import { giveVerdict, type VerdictOptions, withVerdict } from '../../extensions/fleet/verdict.ts';
 import { CampaignWorker } from '../../extensions/fleet/worker.ts';
 import type { Profile } from '../../model/profile.ts';
@@ -35,6 +27,8 @@ import {
   withProfile,
   withTarget,
 } from '../options.ts';
+import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../sharding/manifest.ts';
+import { termsOf } from '../sharding/terms.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';

@@ -1,14 +1,5 @@
 import type { Command } from 'commander';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
-import { removeCheckpoint } from '../../extensions/fleet/checkpoints.ts';
-import {
-  type Division,
-  type DivisionOptions,
-  divisionOf,
-  withDivision,
-  withOtherFrontends,
-} from '../../extensions/fleet/division.ts';
-import { termsOf } from '../../extensions/fleet/terms.ts';
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
@@ -46,6 +37,15 @@ import {
   takesAnySuite,
   withSelection,
 } from '../selecting.ts';
+import { removeCheckpoint } from '../sharding/checkpoints.ts';
+import {
+  type Division,
+  type DivisionOptions,
+  divisionOf,
+  withDivision,
+  withOtherFrontends,
+} from '../sharding/division.ts';
+import { termsOf } from '../sharding/terms.ts';
 import { isBackendTarget } from '../targets/backend.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';

@@ -1,12 +1,14 @@
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { isSharedDataSuite } from '../../engine/index.ts';
+import { recordBase } from '../../extensions/compare/bases.ts';
 import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../../extensions/compare/cli/builds.ts';
 import { Progress } from '../../extensions/compare/cli/progress.ts';
 import { Session, timeLeft } from '../../extensions/compare/cli/session.ts';
 import { comparisonText } from '../../extensions/compare/cli/text.ts';
 import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
-import { type ComparisonResult, isUnchecked, type RecordedBase, recordBase } from '../../extensions/compare/index.ts';
+import { bugScenarios } from '../../extensions/compare/files/bugScenarios.ts';
+import { type ComparisonResult, isUnchecked, type RecordedBase } from '../../extensions/compare/index.ts';
 import {
   comparisonDocument,
   defaultComparisonFolder,
@@ -15,7 +17,6 @@ import {
 } from '../../extensions/compare/reports/folder.ts';
 import { comparisonJobReport } from '../../extensions/compare/reports/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
-import { bugScenarios } from '../../fixtures/fixedBugs.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';

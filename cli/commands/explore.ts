@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
+import { searchAll, threadsFor } from '../../extensions/explore/cli/jobs.ts';
+import { allScopes } from '../../extensions/explore/cli/order.ts';
 import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
 import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
@@ -9,8 +11,6 @@ import { exits } from '../exits.ts';
 import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { progressLine } from '../progress.ts';
-import { searchAll, threadsFor } from '../searching/jobs.ts';
-import { allScopes } from '../searching/order.ts';
 import { alignedTable, numeric } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 import { integerValue, profileValue } from '../values.ts';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { mergeShards } from '../../engine/index.ts';
-import { readShards } from '../../extensions/fleet/shards.ts';
 import { giveVerdict, type VerdictOptions, withVerdict } from '../../extensions/fleet/verdict.ts';
 import type { Context } from '../context.ts';
+import { readShards } from '../sharding/shards.ts';
 
 /** `merge REPORT...`: one report and one verdict from the reports of all shards. */
 export function defineMerge(command: Command, context: Context): void {

@@ -84,7 +84,7 @@ async function watch(options: WatchOptions, context: Context): Promise<number> {
     options.metricsPort === undefined ? undefined : await offered(options.metricsHost, options.metricsPort);
   if (metrics !== undefined) context.stderr.write(`metrics: ${metrics.url}\n`);
   // The client is loaded only when it is needed.
-  const { openBystander } = await import('../../adapters/starrocks/bystander/bystander.ts');
+  const { openBystander } = await import('../../extensions/operators/watch/observer/bystander.ts');
   const bucket = await watchedBucket(context.env);
   const wishes = {
     ...(bucket === undefined ? {} : { bucket }),

@@ -1,7 +1,7 @@
 import { profileOfRelease } from '../../adapters/starrocks/live/profileInForce.ts';
-import { FRONTEND_LOG } from '../../extensions/simulation/launching/logs.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
+import { FRONTEND_LOG } from '../../reports/logs.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { nameWithRelease, releaseIn } from './frontend.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filledIn } from '../../extensions/cluster/containers/definition.ts';
+import { readClusterDefinition } from '../../extensions/cluster/containers/file.ts';
 import { starrocks, starrocksSharedData, tagOfVersion } from '../../extensions/cluster/containers/starrocks.ts';
-import { readClusterDefinition } from '../../fixtures/containers.ts';
 import { exits } from '../exits.ts';
 import { run } from '../program.ts';
 

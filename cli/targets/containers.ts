@@ -65,7 +65,7 @@ function builtIn(folder: string): ClusterDefinition {
 
 async function definitionIn(path: string): Promise<ClusterDefinition> {
   // Only who names a file needs to read one.
-  const { readClusterDefinition } = await import('../../fixtures/containers.ts');
+  const { readClusterDefinition } = await import('../../extensions/cluster/containers/file.ts');
   return readClusterDefinition(path);
 }
 

@@ -17,7 +17,7 @@ export const recordingTargets: TargetKind = {
       open: async (profile, { isProfileGiven }) => {
         const { readRecording } = await import('../../extensions/operators/pasted/recording.ts');
         const { replayingAdapter } = await import('../../reports/recordings/runs/adapter.ts');
-        const { silentAdapter } = await import('../../reports/recordings/sessions/judgeSession.ts');
+        const { silentAdapter } = await import('../../extensions/operators/sessions/judgeSession.ts');
         const recording = readRecording(path);
         const adapter = recording.form === 'campaign' ? replayingAdapter(recording) : silentAdapter(recording);
         // Naming the profile of the run again, as a list of deviations does, keeps the numbers that the cluster had in force.

@@ -2,7 +2,7 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
 import type { OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.ts';
-import type { KnownBuild } from '../../fixtures/deviations/replayed.ts';
+import type { KnownBuild } from '../../extensions/simulation/knownBugs/replayed.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind, Topology } from '../../model/scenario.ts';

@@ -5,14 +5,8 @@ import {
   TargetError,
   UnreliableError,
 } from '../../adapters/adapter.ts';
-import {
-  type Execution,
-  type ExecutionOrder,
-  execute,
-  type Replayed,
-  type ReplayOrder,
-  replayAsOrdered,
-} from '../../extensions/compare/index.ts';
+import { type Replayed, type ReplayOrder, replayAsOrdered } from '../../extensions/compare/baseline/replay.ts';
+import { type Execution, type ExecutionOrder, execute } from '../../extensions/compare/traces/execute.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';

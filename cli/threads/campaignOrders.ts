@@ -7,13 +7,13 @@ import {
   type Tally,
   tallyOf,
 } from '../../engine/index.ts';
-import { campaignOn } from '../../extensions/fleet/manifest.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
 import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
+import { campaignOn } from '../sharding/manifest.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetWishes } from '../targets/target.ts';
 import { profileValue } from '../values.ts';

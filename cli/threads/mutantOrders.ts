@@ -8,7 +8,9 @@ import type { Suite } from '../../properties/questions/index.ts';
 import { namedAmong } from '../names.ts';
 
 /** A fault to plant, in values that can be handed to another thread. */
-export interface PlantOrder extends Omit<Planting, 'properties'> {
+export interface PlantOrder extends Omit<Planting, 'properties' | 'proveShortest'> {
+  /** The most states of a scope that a search for the shortest counterexample may visit; no search when absent. */
+  readonly shortestStates?: number;
   readonly mutant: string;
   readonly suites: readonly Suite[];
   /** Whether the mutant's core promise must fail too. */
@@ -20,11 +22,25 @@ export async function plantAsOrdered({
   mutant: name,
   suites,
   withCorePromises,
+  shortestStates,
   ...planting
 }: PlantOrder): Promise<MutantResult> {
   const mutant = namedAmong('mutant', name, mutants);
-  const result = await runMutant({ ...planting, properties: propertiesOf(suites) }, mutant);
+  const properties = propertiesOf(suites);
+  const proof = shortestStates === undefined ? {} : await exhaustiveSearch(properties, shortestStates);
+  const result = await runMutant({ ...planting, ...proof, properties }, mutant);
   return withCorePromises ? withCorePromise(planting, mutant, result) : result;
+}
+
+async function exhaustiveSearch(
+  properties: Planting['properties'],
+  maxStates: number,
+): Promise<Pick<Planting, 'proveShortest'>> {
+  const { shortestOf } = await import('../../extensions/explore/index.ts');
+  return {
+    proveShortest: (mutant, profile, mostCommands) =>
+      shortestOf(mutant, { properties, profile, mostCommands, maxStates })?.commands,
+  };
 }
 
 /** Sound variants to judge together, in values that can be handed to another thread. */

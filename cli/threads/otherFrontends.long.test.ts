@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { thisKit } from '../../extensions/fleet/manifest.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
+import { thisKit } from '../sharding/manifest.ts';
 import { otherFrontends } from './otherFrontends.ts';
 
 const manifest: Manifest = {

@@ -1,7 +1,17 @@
 /** What a thread can be asked to do. Each function takes plain data and gives plain data. */
 
-export { searchAndTell } from '../searching/order.ts';
-export { closeBuild, codeOfBuild, executeOnBuild, openBuild, replayOnBuild } from './buildOrders.ts';
 export { closeTarget, workAsOrdered } from './campaignOrders.ts';
 export { expectAsOrdered } from './caseOrders.ts';
 export { judgeAsOrdered, plantAsOrdered } from './mutantOrders.ts';
+
+/** A task whose module is loaded when it is first asked for, because the threads of a campaign never need it. */
+function lazy<Given extends unknown[], Result>(load: () => Promise<(...given: Given) => Result>) {
+  return async (...given: Given) => (await load())(...given);
+}
+
+export const searchAndTell = lazy(async () => (await import('../../extensions/explore/cli/order.ts')).searchAndTell);
+export const openBuild = lazy(async () => (await import('./buildOrders.ts')).openBuild);
+export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);
+export const replayOnBuild = lazy(async () => (await import('./buildOrders.ts')).replayOnBuild);
+export const codeOfBuild = lazy(async () => (await import('./buildOrders.ts')).codeOfBuild);
+export const closeBuild = lazy(async () => (await import('./buildOrders.ts')).closeBuild);

@@ -11,6 +11,7 @@ import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
 import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import { idleMsOf, withoutIdleWaits } from '../running/wallClock/idleWaits.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { sourcesOf } from '../scenarios/walking/plan.ts';
 import { type Answered, harmOf, notingIn } from '../shrinking/harm.ts';
 import { isSame } from '../shrinking/minimize.ts';
 import { RETRIES, retryWhile } from '../shrinking/repetition.ts';
@@ -62,6 +63,7 @@ export function walkOptionsOf({
     ...(topology && { topology }),
     ...(adapter.takesSkew === true && (baseline ?? adapter).takesSkew === true && { takesSkew: true }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
+    ...sourcesOf(adapter),
     ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};

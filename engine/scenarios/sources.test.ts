@@ -1,18 +1,25 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { simulationSources } from '../../extensions/simulation/scenarios/sources.ts';
 import { profiles } from '../../model/profile.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
 import { scriptCount } from './scripts/goals/episodes.ts';
 import { steppedDrillCount } from './scripts/steppedDrills.ts';
 import { seededFor } from './seeded.ts';
-import { type Source, sourcesFor, turnOf } from './sources.ts';
+import { sourcesFor, turnOf } from './sources.ts';
+import type { Source } from './sourceTable.ts';
 import { walk } from './walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
 
 const profile = profiles['documented-3.4'];
 const usual = { profile, suite: suites.join(), length: 25, capabilities: memoryAdapter(profile).capabilities };
-const stepped = { ...usual, suite: 'replication,operations,balancing', isDense: true };
+const stepped = {
+  ...usual,
+  suite: 'replication,operations,balancing',
+  isDense: true,
+  targetSources: simulationSources,
+};
 const upTo = (last: number): number[] => Array.from({ length: last }, (_, nth) => nth + 1);
 const ofCampaign = (options: WalkOptions) => sourcesFor({ options, opening: (random) => walk(options, random) });
 

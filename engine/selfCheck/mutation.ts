@@ -1,7 +1,6 @@
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Mutant } from '../../adapters/mutants/mutant.ts';
-import { shortestOf } from '../../extensions/explore/index.ts';
 import { type Profile, profileNamed } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
@@ -26,8 +25,8 @@ export interface Planting {
   readonly shortestKnown: ReadonlyMap<string, number>;
   /** Shrinking ends when it has reached that length, for those who want to know whether it does, and keep no case. */
   readonly stopsAtShortestKnown?: boolean;
-  /** The most states of a scope that a search for the shortest counterexample may visit; no search when absent. */
-  readonly shortestStates?: number;
+  /** Proves the length of the shortest counterexample by exhaustive search; undefined if it cannot. */
+  readonly proveShortest?: (mutant: Mutant, profile: Profile, mostCommands: number) => number | undefined;
 }
 
 /** How one mutant fared. */
@@ -206,12 +205,12 @@ function resultOf(
 
 /** What a search proves to be the shortest; nothing is shorter than a question to a law. */
 function provenShortest(options: Planting, mutant: Mutant, commands: number | null): number | null {
-  const { properties, profile, shortestStates: maxStates, shortestKnown } = options;
+  const { profile, proveShortest, shortestKnown } = options;
   // The scopes are clusters that keep replicated tablets.
-  if (maxStates === undefined || commands === null || mutant.snapshotRules !== undefined) return null;
+  if (proveShortest === undefined || commands === null || mutant.snapshotRules !== undefined) return null;
   if (commands === 0) return 0;
   const mostCommands = Math.min(commands, shortestKnown.get(mutant.name) ?? commands);
-  return shortestOf(mutant, { properties, profile, mostCommands, maxStates })?.commands ?? null;
+  return proveShortest(mutant, profile, mostCommands) ?? null;
 }
 
 function lengthOf(counterexample: Counterexample | undefined): number | null {

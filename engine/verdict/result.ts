@@ -1,4 +1,3 @@
-import { overlapCoverage } from '../../extensions/simulation/scenarios/overlaps/goals.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
@@ -6,6 +5,7 @@ import { isSafety, missingFor, type Property } from '../../properties/questions/
 import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
+import { overlapCoverage } from '../running/overlaps.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import { basisOfFinding, levelIn } from '../tolerating/notes.ts';

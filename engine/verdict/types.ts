@@ -1,8 +1,8 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
-import type { OverlapCoverage } from '../../extensions/simulation/scenarios/overlaps/goals.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { RowKind } from '../../properties/rowKinds.ts';
 import type { Counterexample, Finding, Found, LastingHarm } from '../running/findings.ts';
+import type { OverlapCoverage } from '../running/overlaps.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { GoalResult } from './goals.ts';

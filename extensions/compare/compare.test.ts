@@ -5,7 +5,9 @@ import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Outcome } from '../../model/scenario.ts';
-import { acceptanceOf, type ComparisonOptions, type ComparisonResult, compareBuilds, recordBase } from './index.ts';
+import { recordBase } from './bases.ts';
+import { compareBuilds } from './compare.ts';
+import { acceptanceOf, type ComparisonOptions, type ComparisonResult } from './index.ts';
 
 const profile = profiles['documented-3.4'];
 const search = { suites: ['replication'], runs: 12, length: 30 } as const;

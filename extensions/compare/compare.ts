@@ -5,7 +5,7 @@ import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
 import type { Run } from './examining/examiner.ts';
 import { Findings } from './examining/findings.ts';
-import { holdingOf, isAccepted } from './results/acceptances.ts';
+import { holdingOf, isAboutUpgrade, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { Deadlines, Enough } from './results/deadlines.ts';
 import { verdictOf, withoutRealTime } from './results/verdict.ts';
@@ -15,7 +15,6 @@ import { runNumbers } from './scenarios/draw.ts';
 import { needsWorkloads, upgradePaceFor, upgradePointsIn } from './scenarios/extras.ts';
 import { brokenLaws, lawSymptoms } from './scenarios/laws.ts';
 import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
-import { isAboutUpgrade } from './upgrades/upgrades.ts';
 
 /** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;

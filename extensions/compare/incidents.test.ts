@@ -7,10 +7,13 @@ import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { incidentProperties } from '../../properties/incidents.ts';
 import { readSeedCorpus } from '../simulation/virtualTime/seedCorpus.ts';
+import { recordBase } from './bases.ts';
+import { compareBuilds } from './compare.ts';
 import { changesOf } from './examining/causes.ts';
 import { LiveExaminer } from './examining/examiner.ts';
 import { Findings } from './examining/findings.ts';
-import { type Acceptance, acceptanceOf, Build, compareBuilds, recordBase } from './index.ts';
+import { type Acceptance, acceptanceOf } from './index.ts';
+import { Build } from './traces/build.ts';
 import { Pair } from './traces/pair.ts';
 
 const profile = profiles['documented-3.4'];

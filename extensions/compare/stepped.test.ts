@@ -6,7 +6,8 @@ import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { propertiesWithSafety } from '../../properties/catalog.ts';
-import { Build, compareBuilds } from './index.ts';
+import { compareBuilds } from './compare.ts';
+import { Build } from './traces/build.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);

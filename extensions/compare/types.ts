@@ -3,6 +3,7 @@ import type { StepIncident } from '../../engine/running/checker/incidents.ts';
 import type { Failure } from '../../engine/running/checker/judge.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import type { Alias, Row, Subject } from '../../engine/running/timeline/types.ts';
+import type { Limit } from '../../fixtures/documents.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Suite } from '../../properties/questions/index.ts';
@@ -76,25 +77,10 @@ export interface Consequence {
   readonly text: string;
 }
 
-/** What repair and balancing are judged by, the gravest first. Of each, less is better. */
-export const measureNames = [
-  ...(['unrepaired', 'underReplication', 'draining', 'diskSpread', 'replicaSpread'] as const),
-  ...(['returns', 'timeToBalance', 'moves', 'bytes'] as const),
-] as const;
-
-/** One of them. */
-export type MeasureName = (typeof measureNames)[number];
-
 /** A value at a moment of a scenario. */
 export interface Point {
   readonly seconds: number;
   readonly value: number;
-}
-
-/** The most that a measure may come to in a scenario. */
-export interface Limit {
-  readonly measure: MeasureName;
-  readonly most: number;
 }
 
 /** A measure in which the target often exceeds a limit that is well above the base's worst. Each list has one member for each schedule. */
@@ -347,3 +333,6 @@ export interface ComparisonResult extends Both<string> {
   /** What else a reader must know, one sentence each. */
   readonly remarks: readonly string[];
 }
+
+/** Ends the kit's version in a recorded base. Raise it whenever the simulated backends answer differently in steps that are compared. */
+export const BACKENDS_REVISION = '.backends-2';

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { UsageError } from '../../cli/errors.ts';
+import { expectSameCampaign, thisKit } from '../../cli/sharding/manifest.ts';
 import { addShrunk, type Found, findingKey, type Gathered, sumOf, type Tally, tallyOf } from '../../engine/index.ts';
 import { checkAs, expectValue } from '../../fixtures/fileForm.ts';
 import { checkManifest, checkTally } from '../../fixtures/parts/checks.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import type { Check } from '../../fixtures/schemas.ts';
-import { expectSameCampaign, thisKit } from './manifest.ts';
 
 /** Adds the counts of a job unless its bit is set. A script is atomic, so a job counts once however often it is done. */
 const COUNT_ONCE = `

@@ -12,12 +12,12 @@ import {
 import { publish, type ReportingOptions, withReporting } from '../../cli/certifying/publish.ts';
 import type { Context } from '../../cli/context.ts';
 import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
+import { campaignOf } from '../../cli/sharding/manifest.ts';
+import { expectCausesNoted } from '../../cli/sharding/terms.ts';
 import { type Gathered, resultOf } from '../../engine/index.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
-import { campaignOf } from './manifest.ts';
-import { expectCausesNoted } from './terms.ts';
 
 /** Options of the commands that give the verdict on work done elsewhere. */
 export type VerdictOptions = ReportingOptions & DeviationOptions & CustomOptions;

@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
 import { tallyWithoutSecrets } from '../../cli/secrets.ts';
+import { campaignOf, campaignOn } from '../../cli/sharding/manifest.ts';
 import type { OpenTarget } from '../../cli/targets/target.ts';
 import { type Job, jobsOf, runJob, sumOf, type Tally, tallyFixedScenarios, tallyOf } from '../../engine/index.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import type { Property } from '../../properties/questions/index.ts';
-import { campaignOf, campaignOn } from './manifest.ts';
 import { jobsIn, queueShrinking, takeEntries, withQueue } from './queue.ts';
 import { type CampaignStore, shrinkingId } from './store.ts';
 

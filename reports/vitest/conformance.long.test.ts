@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { executeFixture } from '../../fixtures/executeFixture.ts';
+import { executeFixture } from '../../cli/executeFixture.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 
 /** One test as vitest's JSON reporter tells it. */
@@ -36,7 +36,7 @@ let told: readonly { readonly name: string; readonly assertionResults: readonly 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'tabletproof-vitest-'));
   const kit = JSON.stringify(join(root, 'dist', 'index.js'));
-  const door = JSON.stringify(join(root, 'dist', 'reports', 'vitest', 'conformance.js'));
+  const door = JSON.stringify(join(root, 'dist', 'cli', 'vitest.js'));
   for (const [name, options] of Object.entries(projects)) {
     const quick = `suites: ['balancing'], runs: 12, shrinkExecutions: 60, out: '${name}'`;
     const text = `import { memoryAdapter, mutantNamed, profileNamed } from ${kit};

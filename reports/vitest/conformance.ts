@@ -15,7 +15,6 @@ import { type ConformanceSettings, expectNoOtherTarget, shardOf } from './option
 import { endingOf, whyNoVerdict } from './telling.ts';
 import { Violation } from './violation.ts';
 
-export { type ComparisonSettings, comparison } from './comparison.ts';
 export type { ConformanceOptions, ConformanceSettings } from './options.ts';
 
 const TIMEOUT_MS = 600_000;

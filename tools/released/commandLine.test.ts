@@ -65,7 +65,7 @@ describe('every name is known', () => {
   test.each([
     ['kinds of failures', names.kinds, 'properties'],
     ['environment variables', names.environment, 'cli'],
-    ['metrics', names.metrics, 'operators'],
+    ['metrics', names.metrics, 'extensions/operators'],
   ])('of %s', (_what, then, room) => {
     const sources = readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
       .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))

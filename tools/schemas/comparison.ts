@@ -18,7 +18,6 @@ import {
   harms,
   type Incompatibility,
   type MethodCoverage,
-  measureNames,
   type Point,
   type RecordedRun,
   type Regression,
@@ -27,6 +26,7 @@ import {
   severities,
 } from '../../extensions/compare/index.ts';
 import type { ComparisonDocument } from '../../extensions/compare/reports/folder.ts';
+import { measureNames } from '../../fixtures/documents.ts';
 import { profileNames } from '../../model/profile.ts';
 import {
   anything,

@@ -1,6 +1,6 @@
 import { lawNames } from '../../adapters/adapter.ts';
-import { type Limit, measureNames } from '../../extensions/compare/index.ts';
 import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
+import { type Limit, measureNames } from '../../fixtures/documents.ts';
 import {
   anything,
   closed,

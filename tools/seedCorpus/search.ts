@@ -3,17 +3,16 @@ import { join } from 'node:path';
 import { type Adapter, carriesOut, type Hits } from '../../adapters/adapter.ts';
 import {
   coverageFirst,
-  exploringSwarm,
   OPENING_RUNS,
   oneByWeight,
   oneOf,
-  overlapScenario,
   seededFor,
   topicsOf,
-  variation,
   walkOptionsOf,
 } from '../../engine/index.ts';
-import { execute } from '../../extensions/compare/index.ts';
+import { execute } from '../../extensions/compare/traces/execute.ts';
+import { exploringSwarm, variation } from '../../extensions/simulation/scenarios/exploring.ts';
+import { overlapScenario } from '../../extensions/simulation/scenarios/overlaps/overlap.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';

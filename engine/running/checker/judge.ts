@@ -1,5 +1,4 @@
 import type { Incident, Inspection, Observation } from '../../../adapters/adapter.ts';
-import { goalsMetBy } from '../../../extensions/simulation/scenarios/overlaps/goals.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
@@ -17,6 +16,7 @@ import {
   subjectOfCommand,
   validUnderPauses,
 } from '../../../properties/questions/index.ts';
+import { goalsMetBy } from '../overlaps.ts';
 import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 

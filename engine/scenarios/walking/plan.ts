@@ -1,9 +1,10 @@
-import type { Abilities, Capability, ConfigSwitch } from '../../../adapters/adapter.ts';
+import type { Abilities, Capability, ConfigSwitch, Stepping } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../../properties/questions/index.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
+import type { Row } from '../sourceTable.ts';
 import type { Emphasis, Letter } from './alphabet.ts';
 
 /** What is decided of a scenario before its first command. */
@@ -114,4 +115,28 @@ export interface WalkOptions extends PlanOptions {
   readonly scriptsSchemaChanges?: boolean;
   /** Those that the target's code reads. */
   readonly switches?: readonly ConfigSwitch[];
+  readonly targetSources?: TargetSources;
+}
+
+/** The scenario sources that a target brings, by their place in the table of `sources.ts`. */
+export interface TargetSources {
+  /** For the checks inside the target. */
+  inspection(options: WalkOptions): readonly Row[];
+  schemaChanges(options: WalkOptions): readonly Row[];
+  /** They replace the whole table. */
+  sharedData(options: WalkOptions): readonly Row[];
+}
+
+/** The contract of adapters cannot name the engine's types, so this member is added here. */
+export interface SteppingWithSources extends Stepping {
+  readonly sources?: TargetSources;
+}
+
+/** The sources that an adapter brings. */
+export function sourcesOf({
+  stepping,
+}: {
+  readonly stepping?: SteppingWithSources;
+}): Pick<WalkOptions, 'targetSources'> {
+  return stepping?.sources === undefined ? {} : { targetSources: stepping.sources };
 }

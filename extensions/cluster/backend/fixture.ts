@@ -1,11 +1,11 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '../../../adapters/documents/json.ts';
-import type { KnownBackendBug } from '../../../engine/index.ts';
 import { type FileForm, readAs } from '../../../fixtures/fileForm.ts';
 import schema from '../../../fixtures/schemas/backend-fixture.schema.json' with { type: 'json' };
 import { checkOf } from '../../../fixtures/schemas.ts';
 import type { Sequence } from './model/operations.ts';
+import type { KnownBackendBug } from './search/known.ts';
 
 /** Operations on backends, as in `schemas/backend-fixture.schema.json`. It passes if no property fails. */
 export interface BackendFixture {

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { compareWithSimulator, isCaseOf, presentBugs } from '../../../engine/index.ts';
 import { bytesOf } from '../../../fixtures/input.ts';
 import { play } from './adapters/play.ts';
 import { SimulatedSession, simulatedGroup } from './adapters/simulated.ts';
@@ -9,6 +8,8 @@ import { knownBackendBugs } from './fixture.ts';
 import { needsLuck, type Sequence } from './model/operations.ts';
 import type { Step } from './model/steps.ts';
 import { backendProperties, failuresIn } from './properties/index.ts';
+import { compareWithSimulator } from './search/compare.ts';
+import { isCaseOf, presentBugs } from './search/known.ts';
 
 function recorded(name: string): readonly { readonly sequence: Sequence; readonly steps: readonly Step[] }[] {
   return JSON.parse(String(bytesOf(join(import.meta.dirname, name))));

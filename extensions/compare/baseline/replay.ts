@@ -7,16 +7,10 @@ import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Facts, Property } from '../../../properties/questions/index.ts';
+import { rescheduled, type Schedule } from '../../simulation/virtualTime/schedules.ts';
 import { distinct } from '../examining/counterparts.ts';
 import type { Build } from '../traces/build.ts';
-import {
-  blaming,
-  type ExecutionOrder,
-  propertiesWith,
-  rescheduled,
-  type Schedule,
-  withOtherChoices,
-} from '../traces/execute.ts';
+import { blaming, type ExecutionOrder, propertiesWith, withOtherChoices } from '../traces/execute.ts';
 
 /** The first failure of one subject in one way. */
 export interface Occurrence {

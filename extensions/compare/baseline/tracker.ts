@@ -11,7 +11,7 @@ import { isNote } from '../../../engine/tolerating/notes.ts';
 import type { OldBug, OldBugResult } from '../../../engine/verdict/types.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { essenceOf } from '../../../properties/questions/index.ts';
-import { schedulesFor } from '../examining/schedules.ts';
+import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { Examination } from './examination.ts';
 import { firstOf } from './matching.ts';
 import { type Failed, replayOn } from './replay.ts';

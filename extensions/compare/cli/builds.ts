@@ -11,7 +11,7 @@ import { openTarget, parseTarget } from '../../../cli/targets/registry.ts';
 import type { TargetSpec, TargetWishes } from '../../../cli/targets/target.ts';
 import { coresForTwo, pinTo } from '../../../cli/threads/affinity.ts';
 import type { Profile } from '../../../model/profile.ts';
-import { logsOf } from '../../simulation/launching/logs.ts';
+import { logsOf } from '../../../reports/logs.ts';
 import { type Side, withoutRealTime } from '../index.ts';
 import { type OpenBuild, openInThread } from './threadedBuild.ts';
 

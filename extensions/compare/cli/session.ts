@@ -6,19 +6,18 @@ import type { Profile } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { suites as allSuites, type Suite } from '../../../properties/questions/index.ts';
 import { counted } from '../../../reports/text.ts';
+import { compareBuilds } from '../compare.ts';
 import {
   type Acceptance,
-  type ClusterKind,
   type ComparisonOptions,
   type ComparisonResult,
-  changeCoverageOf,
-  clustersFor,
-  compareBuilds,
-  isAboutUpgrade,
-  mergedResults,
   type RecordedBase,
   verdictOf,
 } from '../index.ts';
+import { isAboutUpgrade } from '../results/acceptances.ts';
+import { mergedResults } from '../results/merge.ts';
+import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
+import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
 import { Builds, isFrontend } from './builds.ts';
 import { differingFiles } from './jars.ts';
 import type { Progress } from './progress.ts';

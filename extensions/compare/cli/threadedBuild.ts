@@ -6,7 +6,8 @@ import { startThreads, type Threads } from '../../../cli/threads/threads.ts';
 import { sharedDataAbilities } from '../../simulation/sharedData/stepped/abilities.ts';
 import { steppedRefusalOf } from '../../simulation/virtualTime/refusals.ts';
 import { readSeedCorpus } from '../../simulation/virtualTime/seedCorpus.ts';
-import type { RemoteAdapter, ReplaysElsewhere } from '../index.ts';
+import type { ReplaysElsewhere } from '../baseline/replay.ts';
+import type { RemoteAdapter } from '../traces/execute.ts';
 
 /** A build that has been started. Its remarks are complete once it is closed. */
 export type OpenBuild = Pick<OpenTarget, 'adapter' | 'close' | 'redact' | 'remarks'>;

@@ -1,6 +1,7 @@
 import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { cutAfter, identityOf } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';
 import { brokenBy, harmIn, hasNewSwitch } from '../recovery/harm.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
@@ -13,7 +14,7 @@ import { endingWith, lastWait } from '../traces/waits.ts';
 import { type Both, type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
 import { breaking, brokenOnlyBy, isAmong, recurring } from './promises.ts';
-import { isWithinBase, schedulesFor } from './schedules.ts';
+import { isWithinBase } from './schedules.ts';
 import { type Budget, shrunk, usesOnly } from './shrink.ts';
 import { fixedIn, recordedSymptomIn, symptomIn } from './symptoms.ts';
 import { isTie } from './ties.ts';

@@ -3,6 +3,7 @@ import { findingKey } from '../../../engine/running/findings.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
+import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { isFixed } from '../recovery/fixes.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import { aspectOf } from '../traces/differences.ts';
@@ -14,7 +15,6 @@ import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
 import { covers, distinct, hasCounterpart, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import { exampleOf } from './example.ts';
-import { schedulesFor } from './schedules.ts';
 import { type Budget, shrunk } from './shrink.ts';
 
 /** How many other schedules are tried before shrinking, after it, and after it under a pause. */

@@ -1,8 +1,8 @@
 import { findingKey } from '../../../engine/running/findings.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
 import type { Build } from '../traces/build.ts';
-import type { Schedule } from '../traces/execute.ts';
 import { refusedPauses } from '../traces/holds/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';

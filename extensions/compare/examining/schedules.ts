@@ -1,22 +1,11 @@
 import type { Scenario } from '../../../model/scenario.ts';
+import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { aspectOf, cellOf, differencesOf, EXISTS } from '../traces/differences.ts';
 import { type Divergence, statesAt } from '../traces/divergence.ts';
-import type { Schedule } from '../traces/execute.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
 import type { Both, Difference, Side, State } from '../types.ts';
-
-/**
- * Other schedules for a choice that shows after the command with this index. Half of them begin there, so that all before stays as it is.
- * They have the odd numbers, under which a frontend varies the most. The others begin earlier, since a choice can stay unseen for a while, as the order of a queue does.
- */
-export function schedulesFor(index: number, count: number): Schedule[] {
-  return Array.from({ length: count }, (_, nth) => ({
-    number: nth + 1,
-    from: nth % 2 === 0 ? index : Math.max(0, index - 1 - (Math.floor(nth / 2) % Math.max(1, index))),
-  }));
-}
 
 /** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
 const RECURRING_SHARE = 1 / 3;

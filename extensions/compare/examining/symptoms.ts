@@ -2,6 +2,7 @@ import { findingKey } from '../../../engine/running/findings.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import { failsOnSoundSystem } from '../../../engine/tolerating/accusations.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { isFixed } from '../recovery/fixes.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import type { Build } from '../traces/build.ts';
@@ -12,7 +13,6 @@ import type { Trace } from '../traces/trace.ts';
 import type { Both, Broken, Side, Symptom } from '../types.ts';
 import { exampleOf } from './example.ts';
 import { brokenOnlyBy, isAmong, recurring } from './promises.ts';
-import { schedulesFor } from './schedules.ts';
 
 /** Under so many of so many schedules a frontend must break a promise again. Bad luck alone leads it to the bugs that both builds have. */
 const recurrences = { least: 4, of: 8 };

@@ -1,18 +1,34 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import { failureOf, missingPointIn } from '../../../engine/index.ts';
-import type { Compared } from '../../../fixtures/documents.ts';
+import type { Compared, Limit } from '../../../fixtures/documents.ts';
+import { type ComparedReplay, verdictOf } from '../../../fixtures/replay.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { type Broken, type Build, cellOf, excessOver, isAmong, type Limit, sampled } from '../index.ts';
+import { isAmong } from '../examining/promises.ts';
+import { type Broken, cellOf } from '../index.ts';
+import { excessOver, sampled } from '../outcomes/sampling.ts';
+import { Build } from '../traces/build.ts';
+
+/** Replays a fixture that a comparison has written. */
+export const replayCompared: ComparedReplay = async (scenario, compared, { adapter, profile, properties }) => {
+  try {
+    const build = new Build(adapter, profile, properties);
+    const judged = compared.keeps.filter(({ property }) => build.properties.some(({ id }) => id === property));
+    return verdictOf(
+      await shortfallsOf(build, scenario, compared),
+      [judged.length, compared.shows.length, Number(compared.limit !== undefined)],
+      undefined,
+    );
+  } catch (error) {
+    if (error instanceof TargetError) return { verdict: 'unknown', failures: [], reason: error.message };
+    throw error;
+  }
+};
 
 /**
  * How a build falls short of what a comparison has kept. Other promises do not count, since the base may break those too.
  * @throws TargetError when it breaks off
  */
-export async function shortfallsOf(
-  build: Build,
-  scenario: Scenario,
-  { keeps, shows, limit }: Compared,
-): Promise<Broken[]> {
+async function shortfallsOf(build: Build, scenario: Scenario, { keeps, shows, limit }: Compared): Promise<Broken[]> {
   const trace = await build.judge(scenario);
   const failures = [...trace.broken, ...trace.incidents.map(failureOf)];
   const broken = failures.filter((each, nth) => isAmong(keeps, each) && !isAmong(failures.slice(0, nth), each));

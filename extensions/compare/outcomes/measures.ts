@@ -1,11 +1,12 @@
 import type { BackendView, Census, Observation, TabletView } from '../../../adapters/adapter.ts';
+import type { MeasureName } from '../../../fixtures/documents.ts';
 import { bytesAt, rowBytesIn } from '../../../model/replication/usage.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { countOf, grouped, spreadOf, sumOf } from '../../../model/util/lists.ts';
 import type { TaskRow } from '../../../model/views/replication.ts';
 import { Cluster, Tablets } from '../../../properties/questions/index.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { MeasureName, Point } from '../types.ts';
+import type { Point } from '../types.ts';
 
 /** A clone that has succeeded. */
 interface Clone extends TaskRow {

@@ -1,7 +1,8 @@
+import { type MeasureName, measureNames } from '../../../fixtures/documents.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
 import type { Pair } from '../traces/pair.ts';
-import { type Both, type MeasureName, measureNames, type Regression } from '../types.ts';
+import type { Both, Regression } from '../types.ts';
 import { type Course, curveOf, isCost, limitOf, totalOf } from './measures.ts';
 import { courseUnder } from './sampling.ts';
 

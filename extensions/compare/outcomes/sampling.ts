@@ -1,10 +1,10 @@
 import { shuffled } from '../../../engine/scenarios/random.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import type { Limit } from '../../../fixtures/documents.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { sumOf } from '../../../model/util/lists.ts';
 import type { Build } from '../traces/build.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Limit } from '../types.ts';
 import { type Course, courseOf, totalOf } from './measures.ts';
 
 /** About so many observations fall into the waits of a scenario. */

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { carriesOut } from '../../../adapters/adapter.ts';
 import { without } from '../../../engine/scenarios/edits.ts';
+import { isUnfollowedSetting } from '../../../engine/scenarios/swarm/settled.ts';
 import { inquiryInto, labelsAfter, recoveryMs } from '../../../engine/shrinking/recovery/measure.ts';
 import { definitionOf } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import { settle } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { isUnfollowedSetting } from '../../simulation/scenarios/settled.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { followedBy } from '../traces/waits.ts';

@@ -3,7 +3,8 @@ import type { AsyncAdapter, Code } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { compareBuilds, recordBase } from '../index.ts';
+import { recordBase } from '../bases.ts';
+import { compareBuilds } from '../compare.ts';
 import { comparisonJobReport } from './github.ts';
 import { scopeLines, verdictLine } from './words.ts';
 

@@ -3,7 +3,7 @@ import type { AsyncAdapter, Details, Incident } from '../../../adapters/adapter.
 import { inspectedAdapter, nullPointer } from '../../../adapters/testing/inspected.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { compareBuilds } from '../index.ts';
+import { compareBuilds } from '../compare.ts';
 import { entriesOf } from './entries.ts';
 import { entryText } from './plainText.ts';
 

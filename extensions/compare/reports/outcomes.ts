@@ -1,7 +1,8 @@
+import type { MeasureName } from '../../../fixtures/documents.ts';
 import { countOf } from '../../../model/util/lists.ts';
 import { html, type Markup, scrolling } from '../../../reports/html/markup.ts';
 import { type Point, plot } from '../../../reports/html/plot.ts';
-import type { MeasureName, Regression } from '../index.ts';
+import type { Regression } from '../index.ts';
 
 interface Wording {
   /** What a target does that is worse in it. */

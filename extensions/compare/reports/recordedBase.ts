@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BACKENDS_REVISION } from '../../../engine/index.ts';
 import { version } from '../../../reports/version.ts';
 import { readBaseFile, writeBaseFile } from '../files/recordedBase.ts';
 import type { RecordedBase } from '../index.ts';
+import { BACKENDS_REVISION } from '../types.ts';
 
 /**
  * Writes what `recordBase` has given, compressed.

@@ -4,7 +4,6 @@ import type { Sides } from '../bases.ts';
 import type { Build } from '../traces/build.ts';
 import { digestOf } from '../traces/state.ts';
 import type { Acceptance, Symptom } from '../types.ts';
-import { isAboutUpgrade } from '../upgrades/upgrades.ts';
 
 /** What accepts this symptom. */
 export function acceptanceOf({ kind, example }: Symptom): Acceptance {
@@ -39,4 +38,9 @@ export function isAccepted({ kind, breaks, example }: Symptom, holding: readonly
 async function digestOn(build: Build, scenario: Scenario, kind: string): Promise<string | undefined> {
   if (!scenario.commands.every((command) => carriesOut(build.adapter, command))) return undefined;
   return digestOf((await build.run(scenario)).at(scenario.commands.length), kind);
+}
+
+/** Whether this is the kind of an incompatibility. */
+export function isAboutUpgrade(kind: string): boolean {
+  return /^(up|down)grade: /.test(kind);
 }

@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Incident } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, lockCycle } from '../../../adapters/testing/inspected.ts';
-import { type ComparisonOptions, compareBuilds } from '../index.ts';
+import { compareBuilds } from '../compare.ts';
+import type { ComparisonOptions } from '../index.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

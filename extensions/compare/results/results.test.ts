@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
-import { type ComparisonOptions, clustersFor, compareBuilds, mergedResults, withoutRealTime } from '../index.ts';
+import { compareBuilds } from '../compare.ts';
+import { type ComparisonOptions, withoutRealTime } from '../index.ts';
 import { codeChangeOf } from '../scenarios/changeCoverage.ts';
+import { clustersFor } from '../scenarios/clusters.ts';
+import { mergedResults } from './merge.ts';
 
 const [sound, faulty] = [inspectedAdapter(() => []), inspectedAdapter(upon('createTable', nullPointer))];
 

@@ -3,7 +3,10 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../../adapters/testing/inspected.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
-import { type BugScenario, Build, compareBuilds, recordBase } from '../index.ts';
+import { recordBase } from '../bases.ts';
+import { compareBuilds } from '../compare.ts';
+import type { BugScenario } from '../index.ts';
+import { Build } from '../traces/build.ts';
 import { BugFixtures } from './bugFixtures.ts';
 
 const profile = profiles['documented-3.4'];

@@ -13,15 +13,16 @@ import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { cutAfter, withUnequalTablets } from '../../../engine/scenarios/edits.ts';
 import { oneIn } from '../../../engine/scenarios/random.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';
-import { type Change, type Drawing, sourcesFor, turnOf } from '../../../engine/scenarios/sources.ts';
+import { type Drawing, turnOf } from '../../../engine/scenarios/sources.ts';
+import { topicsOf } from '../../../engine/scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { drawableSuites, isSharedDataSuite } from '../../../engine/scenarios/walking/suites.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { suites as allSuites } from '../../../properties/questions/index.ts';
-import { topicsOf } from '../../simulation/scenarios/topics.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
 import { seedsToward } from './seeds.ts';
+import { type Change, comparisonSources } from './sources.ts';
 import { withFlips, withShortIntervals } from './switches.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
@@ -101,7 +102,7 @@ export function* guidedScenarios(
   corpus?: SeedCorpus,
   guide?: Guide,
 ): Generator<Drawn, never> {
-  const sources = sourcesFor({
+  const sources = comparisonSources({
     ...drawing,
     ...(corpus && { change: changeOf(corpus, drawing.options, guide) }),
     restoresFirst: codeOf(guide).some((name) => RESTORING.test(name)),

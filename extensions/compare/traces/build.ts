@@ -4,7 +4,8 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
-import { type ExecutionOrder, execute, type Schedule } from './execute.ts';
+import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
+import { type ExecutionOrder, execute } from './execute.ts';
 import { type Trace, traceOf } from './trace.ts';
 
 /** One side of a comparison. */

@@ -15,23 +15,17 @@ import { newJudge } from '../../../engine/running/checker/judge.ts';
 import { probed, type Survey, surveyed } from '../../../engine/running/coverage.ts';
 import { type OnStep, runAsync, runSync } from '../../../engine/running/execute.ts';
 import { seeded } from '../../../engine/scenarios/seeded.ts';
+import { isUnfollowedSetting } from '../../../engine/scenarios/swarm/settled.ts';
 import { tolerate } from '../../../engine/tolerating/tolerate.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { propertiesWithSafety } from '../../../properties/catalog.ts';
 import { checkOf } from '../../../properties/incidents.ts';
 import { type Property, suites } from '../../../properties/questions/index.ts';
-import { isUnfollowedSetting } from '../../simulation/scenarios/settled.ts';
+import { rescheduled, type Schedule } from '../../simulation/virtualTime/schedules.ts';
 import type { Broken } from '../types.ts';
 import { stepsBeforePause } from './divergence.ts';
 import type { Look } from './trace.ts';
-
-/** Another way to take the free choices, from the command with this index on. */
-export interface Schedule {
-  /** From 1. */
-  readonly number: number;
-  readonly from: number;
-}
 
 /** So many decisions a command gets under another schedule, each below a number that all small counts divide. */
 const decisions = { count: 64, below: 5040 };
@@ -159,24 +153,6 @@ export function withOtherChoices(scenario: Scenario, { number, from }: Schedule)
     ...scenario,
     choices: scenario.commands.map((_, nth) => (nth < from ? (scenario.choices[nth] ?? []) : drawn())),
   };
-}
-
-/** The adapter under a schedule, if it is stepped. */
-export function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): AsyncAdapter {
-  if (schedule === undefined || adapter.stepping === undefined) return adapter;
-  const open: AsyncAdapter['open'] = async (...given) => {
-    const session = await adapter.open(...given);
-    let applied = 0;
-    return {
-      ...session,
-      apply: async (command, choices) => {
-        if (applied === schedule.from) await session.reschedule?.(schedule.number);
-        applied += 1;
-        return session.apply(command, choices);
-      },
-    };
-  };
-  return { ...adapter, open };
 }
 
 /** Adds the details of the start and of so many steps to a list, where there are any. */

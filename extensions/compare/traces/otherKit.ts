@@ -2,14 +2,12 @@ import { failureOf } from '../../../engine/running/checker/incidents.ts';
 import { findingKey } from '../../../engine/running/findings.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { Both, CanonicalRow, RecordedBase, RecordedRun } from '../types.ts';
+import { BACKENDS_REVISION } from '../types.ts';
 import { divergenceOf } from './divergence.ts';
 import type { Trace } from './trace.ts';
 
 /** Rows that the kit collects by itself, so that another version may lack them, or some fields of an order. */
 const collected: readonly CanonicalRow['subject'][] = ['order', 'detail'];
-
-/** Ends the kit's version in a recorded base. Raise it whenever the simulated backends answer differently in steps that are compared. */
-export const BACKENDS_REVISION = '.backends-2';
 
 /** A base that another version of the kit has recorded. Sets aside what differs because the kit has changed, and not the build. */
 export class OtherKit {

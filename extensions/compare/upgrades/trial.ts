@@ -1,7 +1,7 @@
 import { allowsHandover, type MetadataForm, metadataForms } from '../../../adapters/adapter.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import type { Schedule } from '../traces/execute.ts';
+import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Broken, comparedPromises, opposite, type Side } from '../types.ts';

@@ -3,7 +3,8 @@ import type { AsyncAdapter, MetadataReading } from '../../../adapters/adapter.ts
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import { usualSpec } from '../../simulation/sharedData/abilities.ts';
-import { acceptanceOf, type ComparisonOptions, compareBuilds } from '../index.ts';
+import { compareBuilds } from '../compare.ts';
+import { acceptanceOf, type ComparisonOptions } from '../index.ts';
 import { flawsIn } from './readings.ts';
 import { routeTo } from './releases.ts';
 

@@ -140,11 +140,6 @@ export class Upgrades {
   }
 }
 
-/** Whether this is the kind of an incompatibility. */
-export function isAboutUpgrade(kind: string): boolean {
-  return /^(up|down)grade: /.test(kind);
-}
-
 function kindOf({ direction }: Route, { kind }: Failure): string {
   return `${direction}: ${kind}`;
 }

@@ -1,4 +1,4 @@
-import { isKnownHead } from '../../../reports/recordings/sessions/views.ts';
+import { isKnownHead } from '../sessions/views.ts';
 import { type Line, textAt } from './lines.ts';
 import { type Cell, cellOf, isBorder, isEllipsis, type Shape, shortAnswer, withFooter } from './printed.ts';
 import { ECHO_RULE, isPrompted } from './typed.ts';

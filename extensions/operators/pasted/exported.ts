@@ -1,6 +1,6 @@
 import type { Session, SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { isObject } from '../../../model/util/json.ts';
-import { isKnownHead } from '../../../reports/recordings/sessions/views.ts';
+import { isKnownHead } from '../sessions/views.ts';
 import type { Line } from './lines.ts';
 import type { Cell, Printed, Shape } from './printed.ts';
 

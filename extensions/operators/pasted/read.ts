@@ -1,5 +1,5 @@
 import type { Session } from '../../../fixtures/runs/session.ts';
-import { mayAnswer } from '../../../reports/recordings/sessions/statements.ts';
+import { mayAnswer } from '../sessions/statements.ts';
 import { pastedSession } from './session.ts';
 
 /** Reads what somebody has copied, as `pastedSession` does. The parser of SQL tells which statement an answer belongs to. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';
-import { judgeSession } from '../../../reports/recordings/sessions/judgeSession.ts';
+import { judgeSession } from '../sessions/judgeSession.ts';
 import { readRecording } from './recording.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');

@@ -1,5 +1,5 @@
 import { LEFT_OUT } from '../../../properties/operations/index.ts';
-import { isKnownHead } from '../../../reports/recordings/sessions/views.ts';
+import { isKnownHead } from '../sessions/views.ts';
 import { type Line, textAt } from './lines.ts';
 import { cellOf, countIn, isBorder, isEllipsis, recordNumberIn, type Shape, withFooter } from './printed.ts';
 import { isPrompted } from './typed.ts';

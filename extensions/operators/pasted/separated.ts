@@ -1,5 +1,5 @@
 import { LEFT_OUT } from '../../../properties/operations/index.ts';
-import { isKnownHead } from '../../../reports/recordings/sessions/views.ts';
+import { isKnownHead } from '../sessions/views.ts';
 import { textAt } from './lines.ts';
 import { type Cell, cellOf, countIn, isEllipsis, type Shape, withFooter } from './printed.ts';
 import { ECHO_RULE, isPrompted } from './typed.ts';

@@ -1,4 +1,3 @@
-import type { Bystander } from '../../../adapters/starrocks/bystander/bystander.ts';
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Redact } from '../../../reports/text.ts';
@@ -6,6 +5,7 @@ import { documentOf, type ShownProblem } from '../explain/document.ts';
 import { type Explanation, explain } from '../explain/explain.ts';
 import { informantOn, replyOf } from '../explain/informant.ts';
 import { inquire } from '../explain/inquiry.ts';
+import type { Bystander } from './observer/bystander.ts';
 
 /** A problem as `watch` tells it. `explain` tells the rest. */
 export type NamedCause = Pick<ShownProblem, 'cause' | 'what' | 'ends'>;

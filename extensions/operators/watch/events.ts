@@ -1,9 +1,9 @@
-import type { Health } from '../../../adapters/starrocks/bystander/sight.ts';
 import type { Failure } from '../../../engine/index.ts';
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { worstOf } from '../../../properties/questions/index.ts';
 import type { NamedCause } from './causes.ts';
 import { bystanderProperties, type Judgement } from './judging/index.ts';
+import type { Health } from './observer/sight.ts';
 
 /** Something that must not be, as a look has shown it. */
 export interface Violation extends Pick<Failure, 'property' | 'kind' | 'message'> {

@@ -1,7 +1,7 @@
-import type { Health } from '../../../adapters/starrocks/bystander/sight.ts';
 import { counted, plain } from '../../../reports/text.ts';
 import type { NamedCause } from './causes.ts';
 import type { EndEvent, KnownFailure, LookEvent, WatchEvent } from './events.ts';
+import type { Health } from './observer/sight.ts';
 
 /** Longest message of a target that is shown in a line. */
 const MESSAGE_LENGTH = 500;

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TargetError } from '../../../adapters/adapter.ts';
-import type { Bystander } from '../../../adapters/starrocks/bystander/bystander.ts';
 import type { Redact } from '../../../reports/text.ts';
 import { createCauses } from './causes.ts';
 import {
@@ -14,6 +13,7 @@ import {
   type WatchEvent,
 } from './events.ts';
 import { droppedTablets, type Judgement, lookAndJudge, type Tolerance } from './judging/index.ts';
+import type { Bystander } from './observer/bystander.ts';
 
 /** How long it is watched, and who is told. */
 export interface LoopOptions extends Pick<Tolerance, 'knownFor'> {

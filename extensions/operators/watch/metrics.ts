@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import type { OpenMetricsContentType } from 'prom-client';
 import { closeServer, listen } from '../../../adapters/loopback.ts';
-import type { SnapshotHealth, TabletHealth } from '../../../adapters/starrocks/bystander/sight.ts';
 import type { LookEvent } from './events.ts';
+import type { SnapshotHealth, TabletHealth } from './observer/sight.ts';
 
 /** An endpoint that tells in the OpenMetrics format what was seen. */
 export interface Metrics {

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
-import { openBystander } from '../../../adapters/starrocks/bystander/bystander.ts';
 import { openClient, startServer } from '../../../adapters/testing/servers.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { lookAndJudge } from './judging/index.ts';
+import { openBystander } from './observer/bystander.ts';
 
 /** What is done to a table on these three backends: once, and then before every look. */
 interface Story {

@@ -1,19 +1,6 @@
 import { closeSync, constants, fstatSync, mkdirSync, openSync, readSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-
-/** The name of the frontend's log beside a report. */
-export const FRONTEND_LOG = 'frontend.log';
-/** And that of the backends. */
-export const BACKENDS_LOG = 'backends.log';
-
-/** One process judges all frontends of a run, and keeps up with no more. */
-export const MOST_FRONTENDS = 3;
-
-/** The logs of the nth frontend of a run, from 1: those of the second are `frontend-2.log` and `backends-2.log`. */
-export function logsOf(nth: number): readonly [frontend: string, backends: string] {
-  const named = (name: string): string => (nth === 1 ? name : name.replace('.', `-${nth}.`));
-  return [named(FRONTEND_LOG), named(BACKENDS_LOG)];
-}
+import { logsOf } from '../../../reports/logs.ts';
 
 /** So much of the end of a log is searched: a few minutes of a busy frontend. */
 const TAIL_BYTES = 16 * 1024 * 1024;

@@ -6,11 +6,12 @@ import type { Target } from '../../../adapters/starrocks/connection/target.ts';
 import type { OnAnswer } from '../../../adapters/starrocks/connection/wire.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
+import { MOST_FRONTENDS } from '../../../reports/logs.ts';
 import { memoryBytes } from '../keeper/memory.ts';
 import type { Boot } from '../keeper/orders.ts';
 import { ownConfiguration } from './configuration.ts';
 import type { ConfinementOptions } from './confinement.ts';
-import { type Logs, MOST_FRONTENDS } from './logs.ts';
+import type { Logs } from './logs.ts';
 
 /** Where a frontend comes from: a folder with `bin`, `conf` and `lib`, an image, or the URL of one that runs on this machine. */
 export type FrontendSource = { readonly folder: string } | { readonly image: string } | { readonly url: string };

@@ -1,10 +1,10 @@
 import { inTurn, type Random } from '../../../engine/scenarios/random.ts';
+import { disturbances, settings, switched } from '../../../engine/scenarios/swarm/disturbances.ts';
+import { Stage } from '../../../engine/scenarios/swarm/stage.ts';
+import { scenarioOn } from '../../../engine/scenarios/swarm/swarm.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { disturbances, settings, switched } from './disturbances.ts';
-import { Stage } from './stage.ts';
-import { scenarioOn } from './swarm.ts';
 
 type Script = (stage: Stage) => readonly Command[];
 

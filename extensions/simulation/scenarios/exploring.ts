@@ -1,17 +1,17 @@
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { oneByWeight, oneIn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
+import { type Disturbance, settingAmong } from '../../../engine/scenarios/swarm/disturbances.ts';
+import { commitsFor } from '../../../engine/scenarios/swarm/settled.ts';
+import { Stage } from '../../../engine/scenarios/swarm/stage.ts';
+import { disturbed, openingOn, scenarioOn } from '../../../engine/scenarios/swarm/swarm.ts';
+import { everyDisturbance, type Topic, topics } from '../../../engine/scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { heal, settle } from '../../../model/commands/script.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
-import { type Disturbance, settingAmong } from './disturbances.ts';
 import { statementVariation } from './everyStatement.ts';
 import { Cast } from './overlaps/cast.ts';
 import { events } from './overlaps/events.ts';
-import { commitsFor } from './settled.ts';
-import { Stage } from './stage.ts';
-import { disturbed, openingOn, scenarioOn } from './swarm.ts';
-import { everyDisturbance, type Topic, topics } from './topics.ts';
 
 /** Most decisions depend on the health of replicas and backends, and on how many are needed. */
 const damages = (

@@ -1,4 +1,6 @@
 import { inTurn, oneIn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
+import { Stage } from '../../../engine/scenarios/swarm/stage.ts';
+import { scenarioOn } from '../../../engine/scenarios/swarm/swarm.ts';
 import { untilCloned, untilRepair, untilSettled } from '../../../engine/scenarios/tablets/openings/steps.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { schemaChangeKinds } from '../../../model/commands/kinds.ts';
@@ -16,8 +18,6 @@ import {
 } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { Stage } from './stage.ts';
-import { scenarioOn } from './swarm.ts';
 
 /** Each calls for a replica on the empty backend. */
 const needsForReplicas: readonly ((holder: string) => Command)[] = [

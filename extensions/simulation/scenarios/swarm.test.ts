@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { allCapabilities } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { seeded } from '../../../engine/scenarios/seeded.ts';
+import { swarm } from '../../../engine/scenarios/swarm/swarm.ts';
 import { profiles } from '../../../model/profile.ts';
-import { swarm } from './swarm.ts';
 
 const profile = profiles['documented-3.4'];
 const capabilities = new Set(allCapabilities.filter((each) => each !== 'changeLeader'));

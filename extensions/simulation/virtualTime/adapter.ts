@@ -4,7 +4,6 @@ import {
   type Capability,
   ownTableKinds,
   type StartAudit,
-  type Stepping,
   TargetError,
 } from '../../../adapters/adapter.ts';
 import type { Wire } from '../../../adapters/starrocks/connection/wire.ts';
@@ -18,11 +17,13 @@ import {
   profileOfRelease,
 } from '../../../adapters/starrocks/live/profileInForce.ts';
 import { expectHarmless } from '../../../adapters/starrocks/live/refusals.ts';
+import type { SteppingWithSources } from '../../../engine/scenarios/walking/plan.ts';
 import { denseKinds, faultKinds, schemaChangeKinds, unmodelledKinds } from '../../../model/commands/kinds.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../launching/keeper.ts';
+import { simulationSources } from '../scenarios/sources.ts';
 import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
 import { blockedAfter } from './blockage.ts';
 import { Coverage } from './coverage.ts';
@@ -90,7 +91,8 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
   const repeats = new Repeats();
   const coverage = new Coverage();
   const items = await latest.jvm.simulation.order('switches');
-  const stepping: Stepping = {
+  const stepping: SteppingWithSources = {
+    sources: simulationSources,
     jobs: frontends,
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,

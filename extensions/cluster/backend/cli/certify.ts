@@ -7,13 +7,14 @@ import { exitOf, exits } from '../../../../cli/exits.ts';
 import { isOnGitHub, tellGitHub } from '../../../../cli/github.ts';
 import { progressLine } from '../../../../cli/progress.ts';
 import { alignedTable } from '../../../../cli/table.ts';
-import { type BackendResult, presentBugs, searchBackends } from '../../../../engine/index.ts';
 import { expectReportFolder, replaceReport } from '../../../../reports/folder.ts';
 import { plain } from '../../../../reports/text.ts';
 import { knownBackendBugs } from '../fixture.ts';
 import { backendProperties } from '../properties/index.ts';
 import { backendFiles, backendJobReport, findingText, propertyHeads, propertyRows } from '../reports/files.ts';
 import { type BackendReport, backendReport } from '../reports/report.ts';
+import { presentBugs } from '../search/known.ts';
+import { type BackendResult, searchBackends } from '../search/search.ts';
 import { openBackends } from './open.ts';
 
 /** The options of `certify` that mean something for backends. */

@@ -3,13 +3,14 @@ import { type Context, print } from '../../../../cli/context.ts';
 import { exitOf } from '../../../../cli/exits.ts';
 import type { OutputOptions } from '../../../../cli/options.ts';
 import { alignedTable } from '../../../../cli/table.ts';
-import { copiesOf, DIFFERENCE, isAlike, repeat, runRound, sightingsIn } from '../../../../engine/index.ts';
 import { readAs } from '../../../../fixtures/fileForm.ts';
 import { plain } from '../../../../reports/text.ts';
 import type { BackendGroup } from '../adapters/session.ts';
 import { type BackendFixture, backendFixtureFile } from '../fixture.ts';
 import { needsLuck } from '../model/operations.ts';
 import { stepHeads, stepRows } from '../reports/steps.ts';
+import { DIFFERENCE, isAlike, runRound, sightingsIn } from '../search/round.ts';
+import { copiesOf, repeat } from '../search/shrink.ts';
 import { expectOnly } from './certify.ts';
 import { openBackends } from './open.ts';
 

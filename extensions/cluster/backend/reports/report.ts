@@ -1,16 +1,12 @@
 import { join } from 'node:path';
 import type { PropertyResult } from '../../../../engine/index.ts';
-import {
-  type BackendFinding,
-  type BackendResult,
-  lengthOf,
-  overallVerdict,
-  standingOf,
-} from '../../../../engine/index.ts';
+import { overallVerdict } from '../../../../engine/index.ts';
 import { kitCommand } from '../../../../reports/namedTarget.ts';
 import { foldersOf, type Report, type ReportedCounterexample } from '../../../../reports/report.ts';
 import { counted } from '../../../../reports/text.ts';
 import { type BackendProperty, backendProperties } from '../properties/index.ts';
+import { type BackendFinding, type BackendResult, standingOf } from '../search/search.ts';
+import { lengthOf } from '../search/shrink.ts';
 import { operationText, stepRows, tableText } from './steps.ts';
 
 /** What a report on backends needs to know beside the result. */

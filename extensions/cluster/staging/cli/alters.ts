@@ -1,6 +1,5 @@
 import type { Adapter } from '../../../../adapters/adapter.ts';
 import { isUndoableAction } from '../../../../adapters/starrocks/live/undoableActions.ts';
-import { stageUnrehearsed } from '../../../../engine/index.ts';
 import type { Fixture } from '../../../../fixtures/documents.ts';
 import type { ReplayResult } from '../../../../fixtures/replay.ts';
 import type { Profile } from '../../../../model/profile.ts';
@@ -16,6 +15,7 @@ export function altersOn(adapter: Adapter, { scenario: { commands } }: Fixture):
 
 /** The model does not follow alters, so such a fixture is judged by what a client sees in the end. */
 export async function replayAlters(fixture: Fixture, adapter: Adapter, profile: Profile): Promise<ReplayResult> {
+  const { stageUnrehearsed } = await import('../stage.ts');
   const { failures, run } = await stageUnrehearsed(adapter, fixture.scenario, { properties: [], profile });
   if (failures.length > 0) return { verdict: 'fail', failures };
   if (fixture.properties.length === 0 && run?.harm.level === 'healed') return { verdict: 'pass', failures };

@@ -3,15 +3,6 @@ import { join } from 'node:path';
 import { type AsyncAdapter, GoneError, TargetError } from '../../../../adapters/adapter.ts';
 import { startRecorder } from '../../../../cli/certifying/recorder.ts';
 import type { NamedCluster } from '../../../../cli/targets/cluster.ts';
-import {
-  type Rehearsal,
-  rehearse,
-  type Staging,
-  stage,
-  stageUnrehearsed,
-  unstaged,
-  whyInvisible,
-} from '../../../../engine/index.ts';
 import type { Fixture } from '../../../../fixtures/documents.ts';
 import { writeFileAtomically } from '../../../../fixtures/files.ts';
 import { chiefAmong } from '../../../../fixtures/measure.ts';
@@ -23,6 +14,8 @@ import { recordingName } from '../../../../reports/folder.ts';
 import { adapterOn } from '../../local/adapter.ts';
 import { type ClusterPlan, launchOf, startCluster } from '../../local/cluster.ts';
 import { obstacleIn } from '../../local/obstacles.ts';
+import { type Rehearsal, rehearse } from '../rehearsal.ts';
+import { type Staging, stage, stageUnrehearsed, unstaged, whyInvisible } from '../stage.ts';
 import type { Simulations } from './simulations.ts';
 
 /** What a fixture is confirmed on, and by. */

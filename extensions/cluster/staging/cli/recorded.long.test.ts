@@ -2,14 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type Rehearsal, type Staging, stage } from '../../../../engine/index.ts';
 import { knownBugs } from '../../../../fixtures/bugs.ts';
 import { readFixture } from '../../../../fixtures/read.ts';
 import { readRecordedLines } from '../../../../fixtures/runs/read.ts';
 import { allProperties } from '../../../../properties/catalog.ts';
 import { missingFor } from '../../../../properties/questions/index.ts';
 import { replayingAdapter } from '../../../../reports/recordings/runs/adapter.ts';
+import type { Rehearsal } from '../rehearsal.ts';
 import { bugScriptOf } from '../reports/script.ts';
+import { type Staging, stage } from '../stage.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const folder = join(root, 'fixtures/staged');

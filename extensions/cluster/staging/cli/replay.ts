@@ -1,11 +1,12 @@
 import { join } from 'node:path';
-import type { Counterexample, StagedRun, Staging } from '../../../../engine/index.ts';
+import type { Counterexample } from '../../../../engine/index.ts';
 import { writeFileAtomically } from '../../../../fixtures/files.ts';
 import type { ReplayResult } from '../../../../fixtures/replay.ts';
 import { backendSettings, frontendSettings } from '../../local/configuration.ts';
 import { runScriptOn } from '../../local/scripts.ts';
 import { type Confirmed, confirmedReport, scriptText, stagedStepLines } from '../reports/report.ts';
 import { bugScriptOf } from '../reports/script.ts';
+import type { StagedRun, Staging } from '../stage.ts';
 import { confirm, planFor, type Trial } from './confirm.ts';
 
 /** What `replay` says of a fixture on a real cluster, beside its verdict. */

@@ -1,9 +1,9 @@
-import type { StagedRun } from '../../../../engine/index.ts';
 import type { Fixture } from '../../../../fixtures/documents.ts';
 import { definitionOf } from '../../../../model/commands/definitions.ts';
 import { lastingHarmText } from '../../../../reports/story/harm.ts';
 import { capitalized, codeBlock, markdown, plain } from '../../../../reports/text.ts';
 import type { ScriptRun } from '../../local/supervisor/orders.ts';
+import type { StagedRun } from '../stage.ts';
 import type { BugScript } from './script.ts';
 
 /** A finding that a real cluster has shown. */

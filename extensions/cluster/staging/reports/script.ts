@@ -1,9 +1,10 @@
 import { doubleQuoted, tableOf } from '../../../../adapters/starrocks/statements/quoting.ts';
-import type { ClientSymptom, PlayedStep, StagedRun } from '../../../../engine/index.ts';
+import type { ClientSymptom, PlayedStep } from '../../../../engine/index.ts';
 import { definitionOf } from '../../../../model/commands/definitions.ts';
 import { eventOf } from '../../../../model/commands/unmodelled.ts';
 import { Cluster } from '../../../../properties/questions/index.ts';
 import { plain } from '../../../../reports/text.ts';
+import type { StagedRun } from '../stage.ts';
 import { DATABASE, expanded, functionsFor, hasMark, word } from './shell.ts';
 import { ScriptSteps, sqlLine } from './steps.ts';
 

@@ -6,7 +6,7 @@ import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../../../model
 import { columnsIn, encodeRow } from '../../../../model/views/view.ts';
 import { properties } from '../../../../properties/catalog.ts';
 import { suites } from '../../../../properties/questions/index.ts';
-import { judgeSession } from '../../../../reports/recordings/sessions/judgeSession.ts';
+import { judgeSession } from '../../sessions/judgeSession.ts';
 import { readPasted } from '../read.ts';
 import type { Exchange } from './printing.ts';
 

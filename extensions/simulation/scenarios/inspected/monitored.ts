@@ -1,12 +1,12 @@
 import { oneIn, oneOf, type Random } from '../../../../engine/scenarios/random.ts';
+import { disturbances } from '../../../../engine/scenarios/swarm/disturbances.ts';
+import { Stage } from '../../../../engine/scenarios/swarm/stage.ts';
+import { disturbed, scenarioOn } from '../../../../engine/scenarios/swarm/swarm.ts';
 import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
 import { monitorGroups } from '../../../../model/commands/inspected.ts';
 import { markBad, slotsPerPath, switched } from '../../../../model/commands/script.ts';
 import { plainCluster } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
-import { disturbances } from '../disturbances.ts';
-import { Stage } from '../stage.ts';
-import { disturbed, scenarioOn } from '../swarm.ts';
 
 /** One command for each group of calls. */
 export const monitors: readonly Command[] = monitorGroups.map((group) => ({ do: 'monitor', group }));

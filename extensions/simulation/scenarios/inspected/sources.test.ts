@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { storedCapabilities } from '../../../../adapters/adapter.ts';
 import { seededFor } from '../../../../engine/scenarios/seeded.ts';
-import { type Drawing, sourcesFor, turnOf } from '../../../../engine/scenarios/sources.ts';
+import { turnOf } from '../../../../engine/scenarios/sources.ts';
+import { isUnfollowedSetting } from '../../../../engine/scenarios/swarm/settled.ts';
 import { monitorGroups } from '../../../../model/commands/inspected.ts';
 import { isUnmodelled } from '../../../../model/commands/kinds.ts';
 import { isDerivable } from '../../../../model/grammar/grammar.ts';
 import { profiles } from '../../../../model/profile.ts';
-import { isUnfollowedSetting } from '../settled.ts';
+import { type ComparedDrawing, comparisonSources } from '../../../compare/scenarios/sources.ts';
 
 const capabilities = new Set(storedCapabilities);
 const options = { profile: profiles['documented-3.4'], suite: 'replication', length: 60, capabilities, isDense: true };
@@ -14,17 +15,17 @@ const sharedData = { volumes: [], frontends: [], computeNodes: [] };
 const shared = { options: { ...options, topology: { backends: [], sharedData } } };
 const change = { corpus: [], aimed: [], topics: [], prefixes: () => [] };
 
-function commandsOf(name: string, drawing: Drawing = { options }) {
-  const source = sourcesFor(drawing).find((each) => each.name === name) ?? expect.unreachable();
+function commandsOf(name: string, drawing: ComparedDrawing = { options }) {
+  const source = comparisonSources(drawing).find((each) => each.name === name) ?? expect.unreachable();
   return Array.from({ length: 4 }, (_, nth) => source.draw(nth, seededFor(1, name, nth))?.commands ?? []);
 }
 
-test.each<[string, Drawing, string[]]>([
+test.each<[string, ComparedDrawing, string[]]>([
   ['a campaign', { options }, ['overlap', 'monitored', 'data-loss', 'statements', 'unmodelled']],
   ['a comparison', { options, change }, ['overlap', 'monitored', 'data-loss', 'statements']],
   ['shared data', shared, ['statements', 'statements-restore']],
 ])('in %s each source has an early turn', (_, drawing, names) => {
-  const turns = Array.from({ length: 36 }, (_, nth) => turnOf(sourcesFor(drawing), nth + 1).source.name);
+  const turns = Array.from({ length: 36 }, (_, nth) => turnOf(comparisonSources(drawing), nth + 1).source.name);
   // That source is passed over once the changed methods have run.
   expect(turns.filter((name) => name !== 'every-statement').slice(0, 18)).toEqual(expect.arrayContaining(names));
 });

@@ -1,14 +1,14 @@
 import { inTurn, oneOf, type Random } from '../../../../engine/scenarios/random.ts';
+import { isUnfollowedSetting } from '../../../../engine/scenarios/swarm/settled.ts';
+import { Stage } from '../../../../engine/scenarios/swarm/stage.ts';
+import { disturbed, scenarioOn } from '../../../../engine/scenarios/swarm/swarm.ts';
+import { everyDisturbance, topicsOf } from '../../../../engine/scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
 import { changeLeader, heal, query, replicate } from '../../../../model/commands/script.ts';
 import { plainCluster } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { exploringSwarm } from '../exploring.ts';
 import { unmodelledSetting } from '../overlaps/overlap.ts';
-import { isUnfollowedSetting } from '../settled.ts';
-import { Stage } from '../stage.ts';
-import { disturbed, scenarioOn } from '../swarm.ts';
-import { everyDisturbance, topicsOf } from '../topics.ts';
 import { withMonitors } from './monitored.ts';
 
 const MOST_COMMANDS = 60;

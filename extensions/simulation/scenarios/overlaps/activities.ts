@@ -1,8 +1,8 @@
 import { oneIn } from '../../../../engine/scenarios/random.ts';
+import { type Disturbance, switched } from '../../../../engine/scenarios/swarm/disturbances.ts';
 import { decommission, resumeBalance, wait } from '../../../../model/commands/script.ts';
 import type { Activity, BackendAction, TableAction } from '../../../../model/commands/unmodelled.ts';
 import type { Command } from '../../../../model/scenario.ts';
-import { type Disturbance, switched } from '../disturbances.ts';
 import { awaiting, type Cast, onBackend } from './cast.ts';
 
 /** The commands that bring an activity about and keep it going, and each of the steps that end it. */

@@ -1,7 +1,7 @@
 import { oneIn, oneOf } from '../../../../engine/scenarios/random.ts';
+import type { Stage } from '../../../../engine/scenarios/swarm/stage.ts';
 import type { Activity, BackendAction, ClusterAction, TableAction } from '../../../../model/commands/unmodelled.ts';
 import type { Command } from '../../../../model/scenario.ts';
-import type { Stage } from '../stage.ts';
 
 /** An action on the whole cluster. */
 export const onCluster = (action: ClusterAction): Command => ({ do: 'unmodelled', action });

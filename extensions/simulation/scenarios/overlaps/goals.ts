@@ -1,5 +1,6 @@
 /** Most real bugs need one event during one or two activities. These pairs and triples are the goals of the search. */
 
+import { contextsOf, goalOf, goalsMetBy } from '../../../../engine/running/overlaps.ts';
 import { oneOf, type Random, shuffled } from '../../../../engine/scenarios/random.ts';
 import { seeded } from '../../../../engine/scenarios/seeded.ts';
 import { type Activity, activities } from '../../../../model/commands/unmodelled.ts';
@@ -12,14 +13,6 @@ export interface Assignment {
   readonly events: readonly Event[];
 }
 
-/** Which goals have been met. */
-export interface OverlapCoverage {
-  readonly pairs: { readonly met: number; readonly total: number };
-  readonly triples: { readonly met: number; readonly total: number };
-  /** The events that never happened during an activity, or during two, by their names. */
-  readonly empty: Readonly<Record<string, readonly string[]>>;
-}
-
 /** The phases of a load. */
 export const loads: readonly Activity[] = ['open load', 'prepared load', 'publication'];
 /** The scheduler's work on replicas. */
@@ -28,36 +21,6 @@ export const repairs: readonly Activity[] = ['full clone', 'incremental clone', 
 const CENTRED = 4;
 const EVENTS = 4;
 const CANDIDATES = 6;
-
-/** Each of these activities, and each two. */
-function contextsOf(during: readonly Activity[]): readonly string[] {
-  const sorted = activities.filter((each) => during.includes(each));
-  return [...sorted, ...sorted.flatMap((one, nth) => sorted.slice(nth + 1).map((other) => `${one} and ${other}`))];
-}
-
-const goalOf = (event: string, context: string): string => `${event} during ${context}`;
-
-/** The goals that an event meets during these activities. */
-export function goalsMetBy(event: string, during: readonly Activity[]): readonly string[] {
-  return events.some(({ name }) => name === event) ? contextsOf(during).map((context) => goalOf(event, context)) : [];
-}
-
-/** Sums up the goals that a search has met. */
-export function overlapCoverage(met: ReadonlySet<string>): OverlapCoverage {
-  const names = events.map(({ name }) => name);
-  const open = contextsOf(activities).map(
-    (context) => [context, names.filter((name) => !met.has(goalOf(name, context)))] as const,
-  );
-  const counted = (rows: typeof open) => {
-    const total = rows.length * names.length;
-    return { met: total - rows.flatMap(([, left]) => left).length, total };
-  };
-  return {
-    pairs: counted(open.slice(0, activities.length)),
-    triples: counted(open.slice(activities.length)),
-    empty: Object.fromEntries(open.filter(([, left]) => left.length > 0)),
-  };
-}
 
 /** A greedy covering: each assignment is the candidate with the most goals that no earlier one has. The seed plays no part. */
 function* covering(): Generator<Assignment, never> {

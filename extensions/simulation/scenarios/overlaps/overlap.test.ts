@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { storedCapabilities } from '../../../../adapters/adapter.ts';
+import { goalsMetBy, overlapCoverage, overlapEvents } from '../../../../engine/running/overlaps.ts';
 import { seeded } from '../../../../engine/scenarios/seeded.ts';
 import { isUnmodelled } from '../../../../model/commands/kinds.ts';
 import { settle } from '../../../../model/commands/script.ts';
 import { eventOf } from '../../../../model/commands/unmodelled.ts';
 import { profiles } from '../../../../model/profile.ts';
-import { ASSIGNMENTS, assignment, goalsMetBy, overlapCoverage } from './goals.ts';
+import { events } from './events.ts';
+import { ASSIGNMENTS, assignment } from './goals.ts';
 import { flipped, overlapScenario } from './overlap.ts';
 
 const switches = ['a', 'b', 'c'].map((name) => ({ name, isOn: name === 'a', readers: [] }));
@@ -53,4 +55,8 @@ test('a scenario leaves the model at once, has its events, and settles even when
 test('each switch of the build is flipped in its turn', () => {
   for (const [nth, each] of switches.entries())
     expect(overlapScenario(nth, options, seeded(1)).commands).toContainEqual(flipped(each));
+});
+
+test('the events that scenarios aim at are those that results count', () => {
+  expect(events.map(({ name }) => name)).toEqual(overlapEvents);
 });

@@ -1,12 +1,12 @@
 import type { ConfigSwitch } from '../../../../adapters/adapter.ts';
 import { inTurn, oneIn, oneOf, type Random, shuffled } from '../../../../engine/scenarios/random.ts';
+import { Stage } from '../../../../engine/scenarios/swarm/stage.ts';
+import { scenarioOn } from '../../../../engine/scenarios/swarm/swarm.ts';
 import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
 import { heal, settle } from '../../../../model/commands/script.ts';
 import type { Activity, TableAction } from '../../../../model/commands/unmodelled.ts';
 import { plainCluster, plainDisk } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
-import { Stage } from '../stage.ts';
-import { scenarioOn } from '../swarm.ts';
 import { courses } from './activities.ts';
 import { Cast } from './cast.ts';
 import type { Event } from './events.ts';

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { carriesOut } from '../../../../adapters/adapter.ts';
 import { seededFor } from '../../../../engine/scenarios/seeded.ts';
-import { sourcesFor, turnOf } from '../../../../engine/scenarios/sources.ts';
+import { turnOf } from '../../../../engine/scenarios/sources.ts';
 import { profiles } from '../../../../model/profile.ts';
 import { snapshotParts } from '../../../../model/snapshot/commands.ts';
+import { comparisonSources } from '../../../compare/scenarios/sources.ts';
 import { sharedDataAbilities } from '../../sharedData/stepped/abilities.ts';
 
 const options = {
@@ -16,7 +17,7 @@ const options = {
 const runs = Array.from({ length: 30 }, (_, nth) => nth + 1);
 
 function commandsOf(run: number, restoresFirst = false) {
-  const { source, nth } = turnOf(sourcesFor({ options, restoresFirst }), run);
+  const { source, nth } = turnOf(comparisonSources({ options, restoresFirst }), run);
   return source.draw(nth, seededFor(1, source.name, nth))?.commands ?? [];
 }
 
@@ -56,10 +57,10 @@ test('tables are dropped in every way, requests time out, and the frontend takes
 
 test('only a frontend with that daemon gets full vacuums, and another switch is flipped after the last read', () => {
   const switches = ['lake_enable_fullvacuum', 'other'].map((name) => ({ name, isOn: false, readers: [] }));
-  const { source } = turnOf(sourcesFor({ options: { ...options, switches } }), 4);
+  const { source } = turnOf(comparisonSources({ options: { ...options, switches } }), 4);
   const commands = source.draw(0, seededFor(1, source.name, 0))?.commands ?? [];
 
-  expect(sourcesFor({ options }).map(({ name }) => name)).not.toContain(source.name);
+  expect(comparisonSources({ options }).map(({ name }) => name)).not.toContain(source.name);
   expect(commands).toContainEqual({ do: 'setConfig', name: 'lake_enable_fullvacuum', value: 'true' });
   expect(commands[commands.findLastIndex((each) => each.do === 'readTable') + 1]).toMatchObject({
     name: 'other',

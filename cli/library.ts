@@ -1,0 +1,47 @@
+/** The functions of the package that need an extension. Each loads it on its first call, so that other users do not pay for it. */
+
+import type { Adapter } from '../adapters/adapter.ts';
+import type { ComparisonOptions, ComparisonResult, RecordedBase, SearchOptions } from '../extensions/compare/index.ts';
+import type { Fixture } from '../fixtures/documents.ts';
+import { type ComparedReplay, type Evidence, type ReplayResult, replay as replayFixture } from '../fixtures/replay.ts';
+import type { Profile } from '../model/profile.ts';
+import type { Property } from '../properties/questions/index.ts';
+
+/**
+ * Runs the same scenarios on two builds, and tells what the target does differently. The adapters stay open.
+ * @throws TargetError if a build has no virtual clock. One that breaks off later gives a result with a `reason`.
+ */
+export async function compareBuilds(options: ComparisonOptions): Promise<ComparisonResult> {
+  return (await import('../extensions/compare/compare.ts')).compareBuilds(options);
+}
+
+/**
+ * Runs scenarios on a build, so that later builds can be compared with it.
+ * @throws TargetError when it breaks off, or differs from itself
+ */
+export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
+  return (await import('../extensions/compare/bases.ts')).recordBase(adapter, options);
+}
+
+/** Replays a fixture that a comparison has written. */
+export const replayCompared: ComparedReplay = async (...given) =>
+  (await import('../extensions/compare/files/replay.ts')).replayCompared(...given);
+
+/**
+ * Runs a fixture again and judges it by every given property that the target supports, not only by those that found it: a
+ * repaired bug must not have become another one. The fixture of a subject is judged by the properties of that subject.
+ *
+ * @param fixture what to run.
+ * @param adapter the target.
+ * @param properties the properties that judge.
+ * @param profile the profile that the target follows.
+ */
+export function replay(
+  fixture: Fixture,
+  adapter: Adapter,
+  properties: readonly Property[],
+  profile: Profile,
+  onEvidence?: (evidence: Evidence) => void,
+): Promise<ReplayResult> {
+  return replayFixture(fixture, adapter, properties, profile, onEvidence, replayCompared);
+}

@@ -1,0 +1,23 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { knownBugs } from '../../../fixtures/bugs.ts';
+import type { Fixture } from '../../../fixtures/documents.ts';
+import { fixedBugs } from '../../../fixtures/fixedBugs.ts';
+import { readFixture } from '../../../fixtures/read.ts';
+import { shippedFixtures } from '../../simulation/knownBugs/replayed.ts';
+import type { BugScenario } from '../types.ts';
+
+/** The fixtures of all bugs of a frontend, since a base may lack any of them. Those with a known fix come first. */
+export function bugScenarios(): readonly BugScenario[] {
+  const folder = shippedFixtures();
+  if (folder === undefined) return fixedBugs();
+  const fixed = knownBugs().flatMap(({ fixedIn, fixtures }) => (fixedIn === undefined ? [] : fixtures));
+  const all = readdirSync(folder).filter((file) => file.endsWith('.json'));
+  const files = new Set([...fixed.map(({ name }) => `${name}.json`), ...all.sort()]);
+  return [...fixedBugs(), ...[...files].map((file) => withFailure(readFixture(join(folder, file))))];
+}
+
+/** The story of a fixture that the kit has found begins with the kind of its failure. */
+function withFailure({ id, scenario, properties: [property = ''], story = '' }: Fixture): BugScenario {
+  return { id, scenario, failure: { property, kind: story.replace(/, (found|on a) .*/s, '') } };
+}

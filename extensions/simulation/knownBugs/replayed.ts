@@ -1,0 +1,117 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { AsyncAdapter } from '../../../adapters/adapter.ts';
+import { fits, type KnownDeviation } from '../../../engine/index.ts';
+import { isFixedIn } from '../../../fixtures/deviations/fixed.ts';
+import { entriesOf, habits } from '../../../fixtures/deviations/habits/catalog.ts';
+import type { Habit } from '../../../fixtures/deviations/habits/habit.ts';
+import type { Fixture } from '../../../fixtures/documents.ts';
+import { readFixture } from '../../../fixtures/read.ts';
+import type { Profile } from '../../../model/profile.ts';
+import { allProperties } from '../../../properties/catalog.ts';
+import { checkOf, isCorePromise } from '../../../properties/incidents.ts';
+import { losesRows } from '../../../properties/questions/index.ts';
+import { type JudgedBuild, otherSchedules, replay, type Shown } from './attempts.ts';
+
+/** The fixtures of known bugs, seen from the sources and from the built files. */
+const places = ['../../../examples/found', '../../../../examples/found'].map((place) =>
+  fileURLToPath(new URL(place, import.meta.url)),
+);
+
+/** The folder with the fixtures of known bugs; undefined if it is not installed. */
+export function shippedFixtures(): string | undefined {
+  return places.find((place) => existsSync(place));
+}
+
+/** A stepped frontend, and what is known of it without a replay. */
+export interface KnownBuild extends JudgedBuild {
+  readonly release: Profile;
+  /** The names in its configuration, if it is of the main branch. */
+  readonly configItems: ReadonlySet<string>;
+  /** The list of its release. */
+  readonly listed: readonly KnownDeviation[];
+  /** It has other settings than those with which the fixtures were made, so that any of them may miss its bug. */
+  readonly isReconfigured?: boolean | undefined;
+  /** Lends another frontend of the same build, with the settings of the fixtures. It does nothing if that cannot start. */
+  readonly withUsualSettings?:
+    | ((hasSharedData: boolean, use: (adapter: AsyncAdapter) => Promise<void>) => Promise<void>)
+    | undefined;
+}
+
+/** A known bug that a build may have. */
+interface Candidate {
+  readonly name: string;
+  readonly fixture: Fixture;
+  readonly entries: readonly KnownDeviation[];
+  /** No habit describes it, so the facts of the replay take the place of a predicate. */
+  readonly isBare: boolean;
+}
+
+/**
+ * The entries of the known bugs whose fixtures fail on a build, although the list of its release lacks them.
+ * A bug that its line of releases has fixed is never among them.
+ *
+ * @param folder has the fixtures
+ * @throws TargetError when the build breaks off
+ */
+export async function unlistedBugs(build: KnownBuild, folder = shippedFixtures()): Promise<readonly KnownDeviation[]> {
+  if (folder === undefined) return [];
+  const unlisted = habits.filter(({ name }) => !build.listed.some(({ habit }) => habit === name));
+  const candidates = [...habitFixtures(build, unlisted, folder), ...bareFixtures(build, folder)];
+  const added: KnownDeviation[] = [];
+  for (const candidate of candidates.filter(({ fixture }) => fits(fixture.scenario, build.adapter))) {
+    const { entries, isBare } = candidate;
+    const { scenario } = candidate.fixture;
+    const sought = { entries, hasSequels: isBare && entries.some((entry) => checkOf(entry) === 'exception') };
+    const shown = await replay(build, sought, [{ scenario }, ...otherSchedules(scenario)]);
+    if (shown !== undefined) added.push(...entriesFor(candidate, shown));
+  }
+  return added;
+}
+
+function entriesFor({ name, entries, isBare }: Candidate, { failure, sequels }: Shown): readonly KnownDeviation[] {
+  if (!isBare) return entries;
+  return entries.flatMap((entry) => [
+    { ...entry, ...(failure.facts && { when: failure.facts }) },
+    ...sequels.map(({ property, kind }) => ({ ...entry, property, kinds: [kind], when: { unjudgedAfter: name } })),
+  ]);
+}
+
+function habitFixtures(
+  { release, configItems }: KnownBuild,
+  inQuestion: readonly Habit[],
+  folder: string,
+): readonly Candidate[] {
+  return inQuestion.flatMap((habit) => {
+    const file = join(folder, `${habit.counterexample}.json`);
+    if (habit.counterexample === undefined || isFixedIn(habit, release, configItems) || !existsSync(file)) return [];
+    return [{ name: habit.name, fixture: readFixture(file), entries: entriesOf(habit, release), isBare: false }];
+  });
+}
+
+function bareFixtures({ release, configItems }: KnownBuild, folder: string): readonly Candidate[] {
+  const names = readdirSync(folder)
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => basename(file, '.json'));
+  return names
+    .filter(
+      (name) =>
+        !habits.some(({ counterexample }) => counterexample === name) && !isFixedIn({ name }, release, configItems),
+    )
+    .sort()
+    .flatMap((name) => {
+      const fixture = readFixture(join(folder, `${name}.json`));
+      const [property = ''] = fixture.properties;
+      const [, kind, reason = ''] = /^(.*?), found .*?: (.*)/.exec(fixture.story ?? '') ?? [];
+      if (kind === undefined || !namesItsCause(property, kind)) return [];
+      const entry = { property, kinds: [kind], habit: name, reason, link: `examples/found/${name}.json` };
+      return [{ name, fixture, entries: [entry], isBare: true }];
+    });
+}
+
+/** The kind of an exception, a deadlock or a difference after a replay names code. Any other, such as a repair that never comes, has many causes. */
+function namesItsCause(property: string, kind: string): boolean {
+  const check = checkOf({ property });
+  return check !== undefined && !isCorePromise(check) && !losesRows(allProperties, { property, kind });
+}
