@@ -18,6 +18,7 @@ Exit codes:
   0    the target conforms, or the command succeeded
   1    the target violates the specification
   2    no verdict: something could not be tested, or was never exercised
+  3    compare has found a change that is not a violation
   64   wrong command line
   65   a file has the wrong content
   66   a file is missing or cannot be read

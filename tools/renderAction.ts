@@ -11,7 +11,7 @@ const steps = `1. It installs Node.js 22, which stays on the \`PATH\` for the re
 In a matrix, the default name of the artifact ends with the index of the job. If a workflow uses the action in several places, give each its own \`report\`.
 GitHub Enterprise Server does not support this version of \`upload-artifact\`: set \`upload: false\`, and upload the folder yourself.`;
 
-const runner = `The runner needs Linux, and [a JDK, memory and disk](machine.md) for the frontend. The action needs no permissions and no secrets of yours.
+const runner = `The runner needs Linux, and [a JDK, memory and disk](../targets/frontendOptions.md#requirements) for the frontend. The action needs no permissions and no secrets of yours.
 It changes no setting of the system, so on Ubuntu 24.04 the frontend is [confined](../targets/frontendOptions.md#what-runs-on-your-machine) only if an earlier step allows namespaces.
 
 Build in StarRocks' development image, but run the action outside it. Node.js 22 cannot start in \`dev-env-centos7\`, whose glibc is too old.

@@ -17,7 +17,7 @@ A conforming implementation, or variant, is the opposite: the reference with som
 No property may reject any of them, alone or together. \`npx tabletproof mutants --sound\` checks them all, and random combinations.
 
 With \`--list\` it says what each does. One that departs from a convention of StarRocks may get notes, but only from the properties that \`--format json\` names under \`differs\`.
-A variant may declare its intervals and limits, [as a program can](../reference/protocol.md#numbers-of-your-own). The properties know nothing else about it.`;
+A variant may declare its intervals and limits, [as a program can](../reference/protocol.md#declaring-your-timings-and-limits). The properties know nothing else about it.`;
 
 /** `docs/contributing/mutants.md`: what planted faults and sound variants are, and the faults that real systems had. */
 export function renderMutants(): string {

@@ -32,8 +32,8 @@ export function renderProperties(): string {
       `## The suite ${suite}`,
       markdownTable(head, properties.filter((each) => each.suite === suite).map(row)),
     ]),
-    '## Inside a stepped frontend',
-    'These need no model. They are checked with every suite, and listed only for a stepped frontend.',
+    '## Inside a simulated frontend',
+    'These need no model. They are checked with every suite, and listed only for a simulated frontend.',
     markdownTable(
       head.slice(0, -1),
       incidentProperties.map((each) => row(each).slice(0, -1)),

@@ -30,7 +30,7 @@ export function renderReleases(): string {
   );
 }
 
-const recognition = `A [known deviation](../../../docs/reference/deviations.md#a-cause-is-tolerated-not-a-name) is tolerated only if the run shows its cause. It is recognised by:
+const recognition = `A [known deviation](../../../docs/contributing/tolerating.md#recognising-a-cause) is tolerated only if the run shows its cause. It is recognised by:
 
 - **profile**: the same step passes when it is checked against the profile of the release.
 - **kind**: the property has a kind of failure for this cause alone.

@@ -18,7 +18,7 @@ import {
 import { comparisonJobReport } from '../../extensions/compare/reports/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import type { CommandKind } from '../../model/scenario.ts';
-import { suites } from '../../properties/questions/index.ts';
+import { suiteNames } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -56,7 +56,7 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
 const ownHelp = new Map([
   [
     'suite',
-    `what to test, separated by commas: ${suites.join(', ')} (default: all; for frontends, those that the changed code concerns)`,
+    `what to test, separated by commas: ${suiteNames.join(', ')} (default: all; for frontends, those that the changed code concerns)`,
   ],
   ['runs', 'number of scenarios (default: as many as fit into --time, or else 300)'],
   ['length', 'maximum number of commands in a scenario (default: 150; mostly 60 for frontends)'],

@@ -8,7 +8,7 @@ import { type BugRow, isSevere } from './row.ts';
 const legend = `- **Backend** marks the bugs of [real backends](../targets/backend.md). The others are bugs of the frontend, found with simulated backends.
 - **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
 - **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
-- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit played the frontend; by its source, a real one can send the same tasks.
+- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit acted as the frontend; by its source, a real one can send the same tasks.
 - **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first two tables are written for filing upstream.`;
 
 const sections: readonly (readonly [harm: BugRow['harm'], heading: string, meaning: string])[] = [
@@ -36,11 +36,10 @@ The [recordings](../../fixtures/frontends/README.md) show many of these bugs wit
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](tested.md) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
+[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](../limits.md#tested-platforms) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the report's shell script showed the bug without the kit, and that a [control](../../fixtures/controls), which differs in one circumstance, passed.
 
-The harm there is what clients see about a minute after the faults have ended, and can be less than in the simulation.
-A backend answers for a dropped tablet until its next sweep, which comes every 3 to 60 minutes. So the replica that a stale report brings back, and the clone that a delayed drop deletes, still returned their rows on real backends.`;
+The harm there is what clients see about a minute after the faults have ended, and [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation.`;
 
 const limits = `## Limits
 

@@ -19,12 +19,6 @@ function found(text: string, form: RegExp): readonly string[] {
   return [...new Set([...text.matchAll(form)].map(([, name = '']) => name))].sort();
 }
 
-test('the README can be read in one go and begins with how to start', () => {
-  const readme = fileText('README.md');
-  expect(readme.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThan(750);
-  expect(readme.slice(0, 1_500)).toContain('npm ci && npm run certify\nnpm test\n');
-});
-
 test('docs/reference/commands.md lists every command, exit code, verdict and suite, and no others', () => {
   const page = fileText('docs/reference/commands.md');
   const [commandTable = ''] = /^## Commands\n.*?^## /ms.exec(page) ?? [];

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { ownConfiguration, sharedDataConfiguration, sharedNothingConfiguration } from './configuration.ts';
 
 test.each([
-  ['frontendOptions.md', [...ownConfiguration, ...sharedNothingConfiguration]],
-  ['frontendSnapshots.md', sharedDataConfiguration],
+  ['docs/targets/frontendOptions.md', [...ownConfiguration, ...sharedNothingConfiguration]],
+  ['docs/contributing/sharedData.md', sharedDataConfiguration],
 ])('%s has the lines of configuration as the kit writes them', (name, lines) => {
-  const page = readFileSync(new URL(`../../../docs/targets/${name}`, import.meta.url), 'utf8');
+  const page = readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8');
   const [, block = ''] = /```properties\n(.*?)```/s.exec(page) ?? [];
   expect(block.split('\n').filter(Boolean)).toEqual(lines);
 });

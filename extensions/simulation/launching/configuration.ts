@@ -58,7 +58,7 @@ export const steppedConfiguration: readonly string[] = [
   'master_sync_policy = WRITE_NO_SYNC',
 ];
 
-/** What it adds for shared data. frontendSnapshots.md gives the reasons. */
+/** What it adds for shared data. sharedData.md gives the reasons. */
 export const sharedDataConfiguration: readonly string[] = [
   'lake_autovacuum_grace_period_minutes = 0',
   'lake_autovacuum_partition_naptime_seconds = 1',

@@ -1,0 +1,80 @@
+import { dirname, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { exits } from '../../cli/exits.ts';
+import { run } from '../../cli/program.ts';
+import { pages } from './pages.ts';
+
+const USER_INDEX = 'docs/README.md';
+
+/** The commits of StarRocks that identify a source or a build. Any other is taken for one of the kit. */
+const starRocksCommits = ['de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
+
+/** This page names commits of the kit to identify the versions of file formats. */
+const FORMATS_PAGE = 'fixtures/released/README.md';
+
+const docs = pages.filter(({ path }) => path.startsWith('docs/'));
+
+/** The index of the part of the documentation to which a page belongs. */
+function indexOf(path: string): string {
+  if (path.startsWith('docs/starrocks/')) return 'docs/starrocks/README.md';
+  if (path.startsWith('docs/contributing/') || path === 'docs/architecture.md') return 'docs/contributing/README.md';
+  return USER_INDEX;
+}
+
+function textOf(wanted: string): string {
+  return pages.find(({ path }) => path === wanted)?.text ?? expect.unreachable(`there is no ${wanted}`);
+}
+
+/** Counts as `wc -w` does, so code and the bars of tables are words too. */
+function wordsIn(text: string): number {
+  return text.trim().split(/\s+/).length;
+}
+
+test.each([
+  ['README.md', 700],
+  ['docs/results.md', 1_200],
+])('%s has fewer than %i words', (path, limit) => {
+  expect(wordsIn(textOf(path))).toBeLessThan(limit);
+});
+
+test("the user's manual has at most 57,000 words", () => {
+  const manual = docs.filter(({ path }) => indexOf(path) === USER_INDEX);
+  expect(wordsIn(manual.map(({ text }) => text).join('\n'))).toBeLessThanOrEqual(57_000);
+});
+
+test('the README begins with how to start', () => {
+  expect(textOf('README.md').slice(0, 1_500)).toContain('npm ci && npm run certify\nnpm test\n');
+});
+
+test('the README counts the bugs as their generated list does', () => {
+  const [, severe, confirmed] = /(\d+) of these .* has confirmed (\d+)/.exec(textOf('docs/reference/bugs.md')) ?? [];
+  expect(textOf('README.md')).toMatch(new RegExp(`\\b${severe} bugs .* has confirmed ${confirmed}\\b`));
+});
+
+test('the index of each part links all its pages', () => {
+  const unlisted = docs.filter(({ path }) => {
+    const index = indexOf(path);
+    return path !== index && !textOf(index).includes(`](${relative(dirname(index), path)})`);
+  });
+  expect(unlisted.map(({ path }) => path)).toEqual([]);
+});
+
+test('no page names a commit of the kit', () => {
+  const hash = /(?<=[\s`(])(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40}(?![\w-])/g;
+  const named = pages
+    .filter(({ path }) => path !== FORMATS_PAGE)
+    .flatMap(({ path, text }) => [...text.matchAll(hash)].map(([commit]) => ({ path, commit })));
+  expect(named.filter(({ commit }) => !starRocksCommits.includes(commit.slice(0, 7)))).toEqual([]);
+});
+
+test('exit codes have one table', () => {
+  const tables = pages.flatMap(({ path, text }) => [...text.matchAll(/\| exit code \|/gi)].map(() => path));
+  expect(tables).toEqual(['docs/reference/commands.md']);
+});
+
+test('--help lists every exit code', async () => {
+  let help = '';
+  const stream = { write: (part: string) => (help += part) };
+  await run(['--help'], { stdout: stream, stderr: stream, env: {} });
+  expect([...help.matchAll(/^ {2}(\d+) /gm)].map(([, code]) => Number(code))).toEqual(Object.values(exits));
+});
