@@ -78,9 +78,14 @@ function trimmed(jobs: readonly Job[], limit: number, profile: SnapshotProfile):
   });
 }
 
+/** Whether a finished snapshot has to go, given the newest finished ones. Those have to stay (S06). */
+export function isExpired<Id>(snapshot: Id, newest: readonly Id[]): boolean {
+  return !newest.includes(snapshot);
+}
+
 export const referenceRetentionRules: Cited<RetentionRules> = {
   handOver: cited(['S06'], ({ handOver }) => handOvers[handOver]),
-  expires: cited(['S06'], ({ job, keep }) => job.state === 'FINISHED' && job.id !== keep?.id),
+  expires: cited(['S06'], ({ job, keep }) => job.state === 'FINISHED' && isExpired(job.id, [keep?.id])),
   deletesFolder: cited(['S06', 'S07'], ({ job }, { failedFolders }) => {
     if (job.leftovers === 'abandoned') return false;
     return (

@@ -70,7 +70,7 @@ export async function lastWords(client: Engine, { name, containerId }: Member): 
 }
 
 /** The engine puts eight bytes before each piece: which stream it is of, and its length. */
-function outputText(output: Buffer): string {
+export function outputText(output: Buffer): string {
   const pieces: Buffer[] = [];
   for (let at = 0; at + 8 <= output.length; ) {
     const end = at + 8 + output.readUInt32BE(at + 4);

@@ -13,6 +13,7 @@ type Stream = 'pipe' | 'ignore' | number;
 /** Starts programs that do not outlive this process. A process of its own sees its input close, also after a kill -9, and ends them. */
 export class Guard {
   readonly #process: ChildProcessByStdio<Writable, null, null>;
+  readonly #ended: Promise<void>;
 
   /** @param folder is removed with the programs. */
   constructor(folder: string) {
@@ -26,6 +27,7 @@ export class Guard {
     });
     // Without a guard, programs fail to register and do not run.
     this.#process.on('error', () => undefined).stdin.on('error', () => undefined);
+    this.#ended = new Promise((ended) => this.#process.on('close', () => ended()));
     this.#process.unref();
   }
 
@@ -49,9 +51,11 @@ export class Guard {
     });
   }
 
-  /** Lets the guard clean up and end. */
-  close(): void {
+  /** Kills the programs and removes the folder. */
+  close(): Promise<void> {
+    this.#process.ref();
     this.#process.stdin.end();
+    return this.#ended;
   }
 }
 

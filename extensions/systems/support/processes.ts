@@ -126,9 +126,7 @@ export class Processes implements Resource {
 
   /** Kills all nodes and removes the scratch folder. */
   readonly close = (): Promise<void> => {
-    this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop))
-      .then(() => rm(this.root, removal))
-      .finally(() => this.#guard.close());
+    this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop)).then(() => this.#guard.close());
     return this.#closed;
   };
 
@@ -184,7 +182,8 @@ function chownTree(path: string, isFolder = true): void {
   }
 }
 
-function endOf({ exitCode, signalCode }: ChildProcess): string {
+/** How a process has ended, to follow its name in a sentence. */
+export function endOf({ exitCode, signalCode }: ChildProcess): string {
   return signalCode === null ? `ended with exit code ${exitCode}` : `was ended by ${signalCode}`;
 }
 

@@ -1,0 +1,118 @@
+// OpenSearch 3: three nodes, six shards, two copies of each. They listen on the loopback, without authentication.
+// Needs opensearch and its java on the PATH.
+import { randomBytes } from 'node:crypto';
+import { cpSync, mkdirSync, realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { firstOf, locate, Processes, ports, retry, type Sharded } from 'tabletproof/systems';
+
+const settings = [
+  // To see slots fail, change the next line to: 'cluster.routing.allocation.node_concurrent_recoveries=6',
+  'cluster.routing.allocation.node_concurrent_recoveries=1',
+  // To see balancing fail, change the next line to: 'cluster.routing.rebalance.enable=none',
+  'cluster.routing.rebalance.enable=all',
+  ...['cluster.routing.allocation.disk.threshold_enabled=false', 'indices.recovery.chunk_size=4kb'],
+  ...['network.host=127.0.0.1', 'cluster.initial_cluster_manager_nodes=a,b,c'],
+];
+// Nodes start often. So they get one module and a frugal JVM, without the start script and its five further JVMs.
+const jvm = [
+  ...['-Xms384m', '-Xmx384m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'],
+  ...['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote', '-Dlog4j2.disable.jmx=true'],
+];
+
+type Routing = { shard: string; state: string; node: string | null };
+type Recovery = Record<'shard' | 'type' | 'stage' | 'source_node' | 'target_node' | 'files_total', string> &
+  Record<'start_time_millis' | 'stop_time_millis', string>;
+
+export default async function open(): Promise<Sharded> {
+  const nodes = ['a', 'b', 'c'];
+  const [http, transport, processes] = [await ports(nodes), await ports(nodes), new Processes()];
+  const installed = resolve(realpathSync(locate('opensearch')), '../..');
+
+  async function ask<Reply>(node: string, method: string, path: string, body?: unknown): Promise<Reply> {
+    const text = typeof body === 'string' ? body : JSON.stringify(body);
+    const request = { method, headers: { 'content-type': 'application/json' }, body: text };
+    const reply = await fetch(`http://127.0.0.1:${http[node]}/${path}`, request);
+    if (!reply.ok) throw new Error(await reply.text());
+    return JSON.parse(await reply.text());
+  }
+  const call = <Reply>(method: string, path: string, body?: unknown) =>
+    firstOf(nodes, (node) => ask<Reply>(node, method, path, body));
+  const waitForLostNodes = (time: string) =>
+    call('PUT', 'ids/_settings', { 'unassigned.node_left.delayed_timeout': time });
+
+  async function start(node: string) {
+    const home = processes.folder(node);
+    for (const part of ['config', 'modules/transport-netty4'])
+      cpSync(`${installed}/${part}`, `${home}/${part}`, { recursive: true });
+    for (const part of ['bin', 'lib', 'plugins']) mkdirSync(`${home}/${part}`, { recursive: true });
+    const own = [`node.name=${node}`, `http.port=${http[node]}`, `transport.port=${transport[node]}`];
+    const seeds = `discovery.seed_hosts=${nodes.map((each) => `127.0.0.1:${transport[each]}`)}`;
+    const args = [
+      ...[...jvm, `-Dopensearch.path.home=${home}`, `-Dopensearch.path.conf=${home}/config`],
+      ...[`-Djava.io.tmpdir=${home}`, '-cp', `${installed}/lib/*:${installed}/agent/*`],
+      ...['org.opensearch.bootstrap.OpenSearch', ...[...settings, ...own, seeds].map((each) => `-E${each}`)],
+    ];
+    processes.start(node, 'java', args, { unprivileged: true });
+    await retry(() => ask(node, 'GET', '_cluster/health'), 180_000);
+  }
+
+  async function placement() {
+    const rows = await call<Routing[]>('GET', '_cat/shards/ids?format=json&h=shard,state,node');
+    return rows.flatMap(({ shard, state, node }) => {
+      // A move is shown as "SOURCE -> ADDRESS ID DESTINATION".
+      const ends = node?.split(/ -> .* /) ?? [];
+      return ends.map((node, nth) => ({ shard, node, complete: nth === 0 && state !== 'INITIALIZING' }));
+    });
+  }
+
+  async function search(options = '') {
+    const { _shards } = await call<{ _shards: { failed: number } }>('POST', 'ids/_refresh');
+    if (_shards.failed > 0) throw new Error('a copy was not refreshed');
+    const path = `ids/_search?size=1000000&_source=false&q=kit:true&allow_partial_search_results=false${options}`;
+    return (await call<{ hits: { hits: { _id: string }[] } }>('GET', path)).hits.hits.map(({ _id }) => _id);
+  }
+
+  await Promise.all(nodes.map(start));
+  await call('PUT', 'ids?wait_for_active_shards=all', {
+    settings: {
+      ...{ number_of_shards: 6, number_of_replicas: 1, 'unassigned.node_left.delayed_timeout': '1h' },
+      ...{ max_result_window: 1_000_000, refresh_interval: -1 },
+    },
+    mappings: { dynamic: false, properties: { kit: { type: 'boolean' } } },
+  });
+  // Ballast makes a throttled copy take seconds.
+  const ballast = Array.from({ length: 9000 }, () => `{"index":{}}\n{"b":"${randomBytes(8).toString('hex')}"}\n`);
+  await call('POST', 'ids/_bulk', ballast.join(''));
+  await call('POST', 'ids/_flush');
+  // A replica is copied in full if its retention lease lags by a tenth of the documents. Leases advance every 30 s.
+  await retry(async () => {
+    const leases = JSON.stringify(await call('GET', 'ids/_stats/docs?level=shards&filter_path=**.retaining_seq_no'));
+    if (/"retaining_seq_no":0/.test(leases)) throw new Error('the retention leases do not advance');
+  }, 120_000);
+
+  return {
+    ...{ nodes, replicas: 2, limits: { incoming: 1, outgoing: 1 }, settleMs: 60_000 },
+    ...{ start, placement, stop: processes.stop, close: processes.close },
+    write: (id) => call('PUT', `ids/_doc/${id}`, { kit: true }).then(() => 'ok'),
+    read: () => search(),
+    async readNode(node) {
+      const shards = (await placement()).filter((each) => each.node === node).map(({ shard }) => shard);
+      return search(`&preference=_shards:${shards}|_only_nodes:${node}`);
+    },
+    async copies() {
+      const columns = 'shard,type,stage,source_node,target_node,files_total,start_time_millis,stop_time_millis';
+      const rows = await call<Recovery[]>('GET', `_cat/recovery/ids?format=json&h=${columns}`);
+      return rows
+        .filter(({ type }) => type === 'peer')
+        .map((row) => ({
+          ...{ shard: row.shard, from: row.source_node, to: row.target_node, full: Number(row.files_total) > 0 },
+          startMs: Number(row.start_time_millis),
+          ...(row.stage === 'done' && { endMs: Number(row.stop_time_millis) }),
+        }));
+    },
+    throttle: (on) =>
+      call('PUT', '_cluster/settings', { persistent: { 'indices.recovery.max_bytes_per_sec': on ? '2kb' : null } }),
+    forget: () => waitForLostNodes('0').then(() => waitForLostNodes('1h')),
+    replace: (node) => processes.wipe(node).then(() => start(node)),
+  };
+}

@@ -1,0 +1,70 @@
+import type { Kind } from '../kind.ts';
+import { bugsOf } from './bugs.ts';
+import type { Sharded } from './driver.ts';
+import { ShardSession } from './session.ts';
+import { describeStep, lacking, randomStep, type ShardStep, stepSchema } from './steps.ts';
+
+/** Sharded stores, checked by their placement and by the copies under way. */
+export const sharded: Kind<Sharded, ShardStep> = {
+  name: 'sharded',
+  marker: 'placement',
+  members: {
+    nodes: 'names',
+    replicas: 'count',
+    limits: 'object?',
+    spread: 'count?',
+    write: 'function',
+    read: 'function',
+    stop: 'function',
+    start: 'function',
+    placement: 'function',
+    copies: 'function?',
+    readNode: 'function?',
+    throttle: 'function?',
+    forget: 'function?',
+    replace: 'function?',
+    addNode: 'function?',
+  },
+  properties: [
+    { id: 'DU-1', title: 'every read has all writes that were acknowledged before it', subjects: ['clones'] },
+    {
+      id: 'CL-1',
+      title: 'after a short outage a replica receives only the writes that it missed',
+      subjects: ['clones'],
+    },
+    {
+      id: 'SC-11',
+      title: 'the replicas of a lost node are rebuilt on nodes that lack the shard',
+      subjects: ['clones'],
+    },
+    {
+      id: 'SC-24',
+      title: 'once faults are over, every shard has all its replicas with all writes',
+      subjects: ['clones'],
+    },
+    { id: 'SL-1', title: 'no node sends or receives more copies at once than its limit', subjects: ['slots'] },
+    { id: 'SL-4', title: 'copies resume after a crash has interrupted them', subjects: ['slots'] },
+    { id: 'LB-8', title: 'a move removes the old replica only when the new one is complete', subjects: ['balancing'] },
+    { id: 'LB-10', title: 'replicas move until they are evenly spread', subjects: ['balancing'] },
+    { id: 'LB-14', title: 'no replica moves to a node that has the same shard', subjects: ['balancing'] },
+  ],
+  stepSchema,
+  problems,
+  lacking,
+  runs: 2,
+  maxSteps: 6,
+  bugs: bugsOf,
+  steps: randomStep,
+  describe: describeStep,
+  attach: (driver, run) => new ShardSession(driver, run),
+};
+
+function problems({ nodes, replicas, limits = {} }: Sharded): readonly string[] {
+  const hasLimits = Object.entries(limits).every(
+    ([end, limit]) => ['incoming', 'outgoing'].includes(end) && Number.isInteger(limit) && limit > 0,
+  );
+  return [
+    ...(replicas > nodes.length ? [`replicas is ${replicas}, but there are only ${nodes.length} nodes`] : []),
+    ...(hasLimits ? [] : ['limits may have only incoming and outgoing, as whole numbers from 1']),
+  ];
+}

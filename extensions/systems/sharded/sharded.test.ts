@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { MemoryShards, type ShardFlaw, type ShardFreedom } from '../testing/memoryShards.ts';
+import { check, complaints, withVerdict } from '../testing/verdicts.ts';
+import { sharded } from './kind.ts';
+
+const mutants: readonly [ShardFlaw, property: string, ...ShardFreedom[]][] = [
+  ['writes to one replica', 'DU-1'],
+  ['skips missed writes', 'DU-1'],
+  ['skips missed writes', 'SC-24'],
+  ['never catches up', 'SC-24'],
+  ['always copies in full', 'CL-1'],
+  ['never rebuilds', 'SC-11'],
+  ['has no limit for repairs', 'SL-1'],
+  ['has no limit for repairs', 'SL-1', 'two slots', 'waits for a replacement'],
+  ['has no limit for moves', 'SL-1', 'slow start'],
+  ['takes no slot at the source', 'SL-1'],
+  ['takes no slot at the destination', 'SL-1'],
+  ['leaks slots', 'SL-4'],
+  ['leaks slots', 'SL-4', 'two slots'],
+  ['leaks the slots of moves', 'SL-4'],
+  ['removes first', 'LB-8'],
+  ['removes first', 'LB-8', 'three replicas'],
+  ['never balances', 'LB-10'],
+  ['never balances', 'LB-10', 'gives up by itself'],
+  ['keeps moving', 'LB-10'],
+  ['moves to a holder', 'LB-14'],
+];
+const freedoms: readonly ShardFreedom[][] = [
+  [],
+  ['five nodes', 'three replicas'],
+  ['three replicas'],
+  ['two slots'],
+  ['wide spread'],
+  ['waits for a replacement'],
+  ['gives up by itself'],
+  ['slow start'],
+];
+const changed = (change: object) => () => Object.assign(new MemoryShards(), change);
+
+test.each(mutants)('a cluster that %s breaks %s (%#)', async (flaw, property, ...traits) => {
+  const result = await check(() => new MemoryShards(flaw, ...traits), { properties: [property], bail: true });
+  expect(withVerdict('fail', result)).toEqual([property]);
+  expect(result.findings[0]?.scenario.steps.length).toBeLessThanOrEqual(6);
+});
+
+test('every property has a mutant', () => {
+  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(sharded.properties.map(({ id }) => id)));
+});
+
+test.for(freedoms)('a sound cluster conforms: %s', async (traits) => {
+  expect(complaints(await check(() => new MemoryShards(...traits), { runs: 8 }))).toEqual([]);
+});
+
+test('a cluster that never balances is not blamed for its slots', async () => {
+  expect(withVerdict('fail', await check(() => new MemoryShards('never balances')))).toEqual(['LB-10']);
+});
+
+test('copies that are too quick to see decide nothing', async () => {
+  const result = await check(changed({ throttle: async () => {} }));
+  expect(withVerdict('unknown', result)).toEqual(['SL-1', 'SL-4', 'LB-8', 'LB-14']);
+});
+
+test('a limit that is never needed decides nothing', async () => {
+  expect(withVerdict('unknown', await check(changed({ limits: { incoming: 50, outgoing: 50 } })))).toEqual(['SL-1']);
+});
+
+test('without throttling, the rest is checked', async () => {
+  expect(withVerdict('pass', await check(changed({ throttle: undefined })))).toEqual([
+    'DU-1',
+    'CL-1',
+    'SC-11',
+    'SC-24',
+    'LB-10',
+  ]);
+});
+
+test.each([
+  [{ placement: async () => [{ shard: '0', node: 'x', complete: true }] }, 'placement() names "x"'],
+  [{ copies: async () => [{ shard: 0 }] }, 'copies() returned a wrong form'],
+  [{ stop: async () => {} }, 'placement() did not show that a is down'],
+])('a broken driver gives unknown (%#)', async (change, why) => {
+  expect(await check(changed(change))).toMatchObject({
+    verdict: 'unknown',
+    interrupted: { message: expect.stringContaining(why) },
+  });
+});

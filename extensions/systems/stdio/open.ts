@@ -1,0 +1,37 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { count, listOf, open, words } from '../../../model/util/schema.ts';
+import { answerOf } from '../answers.ts';
+import type { OpenSystem } from '../driver.ts';
+import { Guard } from '../support/guard.ts';
+import { Scope } from '../support/scope.ts';
+import { Connection } from './connection.ts';
+
+/** The answer to `open`: the values of the driver, and the names of its methods. */
+interface Opened {
+  readonly settleMs: number;
+  readonly methods: readonly string[];
+}
+
+const asOpened = answerOf('open', open<Opened>({ settleMs: count, methods: listOf(words) }));
+
+/** A driver in another language. The program is started anew for each system, and ends with all that it has started. */
+export function stdioSystem([program = '', ...args]: readonly string[]): OpenSystem {
+  return async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+    const guard = new Guard(folder);
+    Scope.adopt(guard);
+    const connection = new Connection(guard.spawn(program, args, ['pipe', 'pipe', 'pipe'], {}));
+    const { methods, ...values } = asOpened(await connection.call('open', [folder]));
+    const remote =
+      (method: string) =>
+      (...params: unknown[]) =>
+        connection.call(method, params);
+    const close = async (): Promise<void> => {
+      if (methods.includes('close')) await connection.call('close', []);
+      await guard.close();
+    };
+    return { ...values, ...Object.fromEntries(methods.map((method) => [method, remote(method)])), close };
+  };
+}

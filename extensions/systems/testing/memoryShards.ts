@@ -1,0 +1,200 @@
+import { countOf } from '../../../model/util/lists.ts';
+import type { Copy, Sharded } from '../sharded/driver.ts';
+
+/** What makes the cluster a mutant. */
+export type ShardFlaw =
+  | 'writes to one replica'
+  | 'skips missed writes'
+  | 'never catches up'
+  | 'always copies in full'
+  | 'never rebuilds'
+  | 'has no limit for repairs'
+  | 'has no limit for moves'
+  | 'takes no slot at the source'
+  | 'takes no slot at the destination'
+  | 'leaks slots'
+  | 'leaks the slots of moves'
+  | 'removes first'
+  | 'never balances'
+  | 'keeps moving'
+  | 'moves to a holder';
+
+/** What a conforming cluster may do. */
+export type ShardFreedom =
+  | 'five nodes'
+  | 'three replicas'
+  | 'two slots'
+  | 'wide spread'
+  | 'waits for a replacement'
+  | 'gives up by itself'
+  | 'slow start';
+
+interface Stored {
+  readonly shard: string;
+  readonly node: string;
+  complete: boolean;
+  ids: readonly string[];
+}
+
+interface Transfer {
+  readonly copy: Copy;
+  readonly source: Stored;
+  readonly target: Stored;
+  readonly isMove: boolean;
+  progress: number;
+}
+
+const TICK_MS = 100;
+const shards = Array.from({ length: 13 }, (_, nth) => String(nth));
+
+/** A scheduler of repairs and moves in memory, for fake timers. */
+export class MemoryShards implements Sharded {
+  readonly settleMs = 12_000;
+  readonly nodes: readonly string[];
+  readonly replicas: number;
+  readonly spread: number;
+  readonly limits: { readonly incoming: number; readonly outgoing: number };
+  readonly notPromised: Readonly<Record<string, string>>;
+  readonly #traits: readonly (ShardFlaw | ShardFreedom)[];
+  readonly #up: Set<string>;
+  readonly #ended = new Map<string, Copy>();
+  readonly #leaked: Transfer[] = [];
+  #stored: Stored[];
+  #transfers: Transfer[] = [];
+  #isThrottled = false;
+  #ticker = setTimeout(() => this.#tick(), TICK_MS);
+  #givingUp: NodeJS.Timeout | undefined;
+
+  constructor(...traits: readonly (ShardFlaw | ShardFreedom)[]) {
+    this.#traits = traits;
+    this.nodes = [...(this.#has('five nodes') ? 'abcde' : 'abc')];
+    this.replicas = this.#has('three replicas') ? 3 : 2;
+    this.spread = this.#has('wide spread') ? 3 : 1;
+    this.limits = this.#has('two slots') ? { incoming: 2, outgoing: 2 } : { incoming: 1, outgoing: 1 };
+    this.notPromised = this.#has('waits for a replacement') ? { 'SC-11': 'an operator replaces nodes' } : {};
+    this.#up = new Set(this.nodes);
+    this.#stored = shards
+      .flatMap((shard) => Array.from({ length: this.replicas }, () => shard))
+      .map((shard, nth) => ({ shard, node: this.nodes[nth % this.nodes.length] ?? '', complete: true, ids: [] }));
+  }
+
+  async write(id: string) {
+    const holders = this.#complete(String(Number(id.slice(1)) % shards.length));
+    for (const each of this.#has('writes to one replica') ? holders.slice(-1) : holders) each.ids = [...each.ids, id];
+    return holders.length > 0 ? 'ok' : 'failed';
+  }
+
+  read = async () => shards.flatMap((shard) => this.#complete(shard)[0]?.ids ?? []);
+  readNode = async (node: string) => this.#on(node).flatMap(({ ids }) => ids);
+  placement = async () => [...this.#up].flatMap((node) => this.#on(node).map((each) => ({ ...each })));
+  copies = async () => [...this.#ended.values(), ...this.#transfers.map(({ copy }) => copy)];
+  close = async () => clearTimeout(this.#ticker);
+
+  async throttle(on: boolean) {
+    this.#isThrottled = on;
+  }
+
+  async stop(node: string) {
+    this.#up.delete(node);
+    for (const each of this.#on(node)) each.complete = false;
+    const broken = this.#transfers.filter(({ copy }) => copy.from === node || copy.to === node);
+    this.#transfers = this.#transfers.filter((each) => !broken.includes(each));
+    this.#remove(broken.filter(({ copy }) => copy.full).map(({ target }) => target));
+    if (this.#has('leaks slots')) this.#leaked.push(...broken);
+    if (this.#has('leaks the slots of moves')) this.#leaked.push(...broken.filter(({ isMove }) => isMove));
+    if (this.#has('gives up by itself')) this.#givingUp = setTimeout(() => this.#remove(this.#on(node)), 3000);
+  }
+
+  async start(node: string) {
+    clearTimeout(this.#givingUp);
+    if (this.#has('slow start')) setTimeout(() => this.#up.add(node), 1000);
+    else this.#up.add(node);
+  }
+
+  async forget(node: string) {
+    if (!this.#has('never rebuilds', 'waits for a replacement', 'gives up by itself')) this.#remove(this.#on(node));
+  }
+
+  async replace(node: string) {
+    this.#remove(this.#on(node));
+    await this.start(node);
+  }
+
+  async addNode() {
+    const node = `n${this.#up.size}`;
+    await this.start(node);
+    return node;
+  }
+
+  #has = (...traits: readonly (ShardFlaw | ShardFreedom)[]) => traits.some((each) => this.#traits.includes(each));
+  #on = (node: string) => this.#stored.filter((each) => each.node === node);
+  #of = (shard: string) => this.#stored.filter((each) => each.shard === shard);
+  #complete = (shard: string) => this.#of(shard).filter(({ complete }) => complete);
+  #lacks = (node: string, shard: string) => !this.#of(shard).some((each) => each.node === node);
+  #isIdle = (shard: string) => !this.#transfers.some(({ copy }) => copy.shard === shard);
+  #load = (node: string) =>
+    this.#on(node).length - countOf(this.#transfers, ({ isMove, copy }) => isMove && copy.from === node);
+  #emptiestFirst = () => [...this.#up].sort((left, right) => this.#load(left) - this.#load(right));
+
+  #remove(gone: readonly Stored[]): void {
+    this.#stored = this.#stored.filter((each) => !gone.includes(each));
+  }
+
+  #tick(): void {
+    for (const transfer of this.#transfers) this.#advance(transfer);
+    const degraded = shards.filter((shard) => this.#complete(shard).length < this.replicas);
+    for (const shard of degraded.filter(this.#isIdle)) this.#repair(shard);
+    if (degraded.length === 0 && !this.#has('never balances')) this.#balance();
+    this.#ticker = setTimeout(() => this.#tick(), TICK_MS);
+  }
+
+  #advance(transfer: Transfer): void {
+    const { copy, source, target, isMove } = transfer;
+    transfer.progress += this.#isThrottled && copy.full ? 0.05 : 1;
+    if (transfer.progress < 1) return;
+    if (copy.full || !this.#has('skips missed writes')) target.ids = source.ids;
+    target.complete = true;
+    if (isMove) this.#remove([source]);
+    this.#transfers = this.#transfers.filter((each) => each !== transfer);
+    this.#ended.set(copy.shard + copy.to, { ...copy, endMs: performance.now() });
+  }
+
+  #repair(shard: string): void {
+    const [source] = this.#complete(shard);
+    const stale = this.#of(shard).find(({ complete }) => !complete);
+    if (source === undefined || (stale && this.#has('never catches up'))) return;
+    const candidates = this.#emptiestFirst().filter((node) => (stale ? node === stale.node : this.#lacks(node, shard)));
+    const to = candidates.find((node) => this.#has('has no limit for repairs') || this.#hasSlots(source.node, node));
+    if (to !== undefined) this.#begin(source, to, false, stale);
+  }
+
+  #balance(): void {
+    const nodes = this.#emptiestFirst();
+    const [to = '', from = ''] = [nodes[0], nodes.at(-1)];
+    if (this.#load(from) - this.#load(to) <= (this.#has('keeps moving') ? 0 : this.spread)) return;
+    const source = this.#on(from).find(
+      ({ shard }) => this.#isIdle(shard) && (this.#has('moves to a holder') || this.#lacks(to, shard)),
+    );
+    if (source === undefined || !(this.#has('has no limit for moves') || this.#hasSlots(from, to))) return;
+    this.#begin(source, to, true);
+    if (this.#has('removes first')) this.#remove([source]);
+  }
+
+  #hasSlots(from: string, to: string): boolean {
+    const taken = [...this.#transfers, ...this.#leaked];
+    return (
+      (this.#has('takes no slot at the source') ||
+        countOf(taken, ({ copy }) => copy.from === from) < this.limits.outgoing) &&
+      (this.#has('takes no slot at the destination') ||
+        countOf(taken, ({ copy }) => copy.to === to) < this.limits.incoming)
+    );
+  }
+
+  #begin(source: Stored, to: string, isMove: boolean, stale?: Stored): void {
+    const { shard, node: from } = source;
+    const target = stale ?? { shard, node: to, complete: false, ids: [] };
+    if (stale === undefined) this.#stored.push(target);
+    const copy = { shard, from, to, full: !stale || this.#has('always copies in full'), startMs: performance.now() };
+    this.#transfers.push({ copy, source, target, isMove, progress: 0 });
+  }
+}
