@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { usableCores } from '../adapters/cores.ts';
 import { UsageError } from '../cli/errors.ts';
 import { alignedTable, numeric } from '../cli/table.ts';
-import { GIB } from '../extensions/simulation/keeper/memory.ts';
+import { GIB } from '../extensions/simulation/supervisor/memory.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn, thisClone } from './usage.ts';
 

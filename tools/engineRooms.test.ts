@@ -9,7 +9,7 @@ const core = ['scenarios', 'running', 'search', 'tolerating', 'shrinking', 'verd
 const order = [...core, 'realTime', 'runCampaign.ts', 'selfCheck', 'index.ts'];
 
 const frontendOrder = [
-  ...['wire', 'backends', 'keeper', 'launching', 'stepping'],
+  ...['wire', 'backends', 'supervisor', 'launching', 'stepping'],
   ...['replicas', 'sharedData', 'scenarios', 'realTime', 'virtualTime', 'knownBugs', 'frontend.ts'],
 ];
 const orders = { 'engine/': order, 'extensions/simulation/': frontendOrder };

@@ -11,9 +11,9 @@ import { cell, rows } from '../adapters/starrocks/sharedData/catalog.ts';
 import { createTableStatement, insertStatement } from '../adapters/starrocks/statements/tables.ts';
 import { Backends } from '../extensions/simulation/backends/backends.ts';
 import { realClock } from '../extensions/simulation/backends/clock.ts';
-import { FrontendProcess } from '../extensions/simulation/keeper/frontendProcess.ts';
-import { freePorts } from '../extensions/simulation/keeper/ports.ts';
 import { ownConfiguration, PATIENT_PLANNER } from '../extensions/simulation/launching/configuration.ts';
+import { FrontendProcess } from '../extensions/simulation/supervisor/frontendProcess.ts';
+import { freePorts } from '../extensions/simulation/supervisor/ports.ts';
 import {
   type Conversation,
   type Deed,

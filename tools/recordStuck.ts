@@ -6,9 +6,9 @@ import type { AsyncSession } from '../adapters/adapter.ts';
 import { mustDo } from '../adapters/starrocks/connection/ask.ts';
 import { openWire, type Wire } from '../adapters/starrocks/connection/wire.ts';
 import { type FrontendAdapter, startFrontend } from '../cli/startFrontend.ts';
-import { informantOn } from '../extensions/operators/explain/informant.ts';
 import { type Inquiry, inquire } from '../extensions/operators/explain/inquiry.ts';
 import type { Cause, Problem, Step } from '../extensions/operators/explain/problem.ts';
+import { queryClientOn } from '../extensions/operators/explain/queryClient.ts';
 import type { SessionAnswer } from '../fixtures/runs/session.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { configItems } from '../model/replication/configItems.ts';
@@ -69,7 +69,7 @@ function byHand({ act }: Step, backend: string): readonly Command[] {
 async function until(wire: Wire, isReached: (problems: readonly Problem[]) => boolean): Promise<Inquiry> {
   const seen = new Set<string>();
   for (const endMs = performance.now() + 90_000; performance.now() < endMs; await sleep(3_000)) {
-    const inquiry = await inquire(informantOn(wire));
+    const inquiry = await inquire(queryClientOn(wire));
     const problems = inquiry.explanation.problems.filter(({ harm }) => harm !== 'uneven');
     for (const { cause, what } of problems) {
       if (!seen.has(cause)) console.log(`  ${cause}: ${what}`);

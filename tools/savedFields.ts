@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { agentExports, asmJars, buildAgent, SYSTEM_LIBRARIES } from '../extensions/simulation/keeper/agent.ts';
-import { javaHome } from '../extensions/simulation/keeper/java.ts';
+import { agentExports, asmJars, buildAgent, SYSTEM_LIBRARIES } from '../extensions/simulation/supervisor/agent.ts';
+import { javaHome } from '../extensions/simulation/supervisor/java.ts';
 import { grouped } from '../model/util/lists.ts';
 
 function savedBy(folder: string, scratch: string): readonly string[] {

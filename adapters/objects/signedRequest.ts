@@ -26,7 +26,7 @@ export interface PlainReply {
 }
 
 /**
- * Signs a request and sends it once. It is for those who cannot use the SDK: the keeper has no packages, and a request that is passed on
+ * Signs a request and sends it once. It is for those who cannot use the SDK: the supervisor has no packages, and a request that is passed on
  * must stay what it is. Rejects when no answer comes.
  */
 export function sendSigned(access: BucketAccess, plain: PlainRequest): Promise<PlainReply> {

@@ -2,8 +2,8 @@ import type { Command } from 'commander';
 import type { Target } from '../../adapters/starrocks/connection/target.ts';
 import { documentOf, type ExplanationDocument } from '../../extensions/operators/explain/document.ts';
 import { explain } from '../../extensions/operators/explain/explain.ts';
-import { informantOn } from '../../extensions/operators/explain/informant.ts';
 import { inquire } from '../../extensions/operators/explain/inquiry.ts';
+import { queryClientOn } from '../../extensions/operators/explain/queryClient.ts';
 import { explanationText } from '../../extensions/operators/explain/text.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { type Context, print } from '../context.ts';
@@ -45,6 +45,6 @@ async function ofCluster(target: Target, { tablet: tabletId, profile }: ExplainO
   // The client is loaded only when it is needed.
   const { leaderConnections } = await import('../../adapters/starrocks/live/frontends.ts');
   const wire = await leaderConnections(target)();
-  const { explanation } = await inquire(informantOn(wire), { tabletId, profile }).finally(() => wire.close());
+  const { explanation } = await inquire(queryClientOn(wire), { tabletId, profile }).finally(() => wire.close());
   return documentOf(explanation, { redact: redactor([target.password]), hasLines: false });
 }

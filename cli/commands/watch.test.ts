@@ -5,9 +5,9 @@ import { createMemoryStore } from '../../adapters/objects/memoryStore.ts';
 import { effort } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
-import { lookAndJudge } from '../../extensions/operators/watch/judging/index.ts';
+import { pollAndCheck } from '../../extensions/operators/watch/judging/index.ts';
 import { serveMetrics } from '../../extensions/operators/watch/metrics.ts';
-import { type Bystander, openBystander } from '../../extensions/operators/watch/observer/bystander.ts';
+import { type Observer, openObserver } from '../../extensions/operators/watch/observer/observer.ts';
 import type { WatchedBucket } from '../../extensions/operators/watch/observer/snapshotFolders.ts';
 import type { RunningServer } from '../../extensions/server/serve.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
@@ -28,9 +28,9 @@ function startRelease(mutant?: string, port = 0, cloneTimeoutSeconds = 1): Promi
   return startServer('documented-3.4', { clock: 'real', controlPort: 0, settings, port, ...rules });
 }
 
-function bystanderOf({ port }: RunningServer, bucket?: WatchedBucket): Bystander {
+function observerOf({ port }: RunningServer, bucket?: WatchedBucket): Observer {
   const target = { host: '127.0.0.1', port, user: 'root', password: '', timeoutMs: 10_000 };
-  return openBystander(target, bucket === undefined ? {} : { bucket });
+  return openObserver(target, bucket === undefined ? {} : { bucket });
 }
 
 const watch = (port: number, ...args: readonly string[]) =>
@@ -66,13 +66,13 @@ describe('beside a cluster whose clones keep their slots when they time out', { 
   }
 
   it('finds it within two looks', async () => {
-    const bystander = bystanderOf(server);
-    expect((await lookAndJudge(bystander)).judgement.failures).toEqual([]);
+    const observer = observerOf(server);
+    expect((await pollAndCheck(observer)).judgement.failures).toEqual([]);
     await clonesTimeOut();
-    const looks = [await lookAndJudge(bystander), await lookAndJudge(bystander)];
+    const looks = [await pollAndCheck(observer), await pollAndCheck(observer)];
     const found = looks.flatMap(({ judgement }) => judgement.failures.map(({ property }) => property));
     expect(found).toEqual(expect.arrayContaining([expect.stringMatching(/^SL-[24]$/)]));
-    bystander.close();
+    observer.close();
   });
 
   it('ends with exit code 1, and says what is wrong', async () => {
@@ -113,32 +113,32 @@ describe('beside a sound cluster', () => {
       sent.push(sql);
       return 'pass';
     });
-    const bystander = bystanderOf(target);
-    await bystander.look();
-    await bystander.look();
+    const observer = observerOf(target);
+    await observer.look();
+    await observer.look();
     const before = sent.length;
-    await bystander.look();
+    await observer.look();
     expect(sent.length - before).toBe(5);
     expect(
       sent.filter((sql) => !/^(SHOW|ADMIN SHOW|SELECT|SET (time_zone|query_timeout|insert_timeout)) /.test(sql)),
     ).toEqual([]);
-    bystander.close();
+    observer.close();
     await target.close();
   });
 
   it('knows nothing while the cluster is away, and goes on when it is back', async () => {
     const first = await startRelease();
     const { port } = first;
-    const bystander = bystanderOf(first);
-    await bystander.look();
+    const observer = observerOf(first);
+    await observer.look();
     await first.close();
-    await expect(bystander.look()).rejects.toMatchObject({ name: 'TargetError' });
-    await expect(bystander.look()).rejects.toMatchObject({ fault: 'unreachable' });
+    await expect(observer.look()).rejects.toMatchObject({ name: 'TargetError' });
+    await expect(observer.look()).rejects.toMatchObject({ fault: 'unreachable' });
     const second = await startRelease(undefined, port);
-    const { judgement, sight } = await lookAndJudge(bystander);
+    const { judgement, poll } = await pollAndCheck(observer);
     expect(judgement.failures).toEqual([]);
-    expect(sight.before.backends).toEqual([]);
-    bystander.close();
+    expect(poll.before.backends).toEqual([]);
+    observer.close();
     await second.close();
   });
 });
@@ -157,15 +157,15 @@ test('a partition whose version falls is found within two looks', async () => {
   await client.query('INSERT INTO d.t VALUES (1)');
   await stall(false);
   await client.query('INSERT INTO d.t VALUES (2)');
-  const bystander = bystanderOf(server);
-  const looks = [await lookAndJudge(bystander)];
+  const observer = observerOf(server);
+  const looks = [await pollAndCheck(observer)];
   await client.query('CALL chaos.advance(1)');
-  looks.push(await lookAndJudge(bystander));
+  looks.push(await pollAndCheck(observer));
   expect(looks.map(({ judgement }) => judgement.failures.map(({ property, kind }) => `${property}: ${kind}`))).toEqual([
     [],
     ['WQ-8: version lowered'],
   ]);
-  bystander.close();
+  observer.close();
   await client.close();
   await server.close();
 });
@@ -183,16 +183,16 @@ test.runIf(effort > 1)(
       const replica = `"tablet_id" = "${tablet}", "backend_id" = "${backend}"`;
       await client.query(`ADMIN SET REPLICA STATUS PROPERTIES(${replica}, "status" = "bad")`);
     }
-    const bystander = bystanderOf(server);
+    const observer = observerOf(server);
     const found: string[] = [];
     const look = async () => {
-      const { judgement } = await lookAndJudge(bystander);
+      const { judgement } = await pollAndCheck(observer);
       found.push(...judgement.failures.map(({ property, kind }) => `${property}: ${kind}`));
       return found;
     };
     await expect.poll(look, { timeout: 110_000, interval: 500 }).toContain('CK-1: never queued');
     expect(new Set(found).size).toBe(1);
-    bystander.close();
+    observer.close();
     await client.close();
     await server.close();
   },
@@ -207,14 +207,14 @@ test('a live snapshot that loses a file in the bucket is found within two looks'
   const client = await openClient(server);
   await client.query('ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON');
   await client.query('CALL chaos.advance(7200)');
-  const bystander = bystanderOf(server, { store, name: 'watched' });
-  const { sight, judgement } = await lookAndJudge(bystander);
-  expect([sight.health, judgement.failures]).toEqual([expect.objectContaining({ snapshotsInBucket: 1 }), []]);
+  const observer = observerOf(server, { store, name: 'watched' });
+  const { poll, judgement } = await pollAndCheck(observer);
+  expect([poll.health, judgement.failures]).toEqual([expect.objectContaining({ snapshotsInBucket: 1 }), []]);
   const image = (await store.list('')).find(({ key }) => key.includes('/v2/image.'))?.key ?? expect.unreachable();
   await store.delete([image]);
-  const failing = (await lookAndJudge(bystander)).judgement.failures.map(({ property }) => property);
+  const failing = (await pollAndCheck(observer)).judgement.failures.map(({ property }) => property);
   expect([...new Set(failing)].sort()).toEqual(['SP-3', 'SP-8']);
-  bystander.close();
+  observer.close();
   await client.close();
   await server.close();
 });

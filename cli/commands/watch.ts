@@ -84,16 +84,16 @@ async function watch(options: WatchOptions, context: Context): Promise<number> {
     options.metricsPort === undefined ? undefined : await offered(options.metricsHost, options.metricsPort);
   if (metrics !== undefined) context.stderr.write(`metrics: ${metrics.url}\n`);
   // The client is loaded only when it is needed.
-  const { openBystander } = await import('../../extensions/operators/watch/observer/bystander.ts');
+  const { openObserver } = await import('../../extensions/operators/watch/observer/observer.ts');
   const bucket = await watchedBucket(context.env);
   const wishes = {
     ...(bucket === undefined ? {} : { bucket }),
     ...(profile === undefined ? {} : { profile }),
     ...(database === undefined ? {} : { databases: database }),
   };
-  const bystander = openBystander(target, wishes);
+  const observer = openObserver(target, wishes);
   try {
-    const { verdict } = await watchLoop(bystander, {
+    const { verdict } = await watchLoop(observer, {
       intervalMs: options.interval,
       timeLimitMs: options.time,
       isOnce: options.once === true,
@@ -101,12 +101,12 @@ async function watch(options: WatchOptions, context: Context): Promise<number> {
       knownFor,
       signal: ending.signal,
       redact: redactor([target.password, ...(bucket?.secrets ?? [])]),
-      tell: teller(options, context, metrics),
+      onEvent: eventPrinter(options, context, metrics),
     });
     return ending.signal.aborted && verdict !== 'fail' ? exits.interrupted : exitOf(verdict);
   } finally {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.off(signal, end);
-    bystander.close();
+    observer.close();
     bucket?.store.close();
     await metrics?.close();
   }
@@ -133,7 +133,7 @@ async function watchedBucket(env: Context['env']) {
   return { store: await createS3Store(options), name: options.bucket, secrets: secretsOf(options) };
 }
 
-function teller(
+function eventPrinter(
   { format }: WatchOptions,
   { stdout }: Context,
   metrics: Metrics | undefined,

@@ -1,5 +1,5 @@
-import type { Told } from '../../extensions/operators/explain/evidence/index.ts';
-import { toldIn } from '../../extensions/operators/explain/evidence/session.ts';
+import type { ExplainInput } from '../../extensions/operators/explain/evidence/index.ts';
+import { inputFrom } from '../../extensions/operators/explain/evidence/session.ts';
 import { textLinesOf } from '../../extensions/operators/pasted/decode.ts';
 import { exportedSession } from '../../extensions/operators/pasted/exported.ts';
 import { NoAnswerError, pastedSession } from '../../extensions/operators/pasted/session.ts';
@@ -15,14 +15,14 @@ const LARGE_BYTES = 2_000_000;
  *
  * @param path the file; `-` is standard input.
  */
-export async function readTold(path: string): Promise<Told> {
+export async function readTold(path: string): Promise<ExplainInput> {
   const bytes = bytesOf(path);
   if (bytes.length > LARGE_BYTES) tuneForLargeText();
   try {
-    return toldIn(bytes, await sessionIn(path, bytes));
+    return inputFrom(bytes, await sessionIn(path, bytes));
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
-    return toldIn(bytes, undefined);
+    return inputFrom(bytes, undefined);
   }
 }
 

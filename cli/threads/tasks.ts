@@ -9,7 +9,9 @@ function lazy<Given extends unknown[], Result>(load: () => Promise<(...given: Gi
   return async (...given: Given) => (await load())(...given);
 }
 
-export const searchAndTell = lazy(async () => (await import('../../extensions/explore/cli/order.ts')).searchAndTell);
+export const searchWithProgress = lazy(
+  async () => (await import('../../extensions/explore/cli/order.ts')).searchWithProgress,
+);
 export const openBuild = lazy(async () => (await import('./buildOrders.ts')).openBuild);
 export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);
 export const replayOnBuild = lazy(async () => (await import('./buildOrders.ts')).replayOnBuild);

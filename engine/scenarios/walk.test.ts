@@ -54,7 +54,7 @@ describe('scenarios', () => {
     }
     expect([...kinds].sort()).toEqual([...commandKinds].sort());
     const all = Object.values({ ...emphases, ...sharedDataEmphases });
-    expect(new Set(all.flatMap(({ letters }) => letters.map(({ kind }) => kind)))).toEqual(new Set(commandKinds));
+    expect(new Set(all.flatMap(({ generators }) => generators.map(({ kind }) => kind)))).toEqual(new Set(commandKinds));
     expect(refused).toBeGreaterThan(50);
   });
 

@@ -51,8 +51,10 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number, am
 export function walkPrepared(options: WalkOptions, random: Random, turn: number): Scenario {
   const opening = aroundPreparedLoad(turn, options.profile, random);
   const drawn = drawPlan('replication', options, random);
-  const letters = drawn.letters.flatMap((letter) => (letter.kind === 'commitLoad' ? [letter, prepareLoad] : [letter]));
+  const generators = drawn.generators.flatMap((generator) =>
+    generator.kind === 'commitLoad' ? [generator, prepareLoad] : [generator],
+  );
   const length = Math.min(options.length, Math.max(opening.length, drawn.length));
-  const plan = { ...drawn, topology: plainCluster(3), opening, letters, length };
+  const plan = { ...drawn, topology: plainCluster(3), opening, generators, length };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
 }

@@ -41,8 +41,8 @@ function* transitions(world: AnyWorld, from: Reached, command: Command, spent: n
  * Checks that equal keys are a bisimulation: whenever a key comes again, both states must have the same transitions, with the
  * same objections, to the same keys. It goes depth first, so that a short search reaches long runs.
  */
-function compareFutures(world: AnyWorld, { alphabet, prologue = [], depth }: Scope) {
-  const moves = movesAfter(alphabet);
+function compareFutures(world: AnyWorld, { commandGroups, prologue = [], depth }: Scope) {
+  const moves = movesAfter(commandGroups);
   let start: Reached = { node: world.first, spent: 0, key: '', run: [] };
   for (const command of prologue) start = transitions(world, start, command, 0).next().value ?? start;
   const stack: Reached[] = [{ ...start, run: [] }];
@@ -79,7 +79,7 @@ it('notices backends that are taken for interchangeable and are not', () => {
   const kinds = ['createTable', 'addBackend', 'crashBackend', 'advance'];
   const scope = {
     ...balance,
-    alphabet: balance.alphabet.filter(({ commands }) => commands.every((each) => kinds.includes(each.do))),
+    commandGroups: balance.commandGroups.filter(({ commands }) => commands.every((each) => kinds.includes(each.do))),
   };
   expect(compareFutures(worldFor(scope, profile), scope).different).toHaveLength(2);
 });

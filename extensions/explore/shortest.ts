@@ -7,7 +7,7 @@ import type { Scope } from './breadthFirst/scope.ts';
 import { search } from './search.ts';
 import { scopes } from './tablets/scopes.ts';
 
-/** What a search for shortest counterexamples is told to do. */
+/** The options of a search for shortest counterexamples. */
 export interface ShortestOptions {
   readonly properties: readonly Property[];
   readonly profile: Profile;

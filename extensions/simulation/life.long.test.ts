@@ -79,15 +79,15 @@ test.each([
 });
 
 test.runIf(process.platform === 'linux')(
-  'neither the frontend nor the keeper has a key in its environment',
+  'neither the frontend nor the supervisor has a key in its environment',
   async () => {
     for (const name of ['TABLETPROOF_S3_SECRET_KEY', 'AWS_SECRET_ACCESS_KEY', 'GITHUB_TOKEN', 'JAVA_OPTS_FOR_JDK_11'])
       vi.stubEnv(name, 'dummy-key');
-    const folder = folderThat(`env >${root}/frontend; cat /proc/$PPID/environ >${root}/keeper; exit 3`);
+    const folder = folderThat(`env >${root}/frontend; cat /proc/$PPID/environ >${root}/supervisor; exit 3`);
 
     await expect(startFrontend(folder)).rejects.toThrow('exit code 3');
 
-    for (const whose of ['frontend', 'keeper']) {
+    for (const whose of ['frontend', 'supervisor']) {
       const environment = readFileSync(join(root, whose), 'utf8');
       expect([environment.includes(`JAVA_HOME=${root}`), environment.includes('dummy-key')]).toEqual([true, false]);
     }
@@ -98,13 +98,13 @@ test('where it cannot be confined, the user is told before it starts, and can ha
   for (const name of ['unshare', 'bwrap']) writeFileSync(join(root, name), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
   vi.stubEnv('PATH', `${root}:${process.env.PATH}`);
   const folder = folderThat(`touch ${root}/started; exit 3`);
-  const told: unknown[] = [];
-  const tell = (line: string) => told.push({ line, hasStarted: existsSync(join(root, 'started')) });
+  const reported: unknown[] = [];
+  const tell = (line: string) => reported.push({ line, hasStarted: existsSync(join(root, 'started')) });
 
   await expect(startFrontend(folder, { mustBeConfined: true })).rejects.toThrow(/cannot be confined.*not started/);
   await expect(startFrontend(folder, { tell })).rejects.toThrow('exit code 3');
 
-  expect(told).toEqual([{ line: expect.stringContaining('cannot be confined'), hasStarted: false }]);
+  expect(reported).toEqual([{ line: expect.stringContaining('cannot be confined'), hasStarted: false }]);
 });
 
 test('a script that quotes no paths runs with spaces in TMPDIR and JAVA_HOME', async () => {
@@ -119,7 +119,7 @@ test('a script that quotes no paths runs with spaces in TMPDIR and JAVA_HOME', a
   expect(tell).toHaveBeenCalledWith(expect.stringContaining(`since ${spaced} has a space`));
 });
 
-test('a keeper that is killed leaves no folder, and the frontend is not blamed', async () => {
+test('a supervisor that is killed leaves no folder, and the frontend is not blamed', async () => {
   const folder = folderThat(`printf %s "$PWD" >${root}/home; kill -9 $PPID; exec sleep 600`);
 
   await expect(startFrontend(folder)).rejects.toThrow("the kit's own process for the backends was killed");
@@ -132,7 +132,7 @@ function runs(id: string | undefined): boolean {
   return existsSync(`/proc/${id}`) && !/^State:\s+Z/m.test(readFileSync(`/proc/${id}/status`, 'utf8'));
 }
 
-test.runIf(process.platform === 'linux').each(['the kit', 'the kit and the keeper'])(
+test.runIf(process.platform === 'linux').each(['the kit', 'the kit and the supervisor'])(
   'kill -9 of %s leaves no process',
   async (whom) => {
     const seen = join(root, 'seen');
@@ -142,13 +142,13 @@ test.runIf(process.platform === 'linux').each(['the kit', 'the kit and the keepe
       env: { ...process.env, TMPDIR: root },
     });
     await vi.waitUntil(() => existsSync(seen), 60_000);
-    const [frontend, keeper, home = ''] = readFileSync(seen, 'utf8').trim().split(' ');
-    expect([runs(frontend), runs(keeper), existsSync(home)]).toEqual([true, true, true]);
+    const [frontend, supervisor, home = ''] = readFileSync(seen, 'utf8').trim().split(' ');
+    expect([runs(frontend), runs(supervisor), existsSync(home)]).toEqual([true, true, true]);
 
-    if (whom !== 'the kit') process.kill(Number(keeper), 'SIGKILL');
+    if (whom !== 'the kit') process.kill(Number(supervisor), 'SIGKILL');
     await once(kit.kill('SIGKILL') ? kit : expect.unreachable(), 'exit');
 
-    await vi.waitUntil(() => !runs(frontend) && !runs(keeper), 60_000);
+    await vi.waitUntil(() => !runs(frontend) && !runs(supervisor), 60_000);
     if (whom === 'the kit') expect(readdirSync(root).filter((name) => name.startsWith('tabletproof'))).toEqual([]);
   },
 );

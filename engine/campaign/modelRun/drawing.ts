@@ -14,12 +14,12 @@ import { sharedDataTopology } from '../../scenarios/scripts/probes.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { sharedDataEmphases } from '../../scenarios/sharedData/emphasis.ts';
 import { emphases } from '../../scenarios/tablets/emphasis.ts';
-import type { Letter } from '../../scenarios/walking/alphabet.ts';
+import type { CommandGenerator } from '../../scenarios/walking/generators.ts';
 import { drawableSuites, isSharedDataSuite } from '../../scenarios/walking/suites.ts';
 
 /** A command before it has met a state: which way to draw one, and the numbers from which its arguments follow. */
 export interface Draw {
-  readonly letter: number;
+  readonly generator: number;
   readonly numbers: readonly number[];
 }
 
@@ -51,53 +51,57 @@ export function drawingFor(
 ): Drawing {
   const bases = drawableSuites(basesOf(suite), capabilities);
   if (bases.length === 0) throw new RangeError(`the target can do nothing of what ${suite} is about`);
-  const isAble = ({ kind }: Pick<Letter, 'kind'>): boolean => capabilities.has(kind);
+  const isAble = ({ kind }: Pick<CommandGenerator, 'kind'>): boolean => capabilities.has(kind);
   if (isSharedDataSuite(suite)) {
     const topology = given ?? sharedDataTopology;
-    const letters = bases.flatMap((base) => (isSharedDataSuite(base) ? sharedDataEmphases[base].letters : []));
+    const generators = bases.flatMap((base) => (isSharedDataSuite(base) ? sharedDataEmphases[base].generators : []));
     const start = initialSharedDataState(profile, topology);
     return drawingOf(
       topology,
-      letters.filter(isAble),
+      generators.filter(isAble),
       start,
       (state, command) => sharedDataStep(referenceSnapshotRules, state, command, first).state,
     );
   }
   const topology = given ?? plainCluster(4);
-  const letters = bases.flatMap((base) => (isSharedDataSuite(base) ? [] : emphases[base].letters));
+  const generators = bases.flatMap((base) => (isSharedDataSuite(base) ? [] : emphases[base].generators));
   const start = initialState(profile, topology);
   return drawingOf(
     topology,
-    letters.filter(isAble).map(whileBackendsAreLeft),
+    generators.filter(isAble).map(whileBackendsAreLeft),
     start,
     (state, command) => step(referenceRules, state, command, first).state,
   );
 }
 
-function whileBackendsAreLeft(letter: Letter): Letter {
-  return { ...letter, isEnabled: (state) => state.backends.length > 0 && letter.isEnabled(state) };
+function whileBackendsAreLeft(generator: CommandGenerator): CommandGenerator {
+  return { ...generator, isEnabled: (state) => state.backends.length > 0 && generator.isEnabled(state) };
 }
 
 function drawingOf<State>(
   topology: Topology,
-  letters: readonly Letter<State>[],
+  generators: readonly CommandGenerator<State>[],
   initial: State,
   next: (state: State, command: Command) => State,
 ): Drawing {
   const start = (): RunModel => {
     let [state, serial] = [initial, 0];
     return {
-      allows: ({ letter }) => letters[letter]?.isEnabled(state) === true,
+      allows: ({ generator }) => generators[generator]?.isEnabled(state) === true,
       take: (draw) => {
         serial += 1;
-        const command = letters[draw.letter]?.draw(state, tapeOf(draw), serial);
+        const command = generators[draw.generator]?.draw(state, tapeOf(draw), serial);
         if (command === undefined) throw new RangeError('the command was made for another model');
         state = next(state, command);
         return command;
       },
     };
   };
-  return { topology, start, draws: letters.map((_, letter) => fc.record({ letter: fc.constant(letter), numbers })) };
+  return {
+    topology,
+    start,
+    draws: generators.map((_, generator) => fc.record({ generator: fc.constant(generator), numbers })),
+  };
 }
 
 /** Smaller numbers give simpler arguments, so fast-check shrinks those too. */

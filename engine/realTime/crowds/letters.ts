@@ -4,18 +4,18 @@ import { isOn } from '../../../model/replication/backendFaults.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
-import { backendLetters } from '../../scenarios/tablets/draws/backends.ts';
-import { loadLetters } from '../../scenarios/tablets/draws/loads.ts';
+import { backendGenerators } from '../../scenarios/tablets/draws/backends.ts';
+import { loadGenerators } from '../../scenarios/tablets/draws/loads.ts';
 import { drawReplica, hasTable } from '../../scenarios/tablets/draws/places.ts';
-import { statementLetters } from '../../scenarios/tablets/draws/statements.ts';
-import { createTableLetter, tableLetters } from '../../scenarios/tablets/draws/tables.ts';
+import { statementGenerators } from '../../scenarios/tablets/draws/statements.ts';
+import { createTableGenerator, tableGenerators } from '../../scenarios/tablets/draws/tables.ts';
 import { advanceFor } from '../../scenarios/tablets/draws/time.ts';
-import { type Letter, type Weights, weighed } from '../../scenarios/walking/alphabet.ts';
+import { type CommandGenerator, type Weights, weighted } from '../../scenarios/walking/generators.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 
 /** What a member of a crowd does on its own. */
 
-const anyTable = createTableLetter({
+const anyTable = createTableGenerator({
   most: 2,
   partitions: ['p1', 'p2'],
   buckets: { least: 1, most: 4 },
@@ -28,7 +28,7 @@ const anyTable = createTableLetter({
 type OwnFault = (typeof ownFaultKinds)[number];
 
 /** A fault of its own hits the tablets that a member has at that moment, so it makes no more meanwhile. */
-export const createTable: Letter = {
+export const createTable: CommandGenerator = {
   ...anyTable,
   draw: (state, random, serial) => {
     const command = anyTable.draw(state, random, serial);
@@ -41,7 +41,7 @@ export const createTable: Letter = {
 };
 
 /** Ends as often as it begins, so that faults come and go instead of piling up. */
-function ownFault(kind: OwnFault): Letter {
+function ownFault(kind: OwnFault): CommandGenerator {
   return {
     kind,
     isEnabled: hasTable,
@@ -57,17 +57,17 @@ function hitBy(kind: OwnFault, { backends }: State): readonly Backend[] {
   return backends.filter((backend) => isOn(backend, kind));
 }
 
-const loseReplica: Letter = {
+const loseReplica: CommandGenerator = {
   kind: 'loseReplica',
   isEnabled: hasTable,
   draw: (state, random) => ({ do: 'loseReplica', ...drawReplica(state, random), leavesRuin: oneIn(random, 2) }),
 };
 
 /** A load that cannot be published takes seconds, for which the whole crowd waits at its next fault. One of those is enough. */
-function unlessPublicationHangs(letter: Letter): Letter {
-  if (letter.kind !== 'load' && letter.kind !== 'commitLoad') return letter;
+function unlessPublicationHangs(generator: CommandGenerator): CommandGenerator {
+  if (generator.kind !== 'load' && generator.kind !== 'commitLoad') return generator;
   const hangs = ({ loads }: State): boolean => loads.some(({ versions }) => versions.length > 0);
-  return { ...letter, isEnabled: (state) => letter.isEnabled(state) && !hangs(state) };
+  return { ...generator, isEnabled: (state) => generator.isEnabled(state) && !hangs(state) };
 }
 
 const weights: Weights & Record<PerTabletSwitch, number> = {
@@ -99,17 +99,17 @@ const weights: Weights & Record<PerTabletSwitch, number> = {
   showProc: 3,
 };
 
-const ownLetters = weighed(
+const ownGenerators = weighted(
   [
     advanceFor([1]),
     createTable,
     loseReplica,
     ...ownFaultKinds.map(ownFault),
-    ...backendLetters.filter(({ kind }) => kind === 'compact' || kind === 'setReplicaStatus'),
-    ...loadLetters.map(unlessPublicationHangs),
-    ...tableLetters,
-    ...statementLetters,
-  ].map((letter) => [letter.kind, letter] as const),
+    ...backendGenerators.filter(({ kind }) => kind === 'compact' || kind === 'setReplicaStatus'),
+    ...loadGenerators.map(unlessPublicationHangs),
+    ...tableGenerators,
+    ...statementGenerators,
+  ].map((generator) => [generator.kind, generator] as const),
   weights,
 );
 
@@ -117,8 +117,8 @@ const ownLetters = weighed(
 const indispensable: readonly CommandKind[] = ['load', 'createTable', 'advance'];
 
 /** Most members do without half of the kinds of commands or more. Then the others follow each other closely, as deep bugs need it. */
-export function lettersFor({ capabilities }: WalkOptions, random: Random): readonly Letter[] {
-  const able = ownLetters.filter(({ kind }) => capabilities.has(kind));
+export function generatorsFor({ capabilities }: WalkOptions, random: Random): readonly CommandGenerator[] {
+  const able = ownGenerators.filter(({ kind }) => capabilities.has(kind));
   const keptOneIn = oneOf(random, [1, 2, 2, 3]);
   const kept = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, keptOneIn)));
   return able.filter(({ kind }) => indispensable.includes(kind) || kept.has(kind));

@@ -5,10 +5,10 @@ import { settleMs } from '../../../properties/questions/index.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { advanceFor } from '../../scenarios/tablets/draws/time.ts';
 import { walkTablets } from '../../scenarios/tablets/walk.ts';
-import type { Letter } from '../../scenarios/walking/alphabet.ts';
-import { just } from '../../scenarios/walking/alphabet.ts';
+import type { CommandGenerator } from '../../scenarios/walking/generators.ts';
+import { just } from '../../scenarios/walking/generators.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
-import { createTable, lettersFor } from './letters.ts';
+import { createTable, generatorsFor } from './letters.ts';
 import type { Weather } from './weather.ts';
 
 /** Commands of a member's own in each phase, before it lets time pass. */
@@ -18,8 +18,8 @@ const PUBLISHING_SECONDS = 2;
 /** Nobody waits longer for one command, whatever intervals a system is configured with. */
 const LONGEST_SECONDS = 60;
 
-/** Leaves its place to any letter that is enabled. */
-const anyLetter: Letter = { ...advanceFor([1]), isEnabled: () => false };
+/** Leaves its place to any generator that is enabled. */
+const anyGenerator: CommandGenerator = { ...advanceFor([1]), isEnabled: () => false };
 
 /** Draws a scenario that lives through a weather, with tables of its own. It ends with time for every repair, and reads them. */
 export function drawMember(
@@ -30,14 +30,14 @@ export function drawMember(
   const { profile, suite, capabilities, topology } = options;
   const seconds = (ms: number): number => Math.min(LONGEST_SECONDS, Math.ceil(ms / 1000));
   const pause = advanceFor([seconds(profile.schedulerIntervalMs)]);
-  const own = Array.from({ length: OWN_COMMANDS }, () => anyLetter);
+  const own = Array.from({ length: OWN_COMMANDS }, () => anyGenerator);
   const capped = fittedTo(weather, topology);
   const opening = weather.flatMap((commands, phase) => [
     ...commands.map(just),
     ...(phase === 0 ? [capped(createTable), ...own.slice(0, OWN_COMMANDS / 2)] : []),
     ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
   ]);
-  const plan = { topology, opening, letters: lettersFor(options, random).map(capped), length: opening.length };
+  const plan = { topology, opening, generators: generatorsFor(options, random).map(capped), length: opening.length };
   const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 10 * profile.checkerIntervalMs);
   const end = (state: State, soFar: readonly Command[]): readonly Command[] =>
     [...commits(soFar), ...endOf(state, untilRepaired)].filter((command) => capabilities.has(command.do));
@@ -46,13 +46,13 @@ export function drawMember(
 }
 
 /** A single table with a replica on every backend would have a decommission refused, for the whole crowd. */
-function fittedTo(weather: Weather, { backends }: Topology): (letter: Letter) => Letter {
-  if (!weather.flat().some((command) => command.do === 'decommissionBackend')) return (letter) => letter;
+function fittedTo(weather: Weather, { backends }: Topology): (generator: CommandGenerator) => CommandGenerator {
+  if (!weather.flat().some((command) => command.do === 'decommissionBackend')) return (generator) => generator;
   const capped = (command: Command): Command =>
     'replicationNum' in command && command.replicationNum === backends.length
       ? { ...command, replicationNum: backends.length - 1 }
       : command;
-  return (letter) => ({ ...letter, draw: (...drawing) => capped(letter.draw(...drawing)) });
+  return (generator) => ({ ...generator, draw: (...drawing) => capped(generator.draw(...drawing)) });
 }
 
 /** The target may have begun a load that the reference has refused. One that stays open keeps replicas from being removed. */

@@ -26,9 +26,9 @@ import type { Command, DiskSpec, Medium, Topology } from '../../../model/scenari
 import { Limits } from '../../../properties/questions/index.ts';
 import { oneOf, type Random } from '../random.ts';
 import type { TabletSuite } from '../tablets/emphasis.ts';
-import { fitted, letterOf } from '../tablets/fitting.ts';
+import { fitted, generatorOf } from '../tablets/fitting.ts';
 import { addSpare, SPARE, untilCloned, untilRepair, untilSettled } from '../tablets/openings/steps.ts';
-import type { Start } from '../walking/alphabet.ts';
+import type { Start } from '../walking/generators.ts';
 import type { PlanOptions } from '../walking/plan.ts';
 
 /**
@@ -102,7 +102,7 @@ export function drillOf(options: PlanOptions, random: Random, turn: number, amon
   if (options.topology !== undefined || !capabilities.has('virtualTime')) return undefined;
   const { commands: script, topology = plainCluster(3), isAll = false } = drill(profile, random);
   const { commands, lacking } = fitted(script, { capabilities });
-  return lacking.length > 0 ? undefined : { suite, topology, opening: commands.map(letterOf), isAll };
+  return lacking.length > 0 ? undefined : { suite, topology, opening: commands.map(generatorOf), isAll };
 }
 
 /** A replica is a version behind, and a free backend invites a full clone. */

@@ -1,10 +1,10 @@
 import type { SnapshotInterval } from '../../../model/snapshot/interval.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import type { Emphasis, Start } from '../walking/alphabet.ts';
-import { drawVolume, isOff, isOn, isUp, type SharedDataLetter } from './draws/places.ts';
-import { switchLetters } from './draws/switches.ts';
-import { timeLetters } from './draws/time.ts';
+import type { Emphasis, Start } from '../walking/generators.ts';
+import { drawVolume, isOff, isOn, isUp, type SharedDataGenerator } from './draws/places.ts';
+import { switchGenerators } from './draws/switches.ts';
+import { timeGenerators } from './draws/time.ts';
 
 /** Mostly short ones, so that many jobs fit into a scenario; the last two must be refused. */
 const intervals: readonly SnapshotInterval[] = [
@@ -15,7 +15,7 @@ const intervals: readonly SnapshotInterval[] = [
   { value: 1, unit: 'MONTH' },
 ];
 
-const turnOnWithInterval: SharedDataLetter = {
+const turnOnWithInterval: SharedDataGenerator = {
   kind: 'alterSnapshotInterval',
   isEnabled: isOff,
   draw: (state, random) => ({
@@ -25,20 +25,20 @@ const turnOnWithInterval: SharedDataLetter = {
   }),
 };
 
-const alterInterval: SharedDataLetter = {
+const alterInterval: SharedDataGenerator = {
   kind: 'alterSnapshotInterval',
   isEnabled: isUp,
   draw: (_state, random) => ({ do: 'alterSnapshotInterval', interval: oneOf(random, intervals) }),
 };
 
-const showStatus: SharedDataLetter = {
+const showStatus: SharedDataGenerator = {
   kind: 'showSnapshotStatus',
   isEnabled: isUp,
   draw: () => ({ do: 'showSnapshotStatus' }),
 };
 
 /** Hosts that the cluster has, had before a restore, or never had. */
-const addNode: SharedDataLetter = {
+const addNode: SharedDataGenerator = {
   kind: 'addNode',
   isEnabled: ({ isUp: isAnswering, launched }) => isAnswering && launched.length > 0,
   draw: (_state, random) => {
@@ -47,24 +47,24 @@ const addNode: SharedDataLetter = {
   },
 };
 
-const otherDefault: SharedDataLetter = {
+const otherDefault: SharedDataGenerator = {
   kind: 'setDefaultVolume',
   isEnabled: isUp,
   draw: ({ meta }) => ({ do: 'setDefaultVolume', volume: meta.volumes.at(-1)?.name ?? '' }),
 };
-const dropBuiltIn: SharedDataLetter = {
+const dropBuiltIn: SharedDataGenerator = {
   kind: 'dropVolume',
   isEnabled: isUp,
   draw: ({ builtinVolume }) => ({ do: 'dropVolume', volume: builtinVolume }),
 };
-const turnOnNameless: SharedDataLetter = {
+const turnOnNameless: SharedDataGenerator = {
   kind: 'enableSnapshots',
   isEnabled: isOff,
   draw: () => ({ do: 'enableSnapshots' }),
 };
 
-function times(count: number, letter: SharedDataLetter): readonly SharedDataLetter[] {
-  return Array.from({ length: count }, () => letter);
+function times(count: number, generator: SharedDataGenerator): readonly SharedDataGenerator[] {
+  return Array.from({ length: count }, () => generator);
 }
 
 /** The emphasis with the statements of the edition 4.0, and now and then with another default volume than the built-in one. */
@@ -79,13 +79,13 @@ export function withEdition(emphasis: Emphasis<SharedDataState>): Emphasis<Share
   const start = (random: Random): Start<SharedDataState> => {
     const { topology, opening } = emphasis.start(random);
     if (emphasis.suite === 'restore' || !oneIn(random, 4)) return { topology, opening };
-    const volumes = [switchLetters.createVolume, otherDefault, ...(oneIn(random, 3) ? [dropBuiltIn] : [])];
-    return { topology, opening: [...volumes, timeLetters.setInterval, turnOnNameless] };
+    const volumes = [switchGenerators.createVolume, otherDefault, ...(oneIn(random, 3) ? [dropBuiltIn] : [])];
+    return { topology, opening: [...volumes, timeGenerators.setInterval, turnOnNameless] };
   };
   return {
     ...emphasis,
-    letters: [...emphasis.letters, ...more],
-    calmLetters: [...emphasis.calmLetters, ...more],
+    generators: [...emphasis.generators, ...more],
+    calmGenerators: [...emphasis.calmGenerators, ...more],
     start,
   };
 }

@@ -1,10 +1,10 @@
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { type Emphasis, type Start, type Weights, weighed } from '../walking/alphabet.ts';
+import { type Emphasis, type Start, type Weights, weighted } from '../walking/generators.ts';
 import type { SharedDataSuite } from '../walking/suites.ts';
-import { objectLetters, openingObjects } from './draws/objects.ts';
-import { switchLetters } from './draws/switches.ts';
-import { timeLetters } from './draws/time.ts';
+import { objectGenerators, openingObjects } from './draws/objects.ts';
+import { switchGenerators } from './draws/switches.ts';
+import { timeGenerators } from './draws/time.ts';
 import {
   brokenStore,
   type Episode,
@@ -17,15 +17,15 @@ import {
   restartWithObjects,
 } from './episodes.ts';
 import { sharedDataTopology } from './topologies.ts';
-import type { LetterName } from './weights.ts';
-import { disturbingLetters, restoreWeights, sharedDataLetters, snapshotWeights } from './weights.ts';
+import type { GeneratorName } from './weights.ts';
+import { disturbingGenerators, restoreWeights, sharedDataGenerators, snapshotWeights } from './weights.ts';
 
 /** One in so many walks begins with an episode. */
 const EPISODE_ONE_IN = 3;
 
-const letters = Object.keys(sharedDataLetters)
-  .filter(isLetterName)
-  .map((name) => [name, sharedDataLetters[name]] as const);
+const generators = Object.keys(sharedDataGenerators)
+  .filter(isGeneratorName)
+  .map((name) => [name, sharedDataGenerators[name]] as const);
 
 /** How the commands of each of these suites are drawn. */
 export const sharedDataEmphases: Readonly<Record<SharedDataSuite, Emphasis<SharedDataState>>> = {
@@ -48,21 +48,21 @@ export const sharedDataEmphases: Readonly<Record<SharedDataSuite, Emphasis<Share
  */
 function emphasisOf(
   suite: SharedDataSuite,
-  weights: Weights<LetterName>,
+  weights: Weights<GeneratorName>,
   others: number,
   episodes: readonly Episode[],
 ): Emphasis<SharedDataState> {
   return {
     suite,
-    letters: weighed(letters, weights),
-    calmLetters: weighed(letters, weights, disturbingLetters),
+    generators: weighted(generators, weights),
+    calmGenerators: weighted(generators, weights, disturbingGenerators),
     indispensable: ['advance', 'enableSnapshots', 'restartFrontend', 'createObject', 'writeTable', 'restore'],
     start: (random) => start(random, others, episodes),
   };
 }
 
-function isLetterName(name: string): name is LetterName {
-  return Object.hasOwn(sharedDataLetters, name);
+function isGeneratorName(name: string): name is GeneratorName {
+  return Object.hasOwn(sharedDataGenerators, name);
 }
 
 /** With a short interval many jobs fit into a run; now and then the first commands find nothing at all. */
@@ -70,7 +70,7 @@ function start(random: Random, others: number, episodes: readonly Episode[]): St
   const topology = sharedDataTopology(random);
   if (oneIn(random, EPISODE_ONE_IN)) return { topology, opening: oneOf(random, episodes)(random) };
   if (oneIn(random, 15)) return { topology, opening: [] };
-  const interval = oneIn(random, 10) ? [] : [timeLetters.setInterval];
-  const more = Array.from({ length: others }, () => objectLetters.createOther);
-  return { topology, opening: [...openingObjects, ...more, ...interval, switchLetters.turnOn] };
+  const interval = oneIn(random, 10) ? [] : [timeGenerators.setInterval];
+  const more = Array.from({ length: others }, () => objectGenerators.createOther);
+  return { topology, opening: [...openingObjects, ...more, ...interval, switchGenerators.turnOn] };
 }

@@ -2,58 +2,58 @@ import { setting } from '../../../model/commands/script.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { just } from '../walking/alphabet.ts';
+import { just } from '../walking/generators.ts';
 import { copyOf } from './draws/copies.ts';
-import { faultLetters } from './draws/faults.ts';
-import { objectLetters, openingObjects } from './draws/objects.ts';
-import { isUp, NO_TABLE, NO_VOLUME, type SharedDataLetter } from './draws/places.ts';
-import { restoreLetters } from './draws/restores.ts';
-import { switchLetters } from './draws/switches.ts';
-import { INTERVAL, secondsUntilJob, timeLetters } from './draws/time.ts';
+import { faultGenerators } from './draws/faults.ts';
+import { objectGenerators, openingObjects } from './draws/objects.ts';
+import { isUp, NO_TABLE, NO_VOLUME, type SharedDataGenerator } from './draws/places.ts';
+import { restoreGenerators } from './draws/restores.ts';
+import { switchGenerators } from './draws/switches.ts';
+import { INTERVAL, secondsUntilJob, timeGenerators } from './draws/time.ts';
 
 /** A beginning that leads to a state which drawing command by command hardly ever meets. */
-export type Episode = (random: Random) => readonly SharedDataLetter[];
+export type Episode = (random: Random) => readonly SharedDataGenerator[];
 
 /** What a snapshot needs is overwritten or dropped and cleaned up while it is made; then it is restored. */
 export const protection: Episode = (random) => [
   ...openingObjects,
-  timeLetters.setInterval,
-  switchLetters.turnOn,
+  timeGenerators.setInterval,
+  switchGenerators.turnOn,
   ...(oneIn(random, 2) ? [] : [intoJob(16)]),
   intoJob(3 + random.below(7)),
   ...(oneIn(random, 2) ? [] : [wait(30)]),
-  oneOf(random, [objectLetters.writeTable, objectLetters.dropTable, dropDatabase]),
-  ...some(random, [objectLetters.vacuum, objectLetters.fullVacuum, objectLetters.eraseRecycleBin]),
+  oneOf(random, [objectGenerators.writeTable, objectGenerators.dropTable, dropDatabase]),
+  ...some(random, [objectGenerators.vacuum, objectGenerators.fullVacuum, objectGenerators.eraseRecycleBin]),
   ...(oneIn(random, 3) ? [wait(1 + random.below(10))] : []),
-  ...some(random, [objectLetters.vacuum, objectLetters.fullVacuum, objectLetters.eraseRecycleBin]),
+  ...some(random, [objectGenerators.vacuum, objectGenerators.fullVacuum, objectGenerators.eraseRecycleBin]),
   ...(oneIn(random, 2) ? [wait(12)] : []),
   restoreNewest,
-  objectLetters.readTable,
+  objectGenerators.readTable,
 ];
 
 /** Something is left on a volume when snapshots go elsewhere, and perhaps the volume is dropped. */
 export const otherVolume: Episode = (random) => [
   ...openingObjects,
-  timeLetters.setInterval,
+  timeGenerators.setInterval,
   fresh,
   turnOnFresh,
   ...(oneIn(random, 2) ? [] : [intoJob(16)]),
   intoJob(3 + random.below(14)),
-  oneOf(random, [faultLetters.breakStore, faultLetters.breakStore, faultLetters.failPut, failFirstDelete]),
+  oneOf(random, [faultGenerators.breakStore, faultGenerators.breakStore, faultGenerators.failPut, failFirstDelete]),
   wait(1 + random.below(12)),
-  switchLetters.turnOff,
+  switchGenerators.turnOff,
   ...(oneIn(random, 2) ? [dropFresh] : []),
   ...(oneIn(random, 2) ? [turnOnDefault, wait(1 + random.below(5)), mend] : [mend, turnOnDefault]),
   intoJob(20),
   wait(70),
-  ...(oneIn(random, 2) ? [switchLetters.turnOff] : [wait(120)]),
+  ...(oneIn(random, 2) ? [switchGenerators.turnOff] : [wait(120)]),
 ];
 
 /** One job after the other fails, until one does not and is restored. */
 export const failingJobs: Episode = (random) => [
   ...openingObjects,
   intervalOf('60'),
-  switchLetters.turnOn,
+  switchGenerators.turnOn,
   ...(oneIn(random, 2) ? [] : [intoJob(20)]),
   ...Array.from({ length: 2 + random.below(4) }, () => [failUpload, intoJob(12 + random.below(20))]).flat(),
   ...(oneIn(random, 3) ? [] : [intoJob(12 + random.below(20)), restoreNewest]),
@@ -67,34 +67,34 @@ export const restartWithObjects: Episode = (random) => [
     do: 'createObject',
     object: { kind: 'grant', user: 'u1', table: meta.tables[0]?.name ?? NO_TABLE },
   })),
-  ...some(random, [objectLetters.checkpoint]),
-  ...Array.from({ length: 6 }, () => objectLetters.createOther),
-  ...(oneIn(random, 2) ? [faultLetters.changeLeader] : [faultLetters.crash, faultLetters.restart]),
-  timeLetters.setInterval,
-  switchLetters.turnOn,
+  ...some(random, [objectGenerators.checkpoint]),
+  ...Array.from({ length: 6 }, () => objectGenerators.createOther),
+  ...(oneIn(random, 2) ? [faultGenerators.changeLeader] : [faultGenerators.crash, faultGenerators.restart]),
+  timeGenerators.setInterval,
+  switchGenerators.turnOn,
 ];
 
 /** OFF cannot delete the snapshot, and the leader restarts before it tries again. */
 export const restartDuringPurge: Episode = () => [
-  timeLetters.setInterval,
+  timeGenerators.setInterval,
   turnOnDefault,
   intoJob(20),
-  faultLetters.breakStore,
-  switchLetters.turnOff,
-  faultLetters.crash,
-  faultLetters.restart,
+  faultGenerators.breakStore,
+  switchGenerators.turnOff,
+  faultGenerators.crash,
+  faultGenerators.restart,
   mend,
   wait(70),
   wait(130),
   ...openingObjects,
-  switchLetters.turnOn,
+  switchGenerators.turnOn,
 ];
 
 /** A job fails, and the next one comes long afterwards. */
 export const rareJobs: Episode = (random) => [
   ...openingObjects,
   intervalOf('600'),
-  switchLetters.turnOn,
+  switchGenerators.turnOn,
   ...(oneIn(random, 2) ? [] : [intoJob(20)]),
   failUpload,
   intoJob(12 + random.below(20)),
@@ -105,15 +105,15 @@ export const rareJobs: Episode = (random) => [
 /** What failed jobs and old snapshots leave cannot be deleted for long, and few of them are remembered. */
 export const brokenStore: Episode = (random) => [
   ...openingObjects,
-  timeLetters.setInterval,
+  timeGenerators.setInterval,
   shortHistory,
-  switchLetters.turnOn,
+  switchGenerators.turnOn,
   intoJob(20),
   ...(oneIn(random, 2) ? [failUpload] : []),
   intoJob(3 + random.below(10)),
-  faultLetters.breakStore,
+  faultGenerators.breakStore,
   ...Array.from({ length: 2 + random.below(3) }, () => intoJob(5)),
-  ...(oneIn(random, 2) ? [switchLetters.turnOff] : []),
+  ...(oneIn(random, 2) ? [switchGenerators.turnOff] : []),
   mend,
   wait(70),
   wait(130),
@@ -122,13 +122,13 @@ export const brokenStore: Episode = (random) => [
 /** The old snapshot cannot be deleted when a new one is there; the cluster is restored elsewhere. */
 export const leftOver: Episode = (random) => [
   ...openingObjects,
-  timeLetters.setInterval,
+  timeGenerators.setInterval,
   turnOnDefault,
   intoJob(16),
   failFirstDelete,
   intoJob(9 + random.below(10)),
   copyDefault,
-  oneIn(random, 3) ? restoreNewest : restoreLetters.restoreElsewhere,
+  oneIn(random, 3) ? restoreNewest : restoreGenerators.restoreElsewhere,
   ...(oneIn(random, 2) ? [wait(70)] : []),
 ];
 
@@ -142,35 +142,35 @@ export const offDuringJob: Episode = (random) => [
   turnOnDefault,
   intoJob(16),
   intoJob(2 + random.below(8)),
-  switchLetters.turnOff,
+  switchGenerators.turnOff,
   wait(60),
 ];
 
 /** For a while no snapshot is begun, so that what is written then is in none. */
-export const pause: SharedDataLetter = intervalOf('60');
+export const pause: SharedDataGenerator = intervalOf('60');
 
 /** The same snapshot twice, with what was written between lost for certain; then one that the restored cluster has made. */
 export const restoredTwice: Episode = (random) => [
   ...openingObjects,
-  timeLetters.setInterval,
+  timeGenerators.setInterval,
   turnOnDefault,
   intoJob(16),
   pause,
-  oneOf(random, [objectLetters.dropTable, objectLetters.createTable, dropDatabase]),
+  oneOf(random, [objectGenerators.dropTable, objectGenerators.createTable, dropDatabase]),
   restoreNewest,
-  objectLetters.writeTable,
+  objectGenerators.writeTable,
   restoreNewest,
-  timeLetters.setInterval,
-  objectLetters.writeTable,
+  timeGenerators.setInterval,
+  objectGenerators.writeTable,
   intoJob(16),
   wait(20),
   restoreNewest,
-  objectLetters.readTable,
+  objectGenerators.readTable,
 ];
 
 const FRESH = 'v9';
 
-const fresh: SharedDataLetter = {
+const fresh: SharedDataGenerator = {
   kind: 'createVolume',
   isEnabled: isUp,
   draw: (_state, random, serial) => ({
@@ -186,9 +186,9 @@ const turnOnDefault = always('enableSnapshots', ({ meta }) => ({
   do: 'enableSnapshots',
   volume: meta.volumes.find(({ isDefault }) => isDefault)?.name ?? NO_VOLUME,
 }));
-const mend: SharedDataLetter = faultLetters.mendStore;
+const mend: SharedDataGenerator = faultGenerators.mendStore;
 const failFirstDelete = just({ do: 'failStore', request: 'delete', nth: 1 });
-const failUpload: SharedDataLetter = {
+const failUpload: SharedDataGenerator = {
   kind: 'failStore',
   isEnabled: isUp,
   draw: (_state, random) => ({ do: 'failStore', request: 'put', nth: 1 + random.below(5) }),
@@ -205,31 +205,31 @@ export const dropDatabase = always('dropObject', ({ meta }) => ({
 }));
 
 /** As a whole file would say, from either path. */
-const restoreNewest: SharedDataLetter = {
+const restoreNewest: SharedDataGenerator = {
   kind: 'restore',
   isEnabled: () => true,
   draw: (_state, random) => ({ do: 'restore', source: { from: oneIn(random, 2) ? 'meta' : 'snapshot' } }),
 };
 
-function intervalOf(seconds: string): SharedDataLetter {
+function intervalOf(seconds: string): SharedDataGenerator {
   return just({ do: 'setConfig', name: INTERVAL, value: seconds });
 }
 
 /** So many seconds into the next job, which may still be under way or over then. */
-export function intoJob(seconds: number): SharedDataLetter {
+export function intoJob(seconds: number): SharedDataGenerator {
   return always('advance', (state) => ({ do: 'advance', seconds: secondsUntilJob(state) + seconds }));
 }
 
 /** Lets time pass. */
-export function wait(seconds: number): SharedDataLetter {
+export function wait(seconds: number): SharedDataGenerator {
   return just({ do: 'advance', seconds });
 }
 
-/** A letter that is enabled in every state. */
-export function always(kind: Command['do'], draw: (state: SharedDataState) => Command): SharedDataLetter {
+/** A generator that is enabled in every state. */
+export function always(kind: Command['do'], draw: (state: SharedDataState) => Command): SharedDataGenerator {
   return { kind, isEnabled: () => true, draw };
 }
 
-function some(random: Random, letters: readonly SharedDataLetter[]): readonly SharedDataLetter[] {
-  return letters.filter(() => oneIn(random, 2));
+function some(random: Random, generators: readonly SharedDataGenerator[]): readonly SharedDataGenerator[] {
+  return generators.filter(() => oneIn(random, 2));
 }

@@ -2,10 +2,10 @@ import type { Command } from '../../../model/scenario.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import { oneIn } from '../random.ts';
-import type { Emphasis } from '../walking/alphabet.ts';
-import { objectLetters } from './draws/objects.ts';
-import type { SharedDataLetter } from './draws/places.ts';
-import { restoreLetters } from './draws/restores.ts';
+import type { Emphasis } from '../walking/generators.ts';
+import { objectGenerators } from './draws/objects.ts';
+import type { SharedDataGenerator } from './draws/places.ts';
+import { restoreGenerators } from './draws/restores.ts';
 import { INTERVAL } from './draws/time.ts';
 import { pause, restoredTwice } from './episodes.ts';
 
@@ -15,28 +15,33 @@ const LONGEST_SECONDS = 20;
 const INTERVAL_SECONDS = 10;
 
 /** Objects that belong to the whole cluster, or need others that do. */
-const foreign: ReadonlySet<SharedDataLetter> = new Set<SharedDataLetter>([
-  objectLetters.createOther,
-  objectLetters.createLoadJob,
-  objectLetters.dropOther,
+const foreign: ReadonlySet<SharedDataGenerator> = new Set<SharedDataGenerator>([
+  objectGenerators.createOther,
+  objectGenerators.createLoadJob,
+  objectGenerators.dropOther,
 ]);
 
 /** Restores that leave nothing to the target but what a user would do: most of the others mean harm. */
-const plainRestores: readonly SharedDataLetter[] = [restoreLetters.restoreSnapshot, restoreLetters.restoreMeta];
+const plainRestores: readonly SharedDataGenerator[] = [
+  restoreGenerators.restoreSnapshot,
+  restoreGenerators.restoreMeta,
+];
 
 /**
  * The emphasis for a cluster that runs: scenarios make nothing but tables, snapshots follow each other in seconds, and the last one is
  * restored as it is.
  */
 export function inRealTime(emphasis: Emphasis<SharedDataState>): Emphasis<SharedDataState> {
-  const adapted = (letters: readonly SharedDataLetter[]): readonly SharedDataLetter[] =>
-    letters
-      .filter((letter) => !foreign.has(letter) && (letter.kind !== 'restore' || plainRestores.includes(letter)))
-      .map((letter) => shortened(letter.kind === 'restore' ? whileUp(letter) : letter));
+  const adapted = (generators: readonly SharedDataGenerator[]): readonly SharedDataGenerator[] =>
+    generators
+      .filter(
+        (generator) => !foreign.has(generator) && (generator.kind !== 'restore' || plainRestores.includes(generator)),
+      )
+      .map((generator) => shortened(generator.kind === 'restore' ? whileUp(generator) : generator));
   return {
     ...emphasis,
-    letters: adapted(emphasis.letters),
-    calmLetters: adapted(emphasis.calmLetters),
+    generators: adapted(emphasis.generators),
+    calmGenerators: adapted(emphasis.calmGenerators),
     start: (random) => {
       const { topology, opening } = emphasis.start(random);
       const isAboutRestores = emphasis.suite === 'restore' && oneIn(random, 2);
@@ -46,14 +51,14 @@ export function inRealTime(emphasis: Emphasis<SharedDataState>): Emphasis<Shared
 }
 
 /** The file of a restore is written from what the FE tells. */
-function whileUp(letter: SharedDataLetter): SharedDataLetter {
-  return { ...letter, isEnabled: (state) => state.isUp && letter.isEnabled(state) };
+function whileUp(generator: SharedDataGenerator): SharedDataGenerator {
+  return { ...generator, isEnabled: (state) => state.isUp && generator.isEnabled(state) };
 }
 
-/** The letter with commands that nobody has to wait long for. */
-export function shortened(letter: SharedDataLetter): SharedDataLetter {
-  if (letter === pause) return letter;
-  return { ...letter, draw: (state, random, serial) => shorter(letter.draw(state, random, serial), state) };
+/** The generator with commands that nobody has to wait long for. */
+export function shortened(generator: SharedDataGenerator): SharedDataGenerator {
+  if (generator === pause) return generator;
+  return { ...generator, draw: (state, random, serial) => shorter(generator.draw(state, random, serial), state) };
 }
 
 function shorter(command: Command, state: SharedDataState): Command {

@@ -1,5 +1,5 @@
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import { namesOf, type SharedDataLetter } from './draws/places.ts';
+import { namesOf, type SharedDataGenerator } from './draws/places.ts';
 import { awaitedIntervalMs } from './draws/time.ts';
 
 /** So many seconds pass, each time, while a cluster comes to rest. */
@@ -7,15 +7,15 @@ const restSeconds: readonly number[] = [60, 61, 120, 120];
 
 /**
  * An end without faults: the store and the FE work again, what is under way ends and what is left over is deleted, and all
- * tables are read. Each letter is skipped where it is not enabled.
+ * tables are read. Each generator is skipped where it is not enabled.
  */
-export const settling: readonly SharedDataLetter[] = [
+export const settling: readonly SharedDataGenerator[] = [
   { kind: 'heal', isEnabled: () => true, draw: () => ({ do: 'heal' }) },
   { kind: 'breakStore', isEnabled: ({ faults }) => faults.isBroken, draw: () => ({ do: 'breakStore', on: false }) },
   { kind: 'restartFrontend', isEnabled: isStopped, draw: () => ({ do: 'restartFrontend' }) },
   // Either path may be refused where the other one works.
   ...(['meta', 'snapshot'] as const).map(
-    (from): SharedDataLetter => ({
+    (from): SharedDataGenerator => ({
       kind: 'restore',
       isEnabled: ({ isUp }) => !isUp,
       draw: () => ({ do: 'restore', source: { from } }),
@@ -27,7 +27,7 @@ export const settling: readonly SharedDataLetter[] = [
     draw: () => ({ do: 'holdPublish', on: false }),
   },
   ...restSeconds.map(
-    (seconds): SharedDataLetter => ({
+    (seconds): SharedDataGenerator => ({
       kind: 'advance',
       isEnabled: () => true,
       draw: (state) => ({
@@ -39,7 +39,7 @@ export const settling: readonly SharedDataLetter[] = [
   // Time for one more job: what is left of an earlier one may go only in the clean-up after the next.
   { kind: 'advance', isEnabled: isOnAndUp, draw: (state) => ({ do: 'advance', seconds: intervalSeconds(state) + 60 }) },
   ...[0, 1, 2, 3].map(
-    (nth): SharedDataLetter => ({
+    (nth): SharedDataGenerator => ({
       kind: 'readTable',
       isEnabled: ({ isUp, meta }) => isUp && meta.tables.length > nth,
       draw: ({ meta }) => ({ do: 'readTable', table: namesOf(meta.tables)[nth] ?? 't1' }),

@@ -6,8 +6,8 @@ import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/
 import type { Random } from '../random.ts';
 import { fitted } from '../tablets/fitting.ts';
 import { onCluster } from '../tablets/realTime.ts';
-import { just } from '../walking/alphabet.ts';
 import { type Course, type Drawn, follow } from '../walking/course.ts';
+import { just } from '../walking/generators.ts';
 import { type Plan, type PlanOptions, planOf, type WalkOptions } from '../walking/plan.ts';
 import type { SharedDataSuite } from '../walking/suites.ts';
 import { isLost } from './draws/places.ts';
@@ -28,9 +28,9 @@ export function walkSharedData(suite: SharedDataSuite, options: PlanOptions, ran
   const emphasis = cluster === undefined ? drawn : onCluster(drawn, cluster);
   const plan = planOf(emphasis, options.length, capabilities, random);
   const settle = (course: Course<SharedDataState>): void => {
-    for (const letter of isReal ? settling.map(shortened) : settling) {
-      if (capabilities.has(letter.kind) && letter.isEnabled(course.state))
-        course.take(letter.draw(course.state, random, course.commands.length + 1));
+    for (const generator of isReal ? settling.map(shortened) : settling) {
+      if (capabilities.has(generator.kind) && generator.isEnabled(course.state))
+        course.take(generator.draw(course.state, random, course.commands.length + 1));
     }
   };
   return followed(plan, options, random, settle);
@@ -39,7 +39,14 @@ export function walkSharedData(suite: SharedDataSuite, options: PlanOptions, ran
 /** A scenario that is nothing but an episode, on a cluster that is there. */
 export function walkEpisode(episode: Episode, topology: Topology, options: PlanOptions, random: Random): Drawn {
   const opening = episode(random);
-  const plan = { suite: 'snapshot', topology, opening, letters: [], length: opening.length, settles: false } as const;
+  const plan = {
+    suite: 'snapshot',
+    topology,
+    opening,
+    generators: [],
+    length: opening.length,
+    settles: false,
+  } as const;
   return followed(plan, options, random, () => undefined);
 }
 

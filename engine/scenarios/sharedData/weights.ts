@@ -1,25 +1,25 @@
-import type { Weights } from '../walking/alphabet.ts';
+import type { Weights } from '../walking/generators.ts';
 import { copyVolume } from './draws/copies.ts';
-import { faultLetters } from './draws/faults.ts';
-import { objectLetters } from './draws/objects.ts';
-import { restoreLetters } from './draws/restores.ts';
-import { switchLetters } from './draws/switches.ts';
-import { timeLetters } from './draws/time.ts';
+import { faultGenerators } from './draws/faults.ts';
+import { objectGenerators } from './draws/objects.ts';
+import { restoreGenerators } from './draws/restores.ts';
+import { switchGenerators } from './draws/switches.ts';
+import { timeGenerators } from './draws/time.ts';
 
-/** All letters by name: several of them may draw commands of one kind, for states in which it means something else. */
-export const sharedDataLetters = {
-  ...timeLetters,
-  ...switchLetters,
-  ...objectLetters,
-  ...faultLetters,
+/** All generators by name: several of them may draw commands of one kind, for states in which it means something else. */
+export const sharedDataGenerators = {
+  ...timeGenerators,
+  ...switchGenerators,
+  ...objectGenerators,
+  ...faultGenerators,
   copyVolume,
-  ...restoreLetters,
+  ...restoreGenerators,
 } as const;
 
-export type LetterName = keyof typeof sharedDataLetters;
+export type GeneratorName = keyof typeof sharedDataGenerators;
 
 /**
- * How often each letter is drawn. For `snapshot`: jobs and hand-overs, and what goes wrong in their midst. For `restore`: a cluster
+ * How often each generator is drawn. For `snapshot`: jobs and hand-overs, and what goes wrong in their midst. For `restore`: a cluster
  * full of things, snapshots of it, and restores in all forms.
  */
 const table = {
@@ -80,17 +80,17 @@ const table = {
   restoreKilled: [0, 3],
   restoreKilledBusy: [0, 5],
   restoreNothing: [0, 1],
-} as const satisfies Partial<Record<LetterName, readonly [snapshot: number, restore: number]>>;
+} as const satisfies Partial<Record<GeneratorName, readonly [snapshot: number, restore: number]>>;
 
 export const snapshotWeights = column(0);
 export const restoreWeights = column(1);
 
-function column(nth: 0 | 1): Weights<LetterName> {
+function column(nth: 0 | 1): Weights<GeneratorName> {
   return Object.fromEntries(Object.entries(table).map(([name, weights]) => [name, weights[nth]]));
 }
 
-/** Letters that every other run does without, because they keep jobs from ending well. */
-export const disturbingLetters: readonly LetterName[] = [
+/** Generators that every other run does without, because they keep jobs from ending well. */
+export const disturbingGenerators: readonly GeneratorName[] = [
   'failPut',
   'failDelete',
   'failBusyPut',

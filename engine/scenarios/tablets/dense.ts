@@ -7,7 +7,7 @@ import type { State } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import type { Emphasis, Letter } from '../walking/alphabet.ts';
+import type { CommandGenerator, Emphasis } from '../walking/generators.ts';
 import { faultSwitch, onBackend } from './draws/backends.ts';
 import { prepareLoad } from './draws/loads.ts';
 import { always, drawTablet, hasTable, stoppedReplicas } from './draws/places.ts';
@@ -17,19 +17,19 @@ const waits = [1, 1, 1, 2, 2, 3, 3, 5, 8, 12, 22];
 /** So long a wait may last that ends when a clone begins. */
 const HORIZON_SECONDS = 22;
 
-const advance: Letter = {
+const advance: CommandGenerator = {
   kind: 'advance',
   isEnabled: always,
   draw: (state, random) => ({ do: 'advance', seconds: drawSeconds(state, random) }),
 };
 
-const loseVersion: Letter = {
+const loseVersion: CommandGenerator = {
   kind: 'loseVersion',
   isEnabled: (state) => stoppedReplicas(state).length > 0,
   draw: (state, random) => ({ do: 'loseVersion', ...oneOf(random, stoppedReplicas(state)) }),
 };
 
-const recycle: Letter = {
+const recycle: CommandGenerator = {
   kind: 'recycle',
   isEnabled: hasTable,
   draw: (state, random) => {
@@ -44,15 +44,15 @@ const recycle: Letter = {
 };
 
 /** How the arguments of each command of dense scenarios are drawn. All switches are drawn alike. */
-const draws: Readonly<Record<Exclude<DenseKind, FaultSwitch>, Letter>> = {
+const draws: Readonly<Record<Exclude<DenseKind, FaultSwitch>, CommandGenerator>> = {
   loseVersion,
   dropBackendWithoutForce: onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2),
   prepareLoad,
   recycle,
 };
-const denseLetters = denseKinds.flatMap((kind) => {
-  const letter = isSwitchKind(kind) ? faultSwitch(kind) : draws[kind];
-  return Array.from({ length: Number(definitionOf(kind).weight) }, () => letter);
+const denseGenerators = denseKinds.flatMap((kind) => {
+  const generator = isSwitchKind(kind) ? faultSwitch(kind) : draws[kind];
+  return Array.from({ length: Number(definitionOf(kind).weight) }, () => generator);
 });
 
 /**
@@ -60,15 +60,15 @@ const denseLetters = denseKinds.flatMap((kind) => {
  * clone, so that the next commands meet it.
  */
 export function dense(emphasis: Emphasis, drawsDenseCommands: boolean): Emphasis {
-  const adapted = (letter: Letter): Letter =>
-    letter.kind === 'advance'
+  const adapted = (generator: CommandGenerator): CommandGenerator =>
+    generator.kind === 'advance'
       ? advance
-      : { ...letter, draw: (state, random, serial) => varied(letter.draw(state, random, serial), random) };
-  const more = drawsDenseCommands ? denseLetters : [];
+      : { ...generator, draw: (state, random, serial) => varied(generator.draw(state, random, serial), random) };
+  const more = drawsDenseCommands ? denseGenerators : [];
   return {
     ...emphasis,
-    letters: [...emphasis.letters.map(adapted), ...more],
-    calmLetters: [...emphasis.calmLetters.map(adapted), ...more],
+    generators: [...emphasis.generators.map(adapted), ...more],
+    calmGenerators: [...emphasis.calmGenerators.map(adapted), ...more],
   };
 }
 

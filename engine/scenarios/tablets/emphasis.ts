@@ -1,14 +1,14 @@
 import { showKinds } from '../../../adapters/adapter.ts';
 import type { CommandKind, Topology } from '../../../model/scenario.ts';
 import { oneIn, type Random } from '../random.ts';
-import { type Emphasis, type Start, type Weights, weighed } from '../walking/alphabet.ts';
-import { backendLetters } from './draws/backends.ts';
-import { diskLetters } from './draws/disks.ts';
-import { loadLetters } from './draws/loads.ts';
+import { type Emphasis, type Start, type Weights, weighted } from '../walking/generators.ts';
+import { backendGenerators } from './draws/backends.ts';
+import { diskGenerators } from './draws/disks.ts';
+import { loadGenerators } from './draws/loads.ts';
 import { rush } from './draws/rush.ts';
-import { statementLetters } from './draws/statements.ts';
-import { createTableLetter, type TableShape, tableLetters } from './draws/tables.ts';
-import { advanceLetter, type Setting, setConfigLetter } from './draws/time.ts';
+import { statementGenerators } from './draws/statements.ts';
+import { createTableGenerator, type TableShape, tableGenerators } from './draws/tables.ts';
+import { advanceGenerator, type Setting, setConfigGenerator } from './draws/time.ts';
 import { balancedTopology, smallTopology, unevenTopology } from './topologies.ts';
 import { balancingWeights, operationsWeights, replicationWeights } from './weights.ts';
 
@@ -128,28 +128,32 @@ export const emphases: Readonly<Record<TabletSuite, Emphasis>> = {
   balancing: emphasisOf('balancing', balancing),
 };
 
-const showLetters = statementLetters.filter(({ kind }) => showKinds.includes(kind));
+const showGenerators = statementGenerators.filter(({ kind }) => showKinds.includes(kind));
 
 /** The emphasis with an occasional statement that shows something. These change nothing, so the scenario stays about its suite. */
 export function withShows(emphasis: Emphasis): Emphasis {
-  const { letters, calmLetters } = emphasis;
-  return { ...emphasis, letters: [...letters, ...showLetters], calmLetters: [...calmLetters, ...showLetters] };
+  const { generators, calmGenerators } = emphasis;
+  return {
+    ...emphasis,
+    generators: [...generators, ...showGenerators],
+    calmGenerators: [...calmGenerators, ...showGenerators],
+  };
 }
 
 function emphasisOf(suite: TabletSuite, shape: Shape): Emphasis {
-  const createTable = createTableLetter(shape.tables);
-  const letters = [
-    advanceLetter(shape.durations),
+  const createTable = createTableGenerator(shape.tables);
+  const generators = [
+    advanceGenerator(shape.durations),
     createTable,
-    ...loadLetters,
-    ...tableLetters,
-    ...backendLetters,
-    ...diskLetters,
-    ...statementLetters,
-    setConfigLetter(shape.settings),
+    ...loadGenerators,
+    ...tableGenerators,
+    ...backendGenerators,
+    ...diskGenerators,
+    ...statementGenerators,
+    setConfigGenerator(shape.settings),
   ];
   const start = (random: Random): Start => {
-    const settings = shape.opening(random).map((setting) => setConfigLetter([setting]));
+    const settings = shape.opening(random).map((setting) => setConfigGenerator([setting]));
     if (oneIn(random, RUSH_ONE_IN)) {
       // With a single path on each backend it is certain which slots a task waits for.
       return { topology: smallTopology(random), opening: [...settings, ...rush(random, suite === 'operations')] };
@@ -158,11 +162,11 @@ function emphasisOf(suite: TabletSuite, shape: Shape): Emphasis {
     const opening = oneIn(random, 12) ? settings : [...settings, createTable];
     return { topology: shape.topology(random), opening };
   };
-  const byKind = letters.map((letter) => [letter.kind, letter] as const);
+  const byKind = generators.map((generator) => [generator.kind, generator] as const);
   return {
     suite,
-    letters: weighed(byKind, shape.weights),
-    calmLetters: weighed(byKind, shape.weights, shape.disturbing),
+    generators: weighted(byKind, shape.weights),
+    calmGenerators: weighted(byKind, shape.weights, shape.disturbing),
     indispensable: ['advance', 'load', 'createTable'],
     start,
   };

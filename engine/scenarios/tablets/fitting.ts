@@ -1,6 +1,6 @@
 import { type Abilities, type Capability, carriesOut, showKinds } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { just, type Letter } from '../walking/alphabet.ts';
+import { type CommandGenerator, just } from '../walking/generators.ts';
 import { openLoads } from './draws/loads.ts';
 
 /** Reading changes nothing, so the rest of a script is as good on a target that cannot or must not read. */
@@ -13,7 +13,7 @@ export function fitted(script: readonly Command[], target: Abilities, dispensabl
 }
 
 /** Loads get their labels from their place in the scenario, and a commit is that of the oldest open load. */
-export function letterOf(command: Command): Letter {
+export function generatorOf(command: Command): CommandGenerator {
   if (command.do === 'commitLoad') {
     return {
       kind: command.do,

@@ -1,10 +1,10 @@
 import { oneIn, type Random } from '../random.ts';
-import type { Emphasis, Letter, Start } from '../walking/alphabet.ts';
+import type { CommandGenerator, Emphasis, Start } from '../walking/generators.ts';
 import { type Plan, type PlanOptions, planOf } from '../walking/plan.ts';
 import { drawSuite, isSharedDataSuite } from '../walking/suites.ts';
 import { dense } from './dense.ts';
 import { lagByStalling } from './draws/rush.ts';
-import { showBalanceLetter } from './draws/statements.ts';
+import { showBalanceGenerator } from './draws/statements.ts';
 import { emphases, type TabletSuite, withShows } from './emphasis.ts';
 import { drawEpisode } from './openings/episodes.ts';
 import { inRealTime, onCluster } from './realTime.ts';
@@ -32,11 +32,11 @@ export function drawPlan(suite: string, options: PlanOptions, random: Random): P
 
 /** About one in twenty commands looks at the views of balance. */
 function withBalanceViews(emphasis: Emphasis): Emphasis {
-  const more = (letters: readonly Letter[]): readonly Letter[] => [
-    ...letters,
-    ...Array.from({ length: Math.ceil(letters.length / 20) }, () => showBalanceLetter),
+  const more = (generators: readonly CommandGenerator[]): readonly CommandGenerator[] => [
+    ...generators,
+    ...Array.from({ length: Math.ceil(generators.length / 20) }, () => showBalanceGenerator),
   ];
-  return { ...emphasis, letters: more(emphasis.letters), calmLetters: more(emphasis.calmLetters) };
+  return { ...emphasis, generators: more(emphasis.generators), calmGenerators: more(emphasis.calmGenerators) };
 }
 
 /** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */

@@ -2,7 +2,7 @@ import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { CommandKind, Topology } from '../../../model/scenario.ts';
 import { oneIn } from '../random.ts';
-import type { Emphasis, Letter } from '../walking/alphabet.ts';
+import type { CommandGenerator, Emphasis } from '../walking/generators.ts';
 import { advanceFor } from './draws/time.ts';
 
 /** Nobody waits longer for one command, whatever intervals a system is configured with. */
@@ -16,14 +16,16 @@ const ROUNDS = 3;
  */
 export function inRealTime(emphasis: Emphasis, profile: Profile): Emphasis {
   const advance = advanceFor(durationsOf(profile));
-  const adapted = ({ kind, ...letter }: Letter): Letter => {
+  const adapted = ({ kind, ...generator }: CommandGenerator): CommandGenerator => {
     if (kind === 'advance') return advance;
-    return kind === 'createTable' ? { ...letter, kind, draw: withoutWeight(letter.draw) } : { ...letter, kind };
+    return kind === 'createTable'
+      ? { ...generator, kind, draw: withoutWeight(generator.draw) }
+      : { ...generator, kind };
   };
   return {
     ...emphasis,
-    letters: emphasis.letters.map(adapted),
-    calmLetters: emphasis.calmLetters.map(adapted),
+    generators: emphasis.generators.map(adapted),
+    calmGenerators: emphasis.calmGenerators.map(adapted),
     start: (random) => {
       const { topology, opening } = emphasis.start(random);
       // Openings that wait for each round of the scheduler would take too long.
@@ -34,14 +36,14 @@ export function inRealTime(emphasis: Emphasis, profile: Profile): Emphasis {
 }
 
 /** Loads while a replica is cloned: by chance that hardly ever happens in the few scenarios that there is time for. */
-function loadsDuringRepair({ letters }: Emphasis, profile: Profile): readonly Letter[] {
-  const letterOf = (kind: CommandKind): readonly Letter[] =>
-    letters.filter((letter) => letter.kind === kind).slice(0, 1);
+function loadsDuringRepair({ generators }: Emphasis, profile: Profile): readonly CommandGenerator[] {
+  const generatorOf = (kind: CommandKind): readonly CommandGenerator[] =>
+    generators.filter((generator) => generator.kind === kind).slice(0, 1);
   const { schedulerIntervalMs, checkerIntervalMs, repairDelayMs } = profile;
   const untilRepair = Math.min(LONGEST_SECONDS, Math.ceil((checkerIntervalMs + repairDelayMs) / 1000));
   const rounds = [untilRepair, ...Array.from({ length: ROUNDS }, () => Math.ceil(schedulerIntervalMs / 1000))];
-  const load = letterOf('load');
-  const damage = letterOf('setReplicaStatus');
+  const load = generatorOf('load');
+  const damage = generatorOf('setReplicaStatus');
   return [...load, ...damage, ...damage, ...damage, ...rounds.flatMap((seconds) => [advanceFor([seconds]), ...load])];
 }
 
@@ -58,7 +60,7 @@ function durationsOf({ schedulerIntervalMs, checkerIntervalMs, repairDelayMs, ba
   return seconds.map((each) => Math.min(each, LONGEST_SECONDS));
 }
 
-function withoutWeight(draw: Letter['draw']): Letter['draw'] {
+function withoutWeight(draw: CommandGenerator['draw']): CommandGenerator['draw'] {
   return (state: State, random, serial) => {
     const command = draw(state, random, serial);
     if (command.do !== 'createTable') return command;

@@ -1,5 +1,5 @@
 import { definedKinds, definitionOf } from '../../../model/commands/definitions.ts';
-import type { Weights } from '../walking/alphabet.ts';
+import type { Weights } from '../walking/generators.ts';
 
 /** Loads and faults, and reads of single replicas, by which copies are judged. */
 export const replicationWeights = column(0);

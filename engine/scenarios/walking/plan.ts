@@ -5,7 +5,7 @@ import type { Command, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../../properties/questions/index.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import type { Row } from '../sourceTable.ts';
-import type { Emphasis, Letter } from './alphabet.ts';
+import type { CommandGenerator, Emphasis } from './generators.ts';
 
 /** What is decided of a scenario before its first command. */
 export interface Plan<S = State> {
@@ -13,15 +13,15 @@ export interface Plan<S = State> {
   readonly suite: Suite;
   readonly topology: Topology;
   /** What is drawn first, in this order. */
-  readonly opening: readonly Letter<S>[];
+  readonly opening: readonly CommandGenerator<S>[];
   /** What is drawn afterwards, each kind as often as it weighs. */
-  readonly letters: readonly Letter<S>[];
+  readonly generators: readonly CommandGenerator<S>[];
   readonly length: number;
   /** Whether it ends with time for every repair. */
   readonly settles: boolean;
 }
 
-/** After so many letters that were drawn in vain it is looked which of them are enabled at all. */
+/** After this many draws of disabled generators, the enabled ones are listed. */
 const DRAWS_IN_VAIN = 50;
 
 /** What a plan is drawn for. */
@@ -53,7 +53,7 @@ export function planOf<S>(
     suite: emphasis.suite,
     topology,
     opening: opening.filter(({ kind }) => capabilities.has(kind)),
-    letters: drawLetters(emphasis, capabilities, random),
+    generators: drawGenerators(emphasis, capabilities, random),
     length: drawLength(most, random),
     settles: oneIn(random, 2) && capabilities.has('heal'),
   };
@@ -66,23 +66,27 @@ export function planOf<S>(
  * @returns undefined when nothing is enabled that the target can do.
  */
 export function drawCommand<S>(
-  { opening, letters }: Plan<S>,
+  { opening, generators }: Plan<S>,
   state: S,
   random: Random,
   serial: number,
 ): Command | undefined {
   const first = opening[serial - 1];
-  const letter = first?.isEnabled(state) === true ? first : drawEnabled(letters, state, random);
-  return letter?.draw(state, random, serial);
+  const generator = first?.isEnabled(state) === true ? first : drawEnabled(generators, state, random);
+  return generator?.draw(state, random, serial);
 }
 
-/** Drawing again until a letter is enabled is as fair as drawing among the enabled ones, and asks fewer of them. */
-function drawEnabled<S>(letters: readonly Letter<S>[], state: S, random: Random): Letter<S> | undefined {
-  for (let draws = 0; draws < DRAWS_IN_VAIN && letters.length > 0; draws += 1) {
-    const letter = oneOf(random, letters);
-    if (letter.isEnabled(state)) return letter;
+/** Drawing again until a generator is enabled is as fair as drawing among the enabled ones, and asks fewer of them. */
+function drawEnabled<S>(
+  generators: readonly CommandGenerator<S>[],
+  state: S,
+  random: Random,
+): CommandGenerator<S> | undefined {
+  for (let draws = 0; draws < DRAWS_IN_VAIN && generators.length > 0; draws += 1) {
+    const generator = oneOf(random, generators);
+    if (generator.isEnabled(state)) return generator;
   }
-  const enabled = letters.filter((letter) => letter.isEnabled(state));
+  const enabled = generators.filter((generator) => generator.isEnabled(state));
   return enabled.length === 0 ? undefined : oneOf(random, enabled);
 }
 
@@ -92,13 +96,13 @@ function drawLength(most: number, random: Random): number {
 }
 
 /** Half of the runs do without some kinds of commands, so that others get room. */
-function drawLetters<S>(
+function drawGenerators<S>(
   emphasis: Emphasis<S>,
   capabilities: ReadonlySet<Capability>,
   random: Random,
-): readonly Letter<S>[] {
-  const letters = oneIn(random, 2) ? emphasis.letters : emphasis.calmLetters;
-  const able = letters.filter(({ kind }) => capabilities.has(kind));
+): readonly CommandGenerator<S>[] {
+  const generators = oneIn(random, 2) ? emphasis.generators : emphasis.calmGenerators;
+  const able = generators.filter(({ kind }) => capabilities.has(kind));
   if (oneIn(random, 2)) return able;
   const kinds = [...new Set(able.map(({ kind }) => kind))];
   const without = new Set(kinds.filter((kind) => !emphasis.indispensable.includes(kind) && oneIn(random, 3)));

@@ -53,7 +53,7 @@ const LABEL = 'tabletproof.cluster';
  * Starts the containers of a definition and makes one cluster of them. Nothing of it outlives this process, however that ends.
  *
  * @param given what to start, with nothing left open but the keys of the store.
- * @param tell told in a short line what is started.
+ * @param tell receives a progress line for each start.
  * @throws TargetError when there is no container engine, an image cannot be had, or the cluster does not come to life;
  *   whatever was started is gone then
  */

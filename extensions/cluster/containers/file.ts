@@ -15,7 +15,7 @@ export const containersFile: FileForm<ClusterDefinition> = { parse: parseAnyYaml
  *
  * @param path the file.
  * @throws MissingInputError when there is no such file or folder, or it cannot be read.
- * @throws DataError when it is not right; the error tells the first flaw and how many there are.
+ * @throws DataError when it is not right; the error reports the first flaw and how many there are.
  */
 export function readClusterDefinition(path: string): ClusterDefinition {
   const found = ([target, source]: readonly [string, string]): readonly [string, string] => {

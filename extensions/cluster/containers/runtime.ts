@@ -3,8 +3,8 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import type { Engine } from './engine.ts';
 import type { Member } from './member.ts';
 
-/** How much of what a container printed is told. */
-const TOLD_LINES = 10;
+/** How much of what a container printed is quoted in an error. */
+const EXCERPT_LINES = 10;
 
 /**
  * The container engine of this machine, or of `DOCKER_HOST`.
@@ -64,7 +64,7 @@ export async function expectRunning(client: Engine, members: readonly Member[]):
 /** What a container printed last, as a sentence for a message. */
 export async function lastWords(client: Engine, { name, containerId }: Member): Promise<string> {
   const container = client.container.dockerode.getContainer(containerId);
-  const output = await container.logs({ stdout: true, stderr: true, tail: TOLD_LINES });
+  const output = await container.logs({ stdout: true, stderr: true, tail: EXCERPT_LINES });
   const said = outputText(output).trim();
   return said === '' ? `${name} printed nothing.` : `${name} printed last:\n${said}`;
 }

@@ -8,7 +8,7 @@ import { backendConfiguration, frontendConfiguration, type Timings } from './con
 import { Frontends } from './frontends.ts';
 import { Partitions } from './partitions.ts';
 import { type Launch, launchFor } from './preflight.ts';
-import type { Belongings } from './supervisor/orders.ts';
+import type { SupervisorFiles } from './supervisor/orders.ts';
 import { Supervisor } from './supervisor.ts';
 
 /** What cluster is started. */
@@ -20,10 +20,10 @@ export interface ClusterPlan {
   readonly timings: Timings;
   /** The least time that a clone takes. */
   readonly cloneMs: number;
-  readonly logFiles?: Belongings['logFiles'];
+  readonly logFiles?: SupervisorFiles['logFiles'];
   /** Ends it, also while it starts. */
   readonly signal?: AbortSignal | undefined;
-  /** Told what the user must know. */
+  /** Receives warnings for the user. */
   readonly tell?: ((line: string) => void) | undefined;
 }
 

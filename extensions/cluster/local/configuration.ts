@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { configurationIn, javaOptionLines } from '../../simulation/keeper/variables.ts';
 import {
   ownConfiguration,
   sharedNothingConfiguration,
   steppedConfiguration,
   withoutTimings,
 } from '../../simulation/launching/configuration.ts';
+import { configurationIn, javaOptionLines } from '../../simulation/supervisor/variables.ts';
 
 /** How quick a cluster is: as quick as is safe, as the simulation, or as StarRocks is by default. */
 export type Timings = 'short' | 'simulated' | 'default';

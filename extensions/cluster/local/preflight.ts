@@ -3,11 +3,11 @@ import { constants, existsSync, realpathSync } from 'node:fs';
 import { freemem } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isAllowed } from '../../simulation/keeper/home.ts';
-import { GIB, gibText, memoryBytes } from '../../simulation/keeper/memory.ts';
-import { keeperEnvironment } from '../../simulation/launching/environment.ts';
+import { supervisorEnvironment } from '../../simulation/launching/environment.ts';
 import { firstUsable } from '../../simulation/launching/preflight/choice.ts';
 import { anyJava, javas } from '../../simulation/launching/preflight/javas.ts';
+import { isAllowed } from '../../simulation/supervisor/home.ts';
+import { GIB, gibText, memoryBytes } from '../../simulation/supervisor/memory.ts';
 
 /** How a supervisor is started on this machine. */
 export interface Launch {
@@ -61,7 +61,7 @@ export function launchFor(
   );
   const used = [folder, JAVA_HOME, process.execPath, fileURLToPath(import.meta.url), ...logFiles];
   const mountPoint = mountPointBeside(used);
-  const env = { ...keeperEnvironment(process.env), PATH: systemPath(), JAVA_HOME, TMPDIR: mountPoint, TZ: 'UTC' };
+  const env = { ...supervisorEnvironment(process.env), PATH: systemPath(), JAVA_HOME, TMPDIR: mountPoint, TZ: 'UTC' };
   return { folder, mountPoint, env, confinement: confinementBy(env) };
 }
 

@@ -4,7 +4,7 @@ import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
 import type { Launch } from './preflight.ts';
-import type { Belongings, Given, Message, OrderName, Reply, Result } from './supervisor/orders.ts';
+import type { Given, Message, OrderName, Reply, Result, SupervisorFiles } from './supervisor/orders.ts';
 
 const program = fileURLToPath(new URL(`./supervisor/main${extname(import.meta.url)}`, import.meta.url));
 /** The first process of a namespace must collect orphans, which a shell does and Node.js does not. */
@@ -24,23 +24,23 @@ export class Supervisor {
   readonly #sockets = new Set<Socket>();
   #sent = 0;
   #whyGone: string | undefined;
-  #tellGone: (why: string) => void = () => {};
+  #onGone: (why: string) => void = () => {};
   /** Resolves with the cause when a node has ended by itself, or the cluster was stopped. */
   readonly gone = new Promise<string>((resolve) => {
-    this.#tellGone = resolve;
+    this.#onGone = resolve;
   });
 
   /** Starts the process. */
-  constructor({ confinement, env, ...places }: Launch, options: Pick<Belongings, 'logFiles' | 'cloneMs'>) {
+  constructor({ confinement, env, ...places }: Launch, options: Pick<SupervisorFiles, 'logFiles' | 'cloneMs'>) {
     const loader = program.endsWith('.ts') ? ['--import', 'tsx'] : [];
-    const belongings: Belongings = { ...places, ...options };
+    const supervisorFiles: SupervisorFiles = { ...places, ...options };
     const [first = '', ...words] = [
       ...confinement,
       ...init,
       process.execPath,
       ...loader,
       program,
-      JSON.stringify(belongings),
+      JSON.stringify(supervisorFiles),
     ];
     // Detached, since an interrupt from the keyboard goes to the whole group of the terminal.
     const child = spawn(first, words, { env, detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
@@ -132,7 +132,7 @@ export class Supervisor {
 
   #lose(why: string): void {
     this.#whyGone ??= why;
-    this.#tellGone(why);
+    this.#onGone(why);
     for (const id of this.#waiting.keys()) this.#hear({ id, error: why });
   }
 }

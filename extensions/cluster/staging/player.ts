@@ -102,7 +102,7 @@ export class Player implements Client {
   }
 }
 
-/** What simulated backends tell of themselves is left out, since real ones tell nothing. */
+/** What simulated backends report about themselves is left out, since real ones report nothing. */
 async function clientSession(adapter: Adapter, { topology, commands }: Scenario): Promise<AsyncSession> {
   const opened = await adapter.open(topology, commands);
   const session: AsyncSession = {

@@ -53,7 +53,7 @@ export class BreadthFirstSearch<Node, Taken> {
   constructor(world: World<Node, Taken>, options: SearchOptions) {
     this.world = world;
     this.options = options;
-    this.movesAfter = movesAfter(options.scope.alphabet);
+    this.movesAfter = movesAfter(options.scope.commandGroups);
   }
 
   run(): Pick<SearchResult, 'states' | 'transitions' | 'depth' | 'complete' | 'violations'> {

@@ -2,7 +2,7 @@ import type { Command, Topology } from '../../../model/scenario.ts';
 import { memoizedByValue } from '../../../model/util/memo.ts';
 
 /** Commands of a scope that share a budget. */
-export interface Letter {
+export interface CommandGroup {
   readonly commands: readonly Command[];
   /** How often one of them may happen; as often as one likes when absent. A command that changes nothing costs nothing. */
   readonly atMost?: number;
@@ -16,7 +16,7 @@ export interface Scope {
   /** What it is about, in one line. */
   readonly title: string;
   readonly topology: Topology;
-  readonly alphabet: readonly Letter[];
+  readonly commandGroups: readonly CommandGroup[];
   /** The most commands of a run; when absent the budgets end every run. */
   readonly depth?: number;
   /** Its runs reach a decision that goes by the order of backends, so that no two of them are interchangeable. */
@@ -27,46 +27,46 @@ export interface Scope {
   readonly epilogue?: readonly Command[];
 }
 
-/** A letter that may be used once. */
-export function once(...commands: readonly Command[]): Letter {
+/** A group that may be used once. */
+export function once(...commands: readonly Command[]): CommandGroup {
   return { commands, atMost: 1 };
 }
 
 /** Every command that can lead to a state of the scope. */
-export function commandsIn({ prologue = [], alphabet }: Scope): readonly Command[] {
-  return [...prologue, ...alphabet.flatMap(({ commands }) => commands)];
+export function commandsIn({ prologue = [], commandGroups }: Scope): readonly Command[] {
+  return [...prologue, ...commandGroups.flatMap(({ commands }) => commands)];
 }
 
 /** A command that may be taken, and what is spent afterwards. */
 export interface Move {
   readonly command: Command;
-  /** What has been used of the budgets, in one number: a digit for each letter that has a budget. */
+  /** What has been used of the budgets, in one number: a digit for each group that has a budget. */
   readonly spent: number;
 }
 
 /** The moves that are left once so much has been spent. */
-export function movesAfter(alphabet: readonly Letter[]): (spent: number) => readonly Move[] {
+export function movesAfter(commandGroups: readonly CommandGroup[]): (spent: number) => readonly Move[] {
   let next = 1;
-  const digits = alphabet.map((letter) => {
+  const digits = commandGroups.map((group) => {
     const weight = next;
-    const most = mostOf(letter);
+    const most = mostOf(group);
     if (Number.isFinite(most)) next *= most + 1;
-    return { letter, weight, most };
+    return { group, weight, most };
   });
   if (next > Number.MAX_SAFE_INTEGER) throw new RangeError('the budgets of the scope do not fit into one number');
   return memoizedByValue((spent: number) =>
-    digits.flatMap(({ letter, weight, most }) => {
-      if (!Number.isFinite(most)) return letter.commands.map((command) => ({ command, spent }));
+    digits.flatMap(({ group, weight, most }) => {
+      if (!Number.isFinite(most)) return group.commands.map((command) => ({ command, spent }));
       const used = Math.floor(spent / weight) % (most + 1);
-      return used === most ? [] : commandsOf(letter, used).map((command) => ({ command, spent: spent + weight }));
+      return used === most ? [] : commandsOf(group, used).map((command) => ({ command, spent: spent + weight }));
     }),
   );
 }
 
-function mostOf({ atMost = Number.POSITIVE_INFINITY, inOrder, commands }: Letter): number {
+function mostOf({ atMost = Number.POSITIVE_INFINITY, inOrder, commands }: CommandGroup): number {
   return inOrder === true ? Math.min(atMost, commands.length) : atMost;
 }
 
-function commandsOf({ commands, inOrder }: Letter, used: number): readonly Command[] {
+function commandsOf({ commands, inOrder }: CommandGroup, used: number): readonly Command[] {
   return inOrder === true ? commands.slice(used, used + 1) : commands;
 }

@@ -42,5 +42,5 @@ function mostStatesOf({ scope, maxStates }: SearchOrder): number {
 function searchIn(threads: Threads, order: SearchOrder, onDepth: OnDepth): Promise<SearchResult> {
   const { port1: own, port2: port } = new MessageChannel();
   own.on('message', (depth: Parameters<OnDepth>) => onDepth(...depth)).unref();
-  return threads.run('searchAndTell', { order, port }, [port]);
+  return threads.run('searchWithProgress', { order, port }, [port]);
 }

@@ -18,7 +18,7 @@ export interface SearchOrder {
   readonly maxStates: number;
 }
 
-/** Told of every depth whose states are all known. */
+/** Called for every depth whose states are all known. */
 export type OnDepth = (scope: string, depth: number, states: number) => void;
 
 /** Every scope: of clusters that keep replicated tablets, and of shared-data clusters. */
@@ -43,6 +43,6 @@ export function searchAsOrdered(order: SearchOrder, onDepth: OnDepth): SearchRes
 }
 
 /** The same for another thread, which learns through the port how far the search has come. */
-export function searchAndTell({ order, port }: { order: SearchOrder; port: MessagePort }): SearchResult {
+export function searchWithProgress({ order, port }: { order: SearchOrder; port: MessagePort }): SearchResult {
   return searchAsOrdered(order, (...depth) => port.postMessage(depth));
 }

@@ -12,10 +12,10 @@ const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile')
 
 describe('stories that branch', () => {
   it.each(sharedDataScopes)("tell in '$name' what one story tells, and are never changed", (scope) => {
-    const { prologue = [], alphabet, topology } = scope;
-    const letters = alphabet.flatMap(({ commands }) => commands);
+    const { prologue = [], commandGroups, topology } = scope;
+    const allowed = commandGroups.flatMap(({ commands }) => commands);
     fc.assert(
-      fc.property(fc.array(fc.constantFrom(...letters), { minLength: 5, maxLength: 25 }), (commands) => {
+      fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 25 }), (commands) => {
         const plain = newStory();
         let story: Story = newStory();
         let state = initialSharedDataState(profile, topology);

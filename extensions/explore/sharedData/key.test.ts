@@ -16,26 +16,26 @@ const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile')
 const restoring: Scope = sharedDataScopes.find(({ name }) => name === 'restore') ?? expect.fail('no such scope');
 const frame = new Frame(restoring, initialSharedDataState(profile, restoring.topology));
 
-interface Told {
+interface Reached {
   readonly state: SharedDataState;
   readonly story: Story;
 }
 
-function keyText({ state, story }: Told): string {
+function keyText({ state, story }: Reached): string {
   const { left, right } = stateKey(frame, state, story);
   return `${left}/${right}`;
 }
 
-const first: Told = { state: initialSharedDataState(profile, restoring.topology), story: newStory() };
+const first: Reached = { state: initialSharedDataState(profile, restoring.topology), story: newStory() };
 
-function run(told: Told, ...commands: readonly Command[]): Told {
+function run(reached: Reached, ...commands: readonly Command[]): Reached {
   return commands.reduce(({ state: before, story }, command, nth) => {
     const { state, outcome } = sharedDataStep(referenceSnapshotRules, before, command, () => 0);
     const look = lookAt(referenceSnapshotRules, before);
     const views = { before: look, after: lookAt(referenceSnapshotRules, state), beforeMs: before.nowMs };
     const step = { index: nth, command, outcome, ...views, afterMs: state.nowMs, story, profile };
     return { state, story: entered(story, step) };
-  }, told);
+  }, reached);
 }
 
 function interval(seconds: number): Command {
@@ -265,7 +265,7 @@ describe('key of a shared-data cluster', () => {
   });
 
   it('tells how far a clock that was set back is behind the names that there are', () => {
-    const set = (seconds: number): Told => run(busy, { do: 'stepClock', seconds });
+    const set = (seconds: number): Reached => run(busy, { do: 'stepClock', seconds });
     const back = [30, 31].map((seconds) => keyText({ state: set(-seconds).state, story }));
     expect(back[0]).not.toBe(back[1]);
     const forward = [30, 31].map((seconds) => keyText({ state: set(seconds).state, story }));

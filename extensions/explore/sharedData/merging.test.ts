@@ -10,24 +10,24 @@ import { SharedDataWorld } from './world.ts';
 const documented = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 const main = profileNamed('starrocks-main') ?? expect.fail('no such profile');
 
-type Told = SharedDataWorld['first'];
+type Reached = SharedDataWorld['first'];
 
 /** Takes steps in a scope, and says what is wrong with each and which key it leads to. */
 function walker(scope: Scope, behaviour: typeof main) {
   const world = new SharedDataWorld({ scope, profile: documented, behaviour, properties, maxStates: 0 });
-  const step = (told: Told, command: Command, choice: number) => {
-    const taken = world.take(told, command, (count) => choice % count);
-    return { told: taken.to, wrong: world.judge(taken).map(({ property, kind }) => `${property}: ${kind}`) };
+  const step = (reached: Reached, command: Command, choice: number) => {
+    const taken = world.take(reached, command, (count) => choice % count);
+    return { reached: taken.to, wrong: world.judge(taken).map(({ property, kind }) => `${property}: ${kind}`) };
   };
-  const keyText = (told: Told): string => {
-    const { left, right } = world.key(told);
+  const keyText = (reached: Reached): string => {
+    const { left, right } = world.key(reached);
     return `${left}/${right}`;
   };
   return { start: world.first, step, keyText };
 }
 
 /** More than the scope allows: what is forgotten must not matter whatever comes. */
-function lettersOf({ alphabet }: Scope): readonly Command[] {
+function allowedIn({ commandGroups }: Scope): readonly Command[] {
   const more: readonly Command[] = [
     { do: 'advance', seconds: 7 },
     { do: 'advance', seconds: 60 },
@@ -38,7 +38,7 @@ function lettersOf({ alphabet }: Scope): readonly Command[] {
     { do: 'disableSnapshots' },
     { do: 'enableSnapshots' },
   ];
-  return [...alphabet.flatMap(({ commands }) => commands), ...more];
+  return [...commandGroups.flatMap(({ commands }) => commands), ...more];
 }
 
 describe('states with one key', () => {
@@ -47,28 +47,28 @@ describe('states with one key', () => {
     ...sharedDataScopes.map((scope) => ({ scope, name: scope.name, behaviour: main })),
   ])('go on alike in $name', { tags: 'long' }, ({ scope, behaviour }) => {
     const { start, step, keyText } = walker(scope, behaviour);
-    const letters = lettersOf(scope);
+    const allowed = allowedIn(scope);
     const { prologue = [] } = scope;
-    const known = new Map<string, Told>();
+    const known = new Map<string, Reached>();
     let met = 0;
-    const move = fc.tuple(fc.constantFrom(...letters), fc.nat(4));
+    const move = fc.tuple(fc.constantFrom(...allowed), fc.nat(4));
     fc.assert(
       fc.property(fc.array(move, { minLength: 5, maxLength: 30 }), (moves) => {
-        let told = start;
+        let reached = start;
         for (const [command, choice] of [...prologue.map((each) => [each, 0] as const), ...moves]) {
-          told = step(told, command, choice).told;
-          const other = known.get(keyText(told));
-          if (other === undefined) known.set(keyText(told), told);
-          else if (other.state.nowMs !== told.state.nowMs) met += compare(told, other);
+          reached = step(reached, command, choice).reached;
+          const other = known.get(keyText(reached));
+          if (other === undefined) known.set(keyText(reached), reached);
+          else if (other.state.nowMs !== reached.state.nowMs) met += compare(reached, other);
         }
       }),
       { numRuns: 60 },
     );
-    function compare(one: Told, other: Told): number {
-      for (const letter of letters) {
-        const [mine, its] = [step(one, letter, 1), step(other, letter, 1)];
+    function compare(one: Reached, other: Reached): number {
+      for (const following of allowed) {
+        const [mine, its] = [step(one, following, 1), step(other, following, 1)];
         expect(mine.wrong).toEqual(its.wrong);
-        expect(keyText(mine.told)).toBe(keyText(its.told));
+        expect(keyText(mine.reached)).toBe(keyText(its.reached));
       }
       return 1;
     }

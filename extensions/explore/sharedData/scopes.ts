@@ -1,6 +1,6 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { SnapshotPart } from '../../../model/snapshot/commands.ts';
-import { type Letter, once, type Scope } from '../breadthFirst/scope.ts';
+import { type CommandGroup, once, type Scope } from '../breadthFirst/scope.ts';
 
 function cluster(...volumes: readonly string[]): Topology {
   const located = volumes.map((name) => ({ name, location: `s3://bucket/${name}` }));
@@ -21,7 +21,7 @@ function interval(seconds: number): Command {
 }
 
 /** The steps of jobs one by one: larger ones would have too many ways in which uploads can fall. */
-const stepByStep: Letter = { commands: [advance(1)] };
+const stepByStep: CommandGroup = { commands: [advance(1)] };
 
 function fails(request: 'put' | 'delete'): Command {
   return { do: 'failStore', request, nth: 1 };
@@ -50,7 +50,7 @@ export const sharedDataScopes: readonly Scope[] = [
     title: 'a second snapshot takes the place of the first while the FE crashes and a request to the store fails',
     topology: cluster('v1'),
     prologue: [often, { do: 'enableSnapshots' }, advance(2 * INTERVAL - 1)],
-    alphabet: [
+    commandGroups: [
       stepByStep,
       once({ do: 'crashFrontend' }),
       once({ do: 'restartFrontend' }),
@@ -64,7 +64,7 @@ export const sharedDataScopes: readonly Scope[] = [
     title: 'OFF while a job is under way, ON with another volume, and the first volume is dropped',
     topology: cluster('v1', 'v2'),
     prologue: [often, { do: 'enableSnapshots', volume: 'v2' }, advance(INTERVAL)],
-    alphabet: [
+    commandGroups: [
       stepByStep,
       { commands: [{ do: 'disableSnapshots' }], atMost: 2 },
       once({ do: 'enableSnapshots', volume: 'v1' }),
@@ -85,7 +85,7 @@ export const sharedDataScopes: readonly Scope[] = [
       { do: 'enableSnapshots' },
       advance(INTERVAL),
     ],
-    alphabet: [
+    commandGroups: [
       stepByStep,
       once({ do: 'createObject', object: { kind: 'catalog', name: 'c1' } }),
       { commands: [write('l1'), write('l2')], inOrder: true },

@@ -1,5 +1,5 @@
 import type { BackendSpec, Command, CreateTable, Topology } from '../../../model/scenario.ts';
-import { type Letter, once, type Scope } from '../breadthFirst/scope.ts';
+import { type CommandGroup, once, type Scope } from '../breadthFirst/scope.ts';
 
 const TIB = 1_099_511_627_776;
 
@@ -19,7 +19,7 @@ function onEach(count: number, commandOn: (backend: string) => BackendCommand): 
 }
 
 /** The table of all scopes, in one of its variants. */
-function table(...variants: readonly Partial<CreateTable>[]): Letter {
+function table(...variants: readonly Partial<CreateTable>[]): CommandGroup {
   const plain = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 } as const;
   return { commands: variants.map((variant): Command => ({ ...plain, ...variant })), atMost: 1 };
 }
@@ -28,22 +28,22 @@ const everyQuorum = ['MAJORITY', 'ALL', 'ONE'].map((writeQuorum) => ({ writeQuor
 
 const p1 = { table: 't1', partition: 'p1', bucket: 0 } as const;
 
-function begins(count: number): Letter {
+function begins(count: number): CommandGroup {
   const commands = labels(count).map((load): Command => ({ do: 'beginLoad', load, table: 't1', partitions: ['p1'] }));
   return { commands, inOrder: true };
 }
 
 /** Whole loads, which are called other names than those in two steps. */
-function loads(...names: readonly string[]): Letter {
+function loads(...names: readonly string[]): CommandGroup {
   const commands = names.map((load): Command => ({ do: 'load', load, table: 't1', partitions: ['p1'] }));
   return { commands, inOrder: true };
 }
 
-function commits(count: number): Letter {
+function commits(count: number): CommandGroup {
   return { commands: labels(count).map((load): Command => ({ do: 'commitLoad', load })) };
 }
 
-function aborts(count: number, atMost: number): Letter {
+function aborts(count: number, atMost: number): CommandGroup {
   return { commands: labels(count).map((load): Command => ({ do: 'abortLoad', load })), atMost };
 }
 
@@ -51,34 +51,34 @@ function labels(count: number): string[] {
   return Array.from({ length: count }, (_, nth) => `l${nth + 1}`);
 }
 
-function passes(atMost: number, ...seconds: readonly number[]): Letter {
+function passes(atMost: number, ...seconds: readonly number[]): CommandGroup {
   return { commands: seconds.map((each): Command => ({ do: 'advance', seconds: each })), atMost };
 }
 
-const reads: Letter = { commands: [{ do: 'query', table: 't1' }] };
+const reads: CommandGroup = { commands: [{ do: 'query', table: 't1' }] };
 
 /** Switches a fault on; it stays. */
-function fault(count: number, kind: 'failWrites' | 'stallPublish'): Letter {
+function fault(count: number, kind: 'failWrites' | 'stallPublish'): CommandGroup {
   return { commands: onEach(count, (backend) => ({ do: kind, backend, on: true })), atMost: 1 };
 }
 
 /** One of several faults. */
-function faults(count: number, ...kinds: readonly ('failClones' | 'stallClones')[]): Letter {
+function faults(count: number, ...kinds: readonly ('failClones' | 'stallClones')[]): CommandGroup {
   return {
     commands: kinds.flatMap((kind) => onEach(count, (backend) => ({ do: kind, backend, on: true }))),
     atMost: 1,
   };
 }
 
-function crash(count: number): Letter {
+function crash(count: number): CommandGroup {
   return crashes(count, 1);
 }
 
-function crashes(count: number, atMost: number): Letter {
+function crashes(count: number, atMost: number): CommandGroup {
   return { commands: onEach(count, (backend) => ({ do: 'crashBackend', backend })), atMost };
 }
 
-function restart(count: number): Letter {
+function restart(count: number): CommandGroup {
   return { commands: onEach(count, (backend) => ({ do: 'restartBackend', backend })), atMost: 1 };
 }
 
@@ -94,7 +94,7 @@ function markBad(count: number): readonly Command[] {
   return onEach(count, (backend) => ({ do: 'setReplicaStatus', ...p1, backend, status: 'bad' }));
 }
 
-function config(name: string, ...values: readonly string[]): Letter {
+function config(name: string, ...values: readonly string[]): CommandGroup {
   return once(...values.map((value): Command => ({ do: 'setConfig', name, value })));
 }
 
@@ -109,13 +109,13 @@ export const scopes: readonly Scope[] = [
     name: 'two-loads',
     title: 'two loads into one tablet of three replicas, and backends that die',
     topology: cluster(3),
-    alphabet: [table({}), begins(2), commits(2), crashes(3, 2), passes(3, 5, 20)],
+    commandGroups: [table({}), begins(2), commits(2), crashes(3, 2), passes(3, 5, 20)],
   },
   {
     name: 'write-quorum',
     title: 'two loads into one tablet of three replicas while a backend crashes, comes back or does not publish',
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table(...everyQuorum, { writeQuorum: 'HALF' }),
       begins(2),
       commits(2),
@@ -130,7 +130,7 @@ export const scopes: readonly Scope[] = [
     name: 'loads',
     title: 'loads into one or two tablets that are given up, or that a backend cannot store',
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table({}, { replicationNum: 1, buckets: 2 }, { replicationNum: 1, partitions: ['p1', 'p2'] }),
       begins(1),
       commits(1),
@@ -150,7 +150,7 @@ export const scopes: readonly Scope[] = [
     name: 'repair',
     title: 'one tablet on four backends: lost, bad and dropped replicas, clones that fail or stall',
     topology: cluster(4),
-    alphabet: [
+    commandGroups: [
       table({}),
       loads('l3'),
       { commands: [...lose(4), ...markBad(4), ...drop(4)], atMost: 2 },
@@ -165,7 +165,7 @@ export const scopes: readonly Scope[] = [
     name: 'slots',
     title: 'several clones at once on few paths, whose number of slots is changed',
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table({ replicationNum: 2, buckets: 3 }, { replicationNum: 2, buckets: 4 }),
       crash(3),
       once(...drop(3)),
@@ -178,7 +178,7 @@ export const scopes: readonly Scope[] = [
     name: 'hints',
     title: 'repairs that an operator wants first, takes back, or that a new leader forgets',
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table({ replicationNum: 2, partitions: ['p1', 'p2'] }),
       crash(3),
       restart(3),
@@ -199,7 +199,7 @@ export const scopes: readonly Scope[] = [
     name: 'redundancy',
     title: 'replicas too many, loads that still write to them, and a schema change meanwhile',
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table({ replicationNum: 2 }),
       begins(1),
       commits(1),
@@ -219,7 +219,7 @@ export const scopes: readonly Scope[] = [
     // Of backends with equal scores, the first gives replicas away.
     isOrdered: true,
     topology: cluster(3),
-    alphabet: [
+    commandGroups: [
       table({ buckets: 2 }),
       begins(1),
       commits(1),

@@ -66,8 +66,8 @@ describe('what a client sees', () => {
   it.each(scopes)("follows from the state in '$name'", (scope) => {
     const start = initialState(profile, scope.topology);
     const shown = firstLook(start);
-    const letters = scope.alphabet.flatMap(({ commands }) => commands);
-    const commands = fc.array(fc.constantFrom(...letters), { minLength: 5, maxLength: 30 });
+    const allowed = scope.commandGroups.flatMap(({ commands }) => commands);
+    const commands = fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 30 });
     fc.assert(
       fc.property(commands, (run) => {
         let [state, look] = [start, shown];

@@ -1,6 +1,6 @@
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
-import { type Evidence, evidenceOf, isBefore4, says, type Told } from './evidence/index.ts';
+import { type Evidence, type ExplainInput, evidenceOf, isBefore4, says } from './evidence/index.ts';
 import { type Examined, examine, type Known } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
 import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
@@ -12,7 +12,7 @@ import {
   isProblem,
   type Problem,
   type Question,
-  tabletsTold,
+  reportedTablets,
 } from './problem.ts';
 import { backendProblems } from './problems/backends.ts';
 import { balanceProblems } from './problems/balance.ts';
@@ -51,8 +51,8 @@ export interface Explanation {
 }
 
 /** Says what is wrong with a cluster, why, and what would end it. Questions that the answers hold already are left out. */
-export function explain(told: Told): Explanation {
-  const evidence = examine(narrowed(evidenceOf(told)));
+export function explain(input: ExplainInput): Explanation {
+  const evidence = examine(narrowed(evidenceOf(input)));
   const [found, open] = [findingsIn(evidence), openIn(evidence)];
   const ofViews = found.filter(isProblem).map(withoutGuess);
   const ofErrors = errorFindings(evidence, ofViews);
@@ -99,21 +99,21 @@ const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'he
 function findingsIn(evidence: Known): readonly Finding[] {
   const { snapshots, tabletId } = evidence;
   const ofTablets = problemsOfTablets(evidence);
-  const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
-  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, told)];
+  const input = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
+  if (tabletId !== undefined) return [...input, ...unexplainedTablets(evidence, input)];
   const ofLoads = loadFindings(evidence, ofTablets);
   const ofBackends = backendProblems(evidence, ofTablets);
   const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
   const ofDisks = diskProblems(evidence, [...ofTablets, ...ofReach]);
   const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
   return [
-    ...told,
+    ...input,
     ...ofLoads,
     ...openLoadFindings(evidence),
     ...ofBackends,
     ...ofReach,
     ...ofDisks,
-    ...unexplainedTablets(evidence, [...told, ...ofLoads.filter(isProblem), ...ofMany]),
+    ...unexplainedTablets(evidence, [...input, ...ofLoads.filter(isProblem), ...ofMany]),
     ...balanceProblems(evidence, [...ofTablets, ...ofDisks]),
     ...(snapshots === undefined ? [] : snapshotProblems(snapshots)),
   ];
@@ -133,7 +133,7 @@ function problemsOfTablets(evidence: Known): readonly Problem[] {
   );
   const { usual, problems: exceptions } = sortedOut(evidence, decided, isColocated);
   const ofReplicas = [...tabletProblems(evidence, usual, unseen), ...exceptions];
-  const done = tabletsTold(ofReplicas);
+  const done = reportedTablets(ofReplicas);
   const isOver = (id: number) => evidence.well.has(id) && !evidence.statistic.unhealthyIds.has(id);
   const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle) =>
     kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));

@@ -5,7 +5,7 @@ import { PATH_BUSY } from '../../../model/replication/tasks.ts';
 import { readPasted } from '../pasted/read.ts';
 import { type Exchange, type layouts, printed, transports, type typings } from '../pasted/testing/printing.ts';
 import { documentOf } from './document.ts';
-import { toldIn } from './evidence/session.ts';
+import { inputFrom } from './evidence/session.ts';
 import { explain } from './explain.ts';
 import { inquire } from './inquiry.ts';
 import { explainedText, pasteOf } from './testing/reference.ts';
@@ -374,7 +374,7 @@ test.each([
 
 test('a tablet is not called sound while its number of replicas is in doubt', () => {
   const about = (text: string) =>
-    explain({ ...toldIn(Buffer.from(text), readPasted('paste', Buffer.from(text))), tabletId: 50 });
+    explain({ ...inputFrom(Buffer.from(text), readPasted('paste', Buffer.from(text))), tabletId: 50 });
   expect(about(tablets + alike).doubts).toMatchObject([{ text: expect.stringContaining('how many replicas') }]);
   expect(about(tablets + alike + partition(9)).verdict).toBe('healthy');
 });

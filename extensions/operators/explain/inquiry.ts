@@ -1,6 +1,6 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
-import { evidenceOf, type Told } from './evidence/index.ts';
+import { type ExplainInput, evidenceOf } from './evidence/index.ts';
 import { type Explanation, explain } from './explain.ts';
 import type { Question } from './problem.ts';
 import * as ask from './questions.ts';
@@ -9,7 +9,7 @@ import * as ask from './questions.ts';
 export type Reply = Pick<SessionAnswer, 'columns' | 'rows' | 'error'>;
 
 /** A cluster that can be asked. */
-export interface Informant {
+export interface QueryClient {
   ask(sql: string): Promise<Reply>;
   pause(): Promise<void>;
 }
@@ -38,11 +38,14 @@ export interface Inquiry {
 }
 
 /** Explains a cluster: asks for the overviews, and then whatever the explanation would ask of an operator. */
-export async function inquire(informant: Informant, wishes: Pick<Told, 'profile' | 'tabletId'> = {}): Promise<Inquiry> {
+export async function inquire(
+  queryClient: QueryClient,
+  wishes: Pick<ExplainInput, 'profile' | 'tabletId'> = {},
+): Promise<Inquiry> {
   const answers: SessionAnswer[] = [];
   const send = async (questions: readonly Pick<Question, 'statement'>[]): Promise<void> => {
     for (const { statement: sql } of questions)
-      answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
+      answers.push({ ...(await queryClient.ask(sql)), sql, line: answers.length + 1 });
   };
   await send([ask.frontends, { statement: 'ADMIN SHOW FRONTEND CONFIG' }]);
   const sharesData = evidenceOf({ answers }).settings.get('run_mode')?.text('Value') === 'shared_data';
@@ -53,7 +56,7 @@ export async function inquire(informant: Informant, wishes: Pick<Told, 'profile'
     const last = wishes.tabletId === undefined ? ask.stuckWork(evidenceOf({ answers })) : [];
     const next = nextQuestions(explanation, answers, last).slice(0, MOST_STATEMENTS - answers.length);
     if (next.length === 0) return { explanation, answers };
-    if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
+    if (next.some(({ isRepeated }) => isRepeated)) await queryClient.pause();
     await send(next);
   }
 }

@@ -159,7 +159,7 @@ export function isProblem(finding: Finding): finding is Problem {
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
 export const passing = (text: string, inMs?: number): Outlook => ({ ends: 'by itself', text, inMs });
 export const uncertain = (text: string): Outlook => ({ ends: 'unknown', text });
-export const untold = uncertain('The text does not tell whether it ends by itself.');
+export const unknownOutlook = uncertain('The text does not tell whether it ends by itself.');
 
 /** @param columns their names, divided by bars. */
 export function quotesOf(shown: readonly (Row | { readonly row: Row })[], columns: string): readonly Quote[] {
@@ -169,7 +169,7 @@ export function quotesOf(shown: readonly (Row | { readonly row: Row })[], column
 
 /** For a problem whose cause the answers to these questions would tell. */
 export function asking(...questions: readonly Question[]): Pick<Problem, 'cause' | 'outlook' | 'questions'> {
-  return { cause: 'undecided', outlook: untold, questions };
+  return { cause: 'undecided', outlook: unknownOutlook, questions };
 }
 
 /** For a problem that lasts until one of these remedies is taken. */
@@ -188,7 +188,7 @@ export function provided(text: string, [question]: readonly Question[]): readonl
 }
 
 /** The tablets that these problems speak of. */
-export function tabletsTold(problems: readonly Problem[]): ReadonlySet<number> {
+export function reportedTablets(problems: readonly Problem[]): ReadonlySet<number> {
   return new Set(problems.flatMap(({ tablets = [], alike = [] }) => [...tablets, ...alike]));
 }
 
@@ -196,6 +196,6 @@ export function advised(text: string, act: Act = 'other'): readonly Remedy[] {
   return [[{ act, text }]];
 }
 
-export function backendsTold(problems: readonly Problem[], ...wanted: readonly Cause[]): ReadonlySet<number> {
+export function reportedBackends(problems: readonly Problem[], ...wanted: readonly Cause[]): ReadonlySet<number> {
   return new Set(problems.flatMap(({ cause, backends = [] }) => (wanted.includes(cause) ? backends : [])));
 }

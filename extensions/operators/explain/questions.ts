@@ -41,14 +41,14 @@ export const schedule = asked(
   'whether snapshots are switched on, and how often they are due. Older releases do not have this statement',
 );
 
-const listTells: Readonly<Record<TaskList, string>> = {
+const listPurposes: Readonly<Record<TaskList, string>> = {
   pending: 'which tasks wait, and for what',
   running: 'which clones run, and since when',
   history: 'whether the latest clones have succeeded',
 };
 
 export function tasks(list: TaskList): Question {
-  return proc(`/cluster_balance/${list}_tablets`, listTells[list]);
+  return proc(`/cluster_balance/${list}_tablets`, listPurposes[list]);
 }
 
 /** For those of the lists that were not shown, or not as a whole. */

@@ -3,11 +3,11 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Redact } from '../../../reports/text.ts';
 import { documentOf, type ShownProblem } from '../explain/document.ts';
 import { type Explanation, explain } from '../explain/explain.ts';
-import { informantOn, replyOf } from '../explain/informant.ts';
 import { inquire } from '../explain/inquiry.ts';
-import type { Bystander } from './observer/bystander.ts';
+import { queryClientOn, replyOf } from '../explain/queryClient.ts';
+import type { Observer } from './observer/observer.ts';
 
-/** A problem as `watch` tells it. `explain` tells the rest. */
+/** A problem as `watch` reports it. `explain` reports the rest. */
 export type NamedCause = Pick<ShownProblem, 'cause' | 'what' | 'ends'>;
 
 /** While the same things look wrong, the cluster is asked about them only so often. */
@@ -18,14 +18,14 @@ const INQUIRY_INTERVAL_MS = 60_000;
  * that may not end by itself is the cluster asked as `explain` asks it.
  */
 export function createCauses(
-  bystander: Bystander,
+  observer: Observer,
   redact: Redact,
   signal: AbortSignal,
 ): (profile: Profile) => Promise<readonly NamedCause[]> {
   let versionsBefore: readonly SessionAnswer[] = [];
   let latest: { readonly signs: string; readonly atMs: number; readonly causes: readonly NamedCause[] } | undefined;
   return async (profile) => {
-    const heard = [...bystander.heard()].map(([sql, answer], nth) => ({ ...replyOf(answer), sql, line: nth + 1 }));
+    const heard = [...observer.heard()].map(([sql, answer], nth) => ({ ...replyOf(answer), sql, line: nth + 1 }));
     const seen = causesIn(explain({ answers: [...versionsBefore, ...heard], profile }), redact);
     // A version that is not visible is a problem only if it was the same at the look before.
     versionsBefore = heard
@@ -34,7 +34,7 @@ export function createCauses(
     const signs = seen.flatMap(({ cause, ends }) => (ends === 'by itself' ? [] : [cause])).join();
     if (signs === '') latest = undefined;
     else if (latest?.signs !== signs || performance.now() - latest.atMs >= INQUIRY_INTERVAL_MS) {
-      const { explanation } = await inquire(informantOn(bystander, signal), { profile });
+      const { explanation } = await inquire(queryClientOn(observer, signal), { profile });
       latest = { signs, atMs: performance.now(), causes: causesIn(explanation, redact) };
     }
     return latest?.causes ?? seen;

@@ -2,8 +2,8 @@ import type { Failure } from '../../../engine/index.ts';
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { worstOf } from '../../../properties/questions/index.ts';
 import type { NamedCause } from './causes.ts';
-import { bystanderProperties, type Judgement } from './judging/index.ts';
-import type { Health } from './observer/sight.ts';
+import { type Judgement, observerProperties } from './judging/index.ts';
+import type { Health } from './observer/poll.ts';
 
 /** Something that must not be, as a look has shown it. */
 export interface Violation extends Pick<Failure, 'property' | 'kind' | 'message'> {
@@ -17,7 +17,7 @@ export interface KnownFailure extends Pick<Failure, 'property' | 'kind' | 'messa
   readonly deviations: readonly string[];
 }
 
-/** What one look told, as `watch --format json` prints it (`schemas/watch.schema.json`). */
+/** The result of one poll, as `watch --format json` prints it (`schemas/watch.schema.json`). */
 export interface LookEvent {
   readonly event: 'look';
   /** When, as ISO 8601 in UTC. */
@@ -35,7 +35,7 @@ export interface LookEvent {
   readonly reason?: string;
 }
 
-/** What the whole watch told: its last line. */
+/** The summary of the whole watch: its last line. */
 export interface EndEvent {
   readonly event: 'end';
   readonly at: string;
@@ -63,7 +63,7 @@ export const emptyTally: Tally = {
   looks: 0,
   blindLooks: 0,
   statements: 0,
-  exercised: bystanderProperties.map(() => 0),
+  exercised: observerProperties.map(() => 0),
   failed: new Set(),
 };
 
@@ -81,7 +81,7 @@ export function counted(tally: Tally, event: LookEvent, judgement: Judgement | u
 /** What is violated, with what the properties promise. */
 export function violationsIn({ failures }: Judgement): readonly Violation[] {
   return failures.map(({ property: id, kind, message }) => {
-    const property = bystanderProperties.find((each) => each.id === id);
+    const property = observerProperties.find((each) => each.id === id);
     return { property: id, clauses: property?.clauses ?? [], title: property?.title ?? '', kind, message };
   });
 }
@@ -95,7 +95,7 @@ export function verdictOf({ failures, exercised }: Judgement): Verdict {
 /** What the whole watch comes to. A property that never had anything to judge is no flaw of a quiet system. */
 export function endOf(tally: Tally, at: string): EndEvent {
   const { looks, blindLooks, statements, exercised, failed } = tally;
-  const properties = bystanderProperties.map(({ id }, nth) => {
+  const properties = observerProperties.map(({ id }, nth) => {
     const count = exercised[nth] ?? 0;
     const verdict: Verdict = failed.has(id) ? 'fail' : count > 0 ? 'pass' : 'vacuous';
     return { id, verdict, exercised: count };

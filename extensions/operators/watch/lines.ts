@@ -1,13 +1,13 @@
 import { counted, plain } from '../../../reports/text.ts';
 import type { NamedCause } from './causes.ts';
 import type { EndEvent, KnownFailure, LookEvent, WatchEvent } from './events.ts';
-import type { Health } from './observer/sight.ts';
+import type { Health } from './observer/poll.ts';
 
 /** Longest message of a target that is shown in a line. */
 const MESSAGE_LENGTH = 500;
 
 /**
- * Events as lines for people: a look is only told when it says something else than the one before it, and a known deviation once.
+ * Events as lines for people: a poll is printed only when it differs from the one before it, and a known deviation once.
  */
 export function createLines(): (event: WatchEvent) => readonly string[] {
   let last = '';
@@ -20,13 +20,13 @@ export function createLines(): (event: WatchEvent) => readonly string[] {
     problems = event.problems ?? [];
     const state = stateOf(event);
     const news = [state, ...problems.map(({ cause, ends }) => `${cause} ${ends}`)].join();
-    const told = news === last ? [] : [state, ...problems.map(causeText)];
+    const changedLines = news === last ? [] : [state, ...problems.map(causeText)];
     last = news;
     const violations = event.violations.map(
       ({ property, kind, message }) => `${event.at} ${property} (${kind}): ${plain(message, MESSAGE_LENGTH)}`,
     );
     const known = (event.known ?? []).filter(isNew).map(knownText);
-    return [...[...told, ...known].map((line) => `${event.at} ${line}`), ...violations];
+    return [...[...changedLines, ...known].map((line) => `${event.at} ${line}`), ...violations];
   };
 }
 

@@ -12,10 +12,10 @@ import {
   violationsIn,
   type WatchEvent,
 } from './events.ts';
-import { droppedTablets, type Judgement, lookAndJudge, type Tolerance } from './judging/index.ts';
-import type { Bystander } from './observer/bystander.ts';
+import { droppedTablets, type Judgement, pollAndCheck, type Tolerance } from './judging/index.ts';
+import type { Observer } from './observer/observer.ts';
 
-/** How long it is watched, and who is told. */
+/** How long to watch, and where events go. */
 export interface LoopOptions extends Pick<Tolerance, 'knownFor'> {
   readonly intervalMs: number;
   /** Ends the watch after so long; undefined: never. */
@@ -27,27 +27,27 @@ export interface LoopOptions extends Pick<Tolerance, 'knownFor'> {
   /** Ends it from outside. */
   readonly signal: AbortSignal;
   readonly redact: Redact;
-  readonly tell: (event: WatchEvent) => void;
+  readonly onEvent: (event: WatchEvent) => void;
 }
 
 /** Looks again and again, until a violation, the time or somebody ends it. A system that is away is looked for at each interval. */
-export async function watchLoop(bystander: Bystander, options: LoopOptions): Promise<EndEvent> {
-  const { intervalMs, timeLimitMs = Number.POSITIVE_INFINITY, isOnce, keepsWatching, signal, tell } = options;
+export async function watchLoop(observer: Observer, options: LoopOptions): Promise<EndEvent> {
+  const { intervalMs, timeLimitMs = Number.POSITIVE_INFINITY, isOnce, keepsWatching, signal, onEvent } = options;
   const startMs = performance.now();
-  const causesOf = createCauses(bystander, options.redact, signal);
-  const tolerance = { knownFor: options.knownFor, isDropped: droppedTablets(bystander.ask) };
+  const causesOf = createCauses(observer, options.redact, signal);
+  const tolerance = { knownFor: options.knownFor, isDropped: droppedTablets(observer.ask) };
   let tally = emptyTally;
   for (let nth = 1; !signal.aborted; nth += 1) {
-    const { event, judgement } = await lookOnce(bystander, tolerance, options.redact, causesOf);
+    const { event, judgement } = await lookOnce(observer, tolerance, options.redact, causesOf);
     tally = counted(tally, event, judgement);
-    tell(event);
+    onEvent(event);
     const nextMs = nth * intervalMs;
     if (isOnce || nextMs > timeLimitMs || (event.verdict === 'fail' && !keepsWatching)) break;
     const waitMs = Math.max(0, startMs + nextMs - performance.now());
     await sleep(waitMs, undefined, { signal }).catch(() => undefined);
   }
   const end = endOf(tally, now());
-  tell(end);
+  onEvent(end);
   return end;
 }
 
@@ -57,15 +57,15 @@ interface Looked {
 }
 
 async function lookOnce(
-  bystander: Bystander,
+  observer: Observer,
   tolerance: Tolerance,
   redact: Redact,
   causesOf: ReturnType<typeof createCauses>,
 ): Promise<Looked> {
-  const before = bystander.statements();
-  const cost = (): number => bystander.statements() - before;
+  const before = observer.statements();
+  const cost = (): number => observer.statements() - before;
   try {
-    const { sight, judgement } = await lookAndJudge(bystander, tolerance);
+    const { poll, judgement } = await pollAndCheck(observer, tolerance);
     const violations = violationsIn(judgement).map((each) => ({ ...each, message: redact(each.message) }));
     const known = (judgement.known ?? []).map(({ property, kind, message, deviations }) => ({
       property,
@@ -75,8 +75,8 @@ async function lookOnce(
     }));
     const verdict = verdictOf(judgement);
     const at = now();
-    const problems = await causesOf(sight.profile).catch(unlessAway);
-    const event = { event: 'look', at, verdict, statements: cost(), health: sight.health, violations } as const;
+    const problems = await causesOf(poll.profile).catch(unlessAway);
+    const event = { event: 'look', at, verdict, statements: cost(), health: poll.health, violations } as const;
     return {
       event: { ...event, ...(known.length > 0 && { known }), ...(problems.length > 0 && { problems }) },
       judgement,

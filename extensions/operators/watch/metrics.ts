@@ -2,9 +2,9 @@ import { createServer } from 'node:http';
 import type { OpenMetricsContentType } from 'prom-client';
 import { closeServer, listen } from '../../../adapters/loopback.ts';
 import type { LookEvent } from './events.ts';
-import type { SnapshotHealth, TabletHealth } from './observer/sight.ts';
+import type { SnapshotHealth, TabletHealth } from './observer/poll.ts';
 
-/** An endpoint that tells in the OpenMetrics format what was seen. */
+/** An endpoint that reports in the OpenMetrics format what was seen. */
 export interface Metrics {
   readonly url: string;
   update(event: LookEvent): void;

@@ -2,8 +2,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
 import { openClient, startServer } from '../../../adapters/testing/servers.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import { lookAndJudge } from './judging/index.ts';
-import { openBystander } from './observer/bystander.ts';
+import { pollAndCheck } from './judging/index.ts';
+import { openObserver } from './observer/observer.ts';
 
 /** What is done to a table on these three backends: once, and then before every look. */
 interface Story {
@@ -14,18 +14,18 @@ interface Story {
 
 const load = 'INSERT INTO d.t VALUES (1)';
 
-/** The alarms of ten minutes of virtual time, which the clock of the bystander follows. */
+/** The alarms of ten minutes of virtual time, which the clock of the observer follows. */
 async function alarmsOf({ quorum, first, always }: Story, mutant = ''): Promise<readonly string[]> {
   const server = await startServer('documented-3.4', { rules: mutantNamed(mutant)?.rules ?? referenceRules });
   const client = await openClient(server);
-  const bystander = openBystander(
+  const observer = openObserver(
     { host: server.host, port: server.port, user: 'root', password: '', timeoutMs: 10_000 },
     {},
   );
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(async () => {
     vi.useRealTimers();
-    bystander.close();
+    observer.close();
     await client.close();
     await server.close();
   });
@@ -39,7 +39,7 @@ async function alarmsOf({ quorum, first, always }: Story, mutant = ''): Promise<
   for (let look = 0; look < 30; look += 1) {
     for (const sql of [...always, 'CALL chaos.advance(20)']) await client.query(sql);
     vi.advanceTimersByTime(20_000);
-    for (const { property, kind } of (await lookAndJudge(bystander)).judgement.failures)
+    for (const { property, kind } of (await pollAndCheck(observer)).judgement.failures)
       alarms.add(`${property}: ${kind}`);
   }
   return [...alarms];

@@ -9,14 +9,14 @@ import { Agent, type Finished } from './agent.ts';
 function setting(disks = [plainDisk]) {
   const { machines, lifeOf, notOffered } = threeMachines(disks);
   const [source, own] = machines;
-  const told: Finished[] = [];
-  const agent = new Agent(lifeOf(own), 1, async (finished) => told.push(finished));
+  const reported: Finished[] = [];
+  const agent = new Agent(lifeOf(own), 1, async (finished) => reported.push(finished));
   const carryOut = async (task: Task): Promise<Finished | undefined> => {
     agent.submit(task);
     await settled();
-    return told.shift();
+    return reported.shift();
   };
-  return { source, own, agent, told, carryOut, notOffered };
+  return { source, own, agent, reported, carryOut, notOffered };
 }
 
 function cloneUpTo(version: number): Task {
@@ -70,7 +70,7 @@ test('a full disk takes no clone', async () => {
 });
 
 test('a clone that stalls is reported as running, is not begun twice, keeps its tablet, and lacks what was loaded meanwhile', async () => {
-  const { source, own, agent, told, carryOut } = setting();
+  const { source, own, agent, reported, carryOut } = setting();
   const original = holding(source, 2);
   holding(own);
   own.switches.turn('stallClones', true);
@@ -82,7 +82,7 @@ test('a clone that stalls is reported as running, is not begun twice, keeps its 
   original.publish(5, 3);
   own.switches.heal();
   await settled();
-  expect(told.map(({ tablets }) => tablets?.[0]?.version)).toEqual([2]);
+  expect(reported.map(({ tablets }) => tablets?.[0]?.version)).toEqual([2]);
 });
 
 test('a tablet moves to another disk, unless a load is open', async () => {

@@ -29,8 +29,8 @@ export type Obeyed = Obeys<
 /** A task that has ended. */
 export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonly status: Status };
 
-/** So often a backend tries to tell of a task, with this pause (agent/finish_task.cpp). */
-const telling = { tries: 3, pauseMs: 1_000 };
+/** How often a backend tries to report a finished task, and the pause between tries (agent/finish_task.cpp). */
+const reportRetries = { tries: 3, pauseMs: 1_000 };
 /** The tasks whose answers carry the report version, also when they have failed. */
 const versioned: readonly number[] = [taskTypes.create, taskTypes.publish, taskTypes.alter];
 /**
@@ -48,16 +48,16 @@ const dropsDuringClones = /^3\.(?:[0-4]\.|5\.[0-2]\b)/;
 /** Carries out the tasks of the frontend (agent/agent_server.cpp, agent/agent_task.cpp). A crash ends it, and they are forgotten. */
 export class Agent {
   readonly #life: Life;
-  readonly #tell: (finished: Finished) => Promise<unknown>;
+  readonly #sendReport: (finished: Finished) => Promise<unknown>;
   /** The signatures of the tasks that run, by their types. */
   readonly #running = new Map<number, Set<number>>();
   #reportVersion: number;
   #delays = 0;
 
-  /** @param tell calls the leader, and rejects when it cannot be reached */
-  constructor(life: Life, bootSeconds: number, tell: (finished: Finished) => Promise<unknown>) {
+  /** @param sendReport calls the leader, and rejects when it cannot be reached */
+  constructor(life: Life, bootSeconds: number, sendReport: (finished: Finished) => Promise<unknown>) {
     this.#life = life;
-    this.#tell = tell;
+    this.#sendReport = sendReport;
     this.#reportVersion = bootSeconds * 10_000;
   }
 
@@ -73,7 +73,7 @@ export class Agent {
 
   /** Begins a task, unless one of that type and signature runs (agent/task_signatures_manager.cpp). */
   submit(task: Task): void {
-    this.#life.surroundings.onOrder?.(orderOf(task, this.#life.machine.id));
+    this.#life.context.onOrder?.(orderOf(task, this.#life.machine.id));
     const signatures = this.#running.get(task.type) ?? new Set();
     if (signatures.has(task.signature) || signatures.size >= MOST) return;
     this.#running.set(task.type, signatures.add(task.signature));
@@ -96,44 +96,44 @@ export class Agent {
       ...(versioned.includes(type) && { reportVersion: this.#reportVersion }),
     };
     if (this.#life.machine.switches.has('answers late')) await this.#delay();
-    await this.#tellPatiently(finished);
+    await this.#reportWithRetries(finished);
     // As when the answer to the first call was lost.
     if (type !== taskTypes.clone || !this.#life.machine.switches.has('clone answers repeated', signature)) return;
-    await wait(this.#life.surroundings.clock, telling.pauseMs);
-    await this.#tellPatiently(finished);
+    await wait(this.#life.context.clock, reportRetries.pauseMs);
+    await this.#reportWithRetries(finished);
   }
 
   #delay(): Promise<void> {
     this.#delays += 1;
-    return wait(this.#life.surroundings.clock, delaysMs[(this.#delays - 1) % delaysMs.length] ?? 0);
+    return wait(this.#life.context.clock, delaysMs[(this.#delays - 1) % delaysMs.length] ?? 0);
   }
 
-  async #tellPatiently(finished: Finished): Promise<void> {
-    const { machine, surroundings } = this.#life;
+  async #reportWithRetries(finished: Finished): Promise<void> {
+    const { machine, context } = this.#life;
     // A report names only the tablet, so that one which comes twice may rightly end the next task as well.
     if (finished.type === taskTypes.clone && finished.status === ok)
-      surroundings.witness.note(machine, finished.signature, { saw: 'cloned' });
-    for (let tried = 0; tried < telling.tries && !this.#life.signal.aborted; tried += 1) {
+      context.witness.note(machine, finished.signature, { saw: 'cloned' });
+    for (let tried = 0; tried < reportRetries.tries && !this.#life.signal.aborted; tried += 1) {
       try {
-        return void (await this.#tellOnce(finished));
+        return void (await this.#reportOnce(finished));
       } catch {
-        await wait(surroundings.clock, telling.pauseMs);
+        await wait(context.clock, reportRetries.pauseMs);
       }
     }
   }
 
-  #tellOnce(finished: Finished): Promise<unknown> {
+  #reportOnce(finished: Finished): Promise<unknown> {
     const { switches } = this.#life.machine;
     const isLost =
       (finished.type === taskTypes.publish && switches.has('publish answers lost')) ||
       (finished.type === taskTypes.clone && switches.has('clone answers lost'));
-    return isLost ? Promise.reject(new Error('the call is lost')) : this.#tell(finished);
+    return isLost ? Promise.reject(new Error('the call is lost')) : this.#sendReport(finished);
   }
 
   #failure({ type, signature }: Task, refusal: Refusal): Status {
-    const { surroundings, machine, signal } = this.#life;
-    if (refusal instanceof NotOffered && !signal.aborted) surroundings.onNotOffered(refusal.what);
-    if (!signal.aborted) surroundings.log(`${machine.host} task ${type}/${signature} failed: ${refusal.message}`);
+    const { context, machine, signal } = this.#life;
+    if (refusal instanceof NotOffered && !signal.aborted) context.onNotOffered(refusal.what);
+    if (!signal.aborted) context.log(`${machine.host} task ${type}/${signature} failed: ${refusal.message}`);
     return { code: statusCodes.runtimeError, messages: [refusal.message] };
   }
 
@@ -141,7 +141,7 @@ export class Agent {
     const life = this.#life;
     if (life.machine.switches.has('tasks late')) await this.#delay().then(() => life.signal.throwIfAborted());
     if (life.machine.switches.has('tasks slow'))
-      await wait(life.surroundings.clock, SLOW_MS).then(() => life.signal.throwIfAborted());
+      await wait(life.context.clock, SLOW_MS).then(() => life.signal.throwIfAborted());
     switch (task.type) {
       case taskTypes.alter:
         return this.#alter(given(task.alter, 'a tablet to alter'));
@@ -195,24 +195,21 @@ export class Agent {
     const tablet = known ?? new Kind(identity, base?.disk ?? storage.diskFor(medium), empty);
     tablet.isReady = known?.isReady ?? base === undefined;
     storage.tablets.set(tabletId, tablet);
-    this.#life.surroundings.witness.holds(this.#life.machine, tablet);
+    this.#life.context.witness.holds(this.#life.machine, tablet);
     this.#reportVersion += 1;
     return { tablets: [{ ...tablet.info(), version, rows: 0, bytes: 0 }] };
   }
 
   /** storage/tablet_manager.cpp, drop_tablet */
   #drop({ tabletId, isForced = false }: NonNullable<Task['drop']>): TaskResult {
-    const { machine, surroundings } = this.#life;
+    const { machine, context } = this.#life;
     const tablet = machine.storage.tablets.get(tabletId);
     machine.storage.ruins.delete(tabletId);
     if (tablet === undefined) return {};
-    if (
-      this.#running.get(taskTypes.clone)?.has(tabletId) === true &&
-      !dropsDuringClones.test(surroundings.version ?? '')
-    )
+    if (this.#running.get(taskTypes.clone)?.has(tabletId) === true && !dropsDuringClones.test(context.version ?? ''))
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
     machine.storage.drop(tablet, isForced);
-    surroundings.witness.note(machine, tabletId, { saw: 'dropped' });
+    context.witness.note(machine, tabletId, { saw: 'dropped' });
     return {};
   }
 

@@ -7,23 +7,23 @@ import type { Tablet } from './tablet.ts';
 
 /** Fills a tablet of a schema change or rollup from its base tablet on the same backend (storage/schema_change.cpp). */
 export async function alter(life: Life, { baseTabletId, tabletId, version }: AlterRequest): Promise<TaskResult> {
-  const { machine, surroundings, signal } = life;
+  const { machine, context, signal } = life;
   await machine.switches.outwait('alters stall', [baseTabletId], signal);
   const [base, tablet] = [baseTabletId, tabletId].map((id) => machine.storage.tablets.get(id));
   if (base === undefined || tablet === undefined) throw new Refusal('alter failed: fail to find tablet');
   if (!tablet.isReady) await using(life, base, false, () => convert(life, base, tablet, version));
   if (tablet.copy.version < version) throw new Refusal('alter failed: version missed');
-  surroundings.witness.holds(machine, tablet);
+  context.witness.holds(machine, tablet);
   return { tablets: [tablet.info()] };
 }
 
 /** All that the base has at the start is converted, and replaces what loads have written up to that version. */
-async function convert({ surroundings, signal }: Life, base: Tablet, tablet: Tablet, version: number): Promise<void> {
+async function convert({ context, signal }: Life, base: Tablet, tablet: Tablet, version: number): Promise<void> {
   const copy = base.snapshot()?.copy;
   if (copy === undefined) throw new Refusal('alter failed: capture consistent versions failed');
   if (copy.version < version)
     throw new Refusal(`alter failed: max_version ${copy.version} is less than request_version`);
-  await wait(surroundings.clock, surroundings.cloneMs);
+  await wait(context.clock, context.cloneMs);
   signal.throwIfAborted();
   tablet.fill(copy);
   tablet.rowBytes = base.rowBytes;

@@ -12,7 +12,7 @@ import { LakeService } from './computeNodes/lakeService.ts';
 import type { Worker } from './computeNodes/worker.ts';
 import type { ById, Exchange } from './exchange.ts';
 import { Fragments } from './fragments.ts';
-import { callOn, type Life, type Machine, type Surroundings } from './machine.ts';
+import { type BackendContext, callOn, type Life, type Machine } from './machine.ts';
 import type { Storage } from './storage.ts';
 import { Switches } from './switches.ts';
 import type { Tablet } from './tablet.ts';
@@ -53,7 +53,7 @@ export class Backend implements Machine {
   leader: Address | undefined;
   /** They are free ones at first, and stay the same from then on. */
   readonly ports: Record<Service, number> = { agent: 0, brpc: 0, http: 0, heartbeat: 0 };
-  readonly #surroundings: Surroundings;
+  readonly #context: BackendContext;
   readonly #exchanges: ById<Exchange>;
   #process: Process | undefined;
   #leader: Messages.Leader | undefined;
@@ -63,11 +63,11 @@ export class Backend implements Machine {
   #starletPort: number | undefined;
 
   /** @param worker makes it a compute node */
-  constructor(host: string, storage: Storage, surroundings: Surroundings, exchanges: ById<Exchange>, worker?: Worker) {
+  constructor(host: string, storage: Storage, context: BackendContext, exchanges: ById<Exchange>, worker?: Worker) {
     this.worker = worker;
     this.host = host;
     this.storage = storage;
-    this.#surroundings = surroundings;
+    this.#context = context;
     this.#exchanges = exchanges;
   }
 
@@ -81,7 +81,7 @@ export class Backend implements Machine {
     const end = new AbortController();
     setMaxListeners(0, end.signal);
     const life = this.#lifeUntil(end.signal);
-    const { clock, reportMs, inventoryMs = reportMs } = this.#surroundings;
+    const { clock, reportMs, inventoryMs = reportMs } = this.#context;
     // The frontend knows a restart by this number.
     this.#bootSeconds = Math.max(this.#bootSeconds + 1, Math.floor(clock.now() / 1000));
     const agent = new Agent(life, this.#bootSeconds, (task) =>
@@ -130,7 +130,7 @@ export class Backend implements Machine {
     tablet.loseVersion();
     const [{ tabletId }, { version }] = [tablet.identity, tablet.copy];
     const reported = this.reports.versionOf(tabletId);
-    this.#surroundings.witness.note(this, tabletId, { saw: 'lostVersion', version, reported });
+    this.#context.witness.note(this, tabletId, { saw: 'lostVersion', version, reported });
   }
 
   /** The connection of the next heartbeat breaks. */
@@ -148,10 +148,10 @@ export class Backend implements Machine {
   }
 
   #lifeUntil(signal: AbortSignal): Life {
-    const { network, clock } = this.#surroundings;
+    const { network, clock } = this.#context;
     return {
       machine: this,
-      surroundings: this.#surroundings,
+      context: this.#context,
       signal,
       call: async (method, argument, frontend = this.#leader?.address) => {
         if (signal.aborted || frontend === undefined) throw new Error(`${method.name}: down, or without a leader`);
@@ -161,14 +161,14 @@ export class Backend implements Machine {
   }
 
   #listen(service: string, port: number, serve: (connection: Duplex) => void, signal: AbortSignal): Promise<number> {
-    const tell = ({ message }: Error): void => this.#surroundings.log(`${this.host} port ${service}: ${message}`);
+    const logError = ({ message }: Error): void => this.#context.log(`${this.host} port ${service}: ${message}`);
     const at = { host: this.host, port };
-    return this.#surroundings.network.listen(at, (connection) => serve(connection.on('error', tell)), signal);
+    return this.#context.network.listen(at, (connection) => serve(connection.on('error', logError)), signal);
   }
 
   #servers(life: Life, agent: Agent, fragments: Fragments): Record<Service, (connection: Duplex) => void> {
     const thrift = (handlers: readonly ThriftHandler[]) => (connection: Duplex) =>
-      serveThrift(connection, handlers, (name) => this.#surroundings.onNotOffered(`the method ${name.slice(0, 64)}`));
+      serveThrift(connection, handlers, (name) => this.#context.onNotOffered(`the method ${name.slice(0, 64)}`));
     return {
       heartbeat: thrift([handler(Messages.heartbeat, ({ argument }) => this.#heartbeat(argument))]),
       agent: thrift(this.#agentHandlers(life, agent)),
@@ -179,7 +179,7 @@ export class Backend implements Machine {
   }
 
   #brpcHandler(fragments: Fragments): BrpcHandler {
-    const lake = this.worker && new LakeService(this.worker, this.#surroundings);
+    const lake = this.worker && new LakeService(this.worker, this.#context);
     return async (method, request) => {
       const body = lake && (await lake.answer(method, request.body));
       return body === undefined ? fragments.answer(method, request) : { body };
@@ -193,7 +193,7 @@ export class Backend implements Machine {
         for (const task of tasks) agent.submit(task);
         if (!this.#timesOut) return { status: ok };
         this.#timesOut = false;
-        return wait(life.surroundings.clock, CALL_TIMEOUT_MS).then(() => Promise.reject(new Error('no answer')));
+        return wait(life.context.clock, CALL_TIMEOUT_MS).then(() => Promise.reject(new Error('no answer')));
       }),
       handler(Messages.getTabletsInfo, () =>
         whenReady(this.#tablets(life, agent), (report) => ({ status: ok, ...report })),
@@ -210,7 +210,7 @@ export class Backend implements Machine {
       this.#losesHeartbeat = false;
       return Promise.reject(new Error('the heartbeat is lost'));
     }
-    if (this.#leader === undefined) this.#surroundings.clock.after(FIRST_REPORT_MS, () => this.report(true));
+    if (this.#leader === undefined) this.#context.clock.after(FIRST_REPORT_MS, () => this.report(true));
     this.#leader = leader;
     this.leader = leader.address;
     this.id = leader.backendId;

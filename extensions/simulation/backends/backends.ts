@@ -4,7 +4,7 @@ import { Backend } from './backend.ts';
 import { Worker } from './computeNodes/worker.ts';
 import { ById, type Exchange } from './exchange.ts';
 import { type Aim, disturb, injectInto, type UnmodelledFault } from './faults.ts';
-import { callOn, type Machine, type Surroundings } from './machine.ts';
+import { type BackendContext, callOn, type Machine } from './machine.ts';
 import { Refusal } from './refusal.ts';
 import { Storage } from './storage.ts';
 import { StreamLoads } from './streamLoads.ts';
@@ -19,17 +19,17 @@ export class Backends {
   readonly witness = new Witness();
   readonly #all = new Map<string, Backend>();
   readonly #exchanges: ById<Exchange>;
-  readonly #surroundings: Surroundings;
+  readonly #context: BackendContext;
   #started = 0;
 
-  constructor(surroundings: Omit<Surroundings, 'peers' | 'witness'>) {
-    this.#surroundings = { ...surroundings, peers: this.#all, witness: this.witness };
-    this.#exchanges = new ById(surroundings.clock);
+  constructor(context: Omit<BackendContext, 'peers' | 'witness'>) {
+    this.#context = { ...context, peers: this.#all, witness: this.witness };
+    this.#exchanges = new ById(context.clock);
     let leader: Address | undefined;
-    this.loads = new StreamLoads(this.#surroundings, async (method, argument) => {
+    this.loads = new StreamLoads(this.#context, async (method, argument) => {
       leader = [...this.#all.values()].find((backend) => backend.leader !== undefined)?.leader ?? leader;
       if (leader === undefined) throw new Error('no frontend has sent a heartbeat');
-      return callOn(surroundings.clock, surroundings.network.connect(leader, '127.0.0.1'), method, argument);
+      return callOn(context.clock, context.network.connect(leader, '127.0.0.1'), method, argument);
     });
   }
 
@@ -56,8 +56,8 @@ export class Backends {
     const host = inTurn.find((each) => !this.#all.has(each));
     if (host === undefined) throw new Refusal(`there are at most ${hosts.length} backends`);
     this.#started += 1;
-    const worker = isComputeNode ? new Worker(host, this.#surroundings) : undefined;
-    const backend = new Backend(host, new Storage(host, disks), this.#surroundings, this.#exchanges, worker);
+    const worker = isComputeNode ? new Worker(host, this.#context) : undefined;
+    const backend = new Backend(host, new Storage(host, disks), this.#context, this.#exchanges, worker);
     this.#all.set(host, backend);
     await backend.start().catch((error: NodeJS.ErrnoException) => {
       const cure = `give the loopback the addresses from ${hosts[0]} on, as Linux does`;

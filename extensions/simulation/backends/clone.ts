@@ -17,8 +17,8 @@ export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
 
 async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult> {
   const { storage } = life.machine;
-  const { witness, peers } = life.surroundings;
-  const startMs = life.surroundings.clock.now();
+  const { witness, peers } = life.context;
+  const startMs = life.context.clock.now();
   const version = request.version ?? 0;
   const sourceId = peers.get(request.sources[0]?.host ?? '')?.id;
   if (sourceId !== undefined)
@@ -58,9 +58,9 @@ async function copyWhole(life: Life, request: CloneRequest): Promise<Tablet> {
   return original.copiedTo(disk, snapshot.copy);
 }
 
-function sourceOf({ surroundings }: Life, { sources, tabletId }: CloneRequest) {
+function sourceOf({ context }: Life, { sources, tabletId }: CloneRequest) {
   const { host } = given(sources[0], 'a source');
-  const source = surroundings.peers.get(host);
+  const source = context.peers.get(host);
   return { host, source, original: source?.isUp === true ? source.storage.tablets.get(tabletId) : undefined };
 }
 
@@ -70,7 +70,7 @@ async function download(life: Life, request: CloneRequest, disk: Disk, missing?:
   const snapshot = original?.snapshot(missing);
   if (source === undefined || original === undefined || snapshot === undefined)
     throw new Refusal(`make snapshot failed. backend_ip: ${host}`);
-  life.surroundings.onSnapshot?.(snapshot);
+  life.context.onSnapshot?.(snapshot);
   await copyFiles(life, source, request.tabletId);
   const bytes = original.rowBytes * snapshot.copy.rowsets.flatMap(({ loads }) => loads).length;
   if (!life.machine.storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
@@ -84,6 +84,6 @@ function bounded(version: number): number {
   return given(version <= MOST_VERSIONS ? version : undefined, `a version below ${MOST_VERSIONS}`);
 }
 
-function msSince({ surroundings }: Life, startMs: number): number {
-  return surroundings.clock.now() - startMs;
+function msSince({ context }: Life, startMs: number): number {
+  return context.clock.now() - startMs;
 }

@@ -73,14 +73,14 @@ describe.each(recordedReleases)('in a conversation with the frontend of %s', (re
   });
 
   test('they name the replicas that have stored each load, or have failed to', () => {
-    const told = (calls: readonly Buffer[]) =>
+    const reported = (calls: readonly Buffer[]) =>
       [
         ...argumentsOf(reportExecStatus, calls).filter(({ stored }) => stored !== undefined),
         ...argumentsOf(loadTxnCommit, calls),
         ...argumentsOf(loadTxnRollback, calls),
       ].map(({ stored, failed }) => ({ stored, failed }));
-    expect(told(replay.calls).map(({ stored }) => stored?.length)).toEqual([8, 12, 0, 12, 12]);
-    expect(inAnyOrder(told(replay.calls))).toEqual(inAnyOrder(told(recordedCalls(conversation))));
+    expect(reported(replay.calls).map(({ stored }) => stored?.length)).toEqual([8, 12, 0, 12, 12]);
+    expect(inAnyOrder(reported(replay.calls))).toEqual(inAnyOrder(reported(recordedCalls(conversation))));
     expect(replay.outcomes).toEqual(conversation.happenings.flatMap((each) => ('deed' in each ? [each.outcome] : [])));
   });
 

@@ -124,9 +124,9 @@ async function storedRows(nodeId: number, { life, instance }: Running): Promise<
   return rows.flat().map((row): Row => JSON.parse(row));
 }
 
-async function rowsOf({ machine, surroundings }: Life, tabletId: number, version: number): Promise<readonly string[]> {
+async function rowsOf({ machine, context }: Life, tabletId: number, version: number): Promise<readonly string[]> {
   if (machine.worker !== undefined) return (await machine.worker.tablet(tabletId)).rowsAt(version);
-  surroundings.witness.note(machine, tabletId, { saw: 'read', version });
+  context.witness.note(machine, tabletId, { saw: 'read', version });
   const tablet = machine.storage.readable(tabletId);
   if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${tabletId}`);
   return tablet.rowsAt(version);

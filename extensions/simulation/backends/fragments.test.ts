@@ -4,8 +4,8 @@ import { ById } from './exchange.ts';
 import { Fragments } from './fragments.ts';
 
 async function answerTo(method: string) {
-  const { machines, surroundings, notOffered, lifeOf } = threeMachines();
-  const fragments = new Fragments(lifeOf(machines[0]), new ById(surroundings.clock));
+  const { machines, context, notOffered, lifeOf } = threeMachines();
+  const fragments = new Fragments(lifeOf(machines[0]), new ById(context.clock));
   const { body } = await fragments.answer(method, { body: Buffer.from('0a0408011002', 'hex') });
   return { body, notOffered };
 }

@@ -24,7 +24,7 @@ export class Fragments {
   /** @param exchanges of all backends, by the ids of their queries */
   constructor(life: Life, exchanges: ById<Exchange>) {
     this.#life = life;
-    this.#ended = new ById(life.surroundings.clock);
+    this.#ended = new ById(life.context.clock);
     this.#exchanges = exchanges;
   }
 
@@ -73,7 +73,7 @@ export class Fragments {
     void this.#ended
       .keep(instanceId, ending)
       .then((ended) => this.#life.call(Plans.reportExecStatus, { ...sender, ...this.#reportOf(ended) }, coordinator))
-      .catch((error: unknown) => this.#life.surroundings.log(`${this.#life.machine.host} ${String(error)}`));
+      .catch((error: unknown) => this.#life.context.log(`${this.#life.machine.host} ${String(error)}`));
   }
 
   async #run(
@@ -97,9 +97,9 @@ export class Fragments {
     const rows = tuples.map((tuple) => outputs.map((output) => evaluate(output, tuple)));
     if (type === Plans.sinkTypes.result) return { rows };
     if (type !== Plans.sinkTypes.table) throw new NotOffered(`a sink of type ${type}`);
-    const [{ machine, surroundings }, into] = [this.#life, given(table, 'a table')];
+    const [{ machine, context }, into] = [this.#life, given(table, 'a table')];
     if (machine.worker === undefined)
-      return { rows, ...write(surroundings, await withNewPartitions(this.#life, into, rows, timeoutSeconds), rows) };
+      return { rows, ...write(context, await withNewPartitions(this.#life, into, rows, timeoutSeconds), rows) };
     return { rows, ...(await writeToStore(machine.worker, into, rows)) };
   }
 
@@ -120,8 +120,8 @@ export class Fragments {
 
   #noted(error: unknown): Refusal {
     const refusal = refusalOf(error);
-    if (refusal instanceof NotOffered) this.#life.surroundings.onNotOffered(refusal.what);
-    this.#life.surroundings.log(`${this.#life.machine.host} a fragment failed: ${refusal.message}`);
+    if (refusal instanceof NotOffered) this.#life.context.onNotOffered(refusal.what);
+    this.#life.context.log(`${this.#life.machine.host} a fragment failed: ${refusal.message}`);
     return refusal;
   }
 }

@@ -13,10 +13,10 @@ function setting() {
   const {
     machines: [machine],
     lifeOf,
-    surroundings,
+    context,
   } = threeMachines();
   const [clock, crash, reports] = [new VirtualClock(), new AbortController(), new TabletReports()];
-  const life = { ...lifeOf(machine), surroundings: { ...surroundings, clock }, signal: crash.signal };
+  const life = { ...lifeOf(machine), context: { ...context, clock }, signal: crash.signal };
   const tablet = holding(machine, 2, 3);
   tablet.pending.set(5, { rows: ['v4'], ageMs: () => 0 });
   const report = async () =>
@@ -64,8 +64,8 @@ test.each([
   [2, 0],
 ])('answers that are lost for %i s: the load is published, and %i arrive', async (seconds, answers) => {
   const { life, switches, tablet, pass } = setting();
-  const told: Finished[] = [];
-  const agent = new Agent(life, 1, async (finished) => told.push(finished));
+  const reported: Finished[] = [];
+  const agent = new Agent(life, 1, async (finished) => reported.push(finished));
   switches.turn('loseAnswers', true);
   agent.submit({
     type: taskTypes.publish,
@@ -75,7 +75,7 @@ test.each([
   await pass(seconds);
   switches.heal();
   await pass(3);
-  expect([tablet.copy.version, told.length, agent.report().tasks?.size]).toEqual([4, answers, 0]);
+  expect([tablet.copy.version, reported.length, agent.report().tasks?.size]).toEqual([4, answers, 0]);
 });
 
 test('a lost version is neither reported nor read, and the first one cannot be lost', () => {
@@ -90,9 +90,9 @@ test('a lost version is neither reported nor read, and the first one cannot be l
 test('a publication that fails keeps its rows, and each attempt is told as an order', async () => {
   const { life, switches, tablet, pass } = setting();
   const orders: Order[] = [];
-  const told: Finished[] = [];
-  const surroundings = { ...life.surroundings, onOrder: (order: Order) => void orders.push(order) };
-  const agent = new Agent({ ...life, surroundings }, 0, async (finished) => told.push(finished));
+  const reported: Finished[] = [];
+  const context = { ...life.context, onOrder: (order: Order) => void orders.push(order) };
+  const agent = new Agent({ ...life, context }, 0, async (finished) => reported.push(finished));
   const publish = { transactionId: 5, partitions: [{ partitionId: tablet.identity.partitionId, version: 4 }] };
   for (const isFailing of [true, false]) {
     switches.turn('failPublications', isFailing);
@@ -100,7 +100,7 @@ test('a publication that fails keeps its rows, and each attempt is told as an or
     await pass(0);
   }
   expect(
-    told.map(({ status, failedTablets, versions }) => [status.code, failedTablets, versions?.[0]?.version]),
+    reported.map(({ status, failedTablets, versions }) => [status.code, failedTablets, versions?.[0]?.version]),
   ).toEqual([
     [statusCodes.runtimeError, [7], 3],
     [statusCodes.ok, undefined, 4],
@@ -120,8 +120,8 @@ test.each([
   ['delayTasks', [1, 2]],
 ] as const)('with %s a later task is answered first, and the report versions come as %j', async (fault, versions) => {
   const { life, switches, pass } = setting();
-  const told: Finished[] = [];
-  const agent = new Agent(life, 0, async (finished) => told.push(finished));
+  const reported: Finished[] = [];
+  const agent = new Agent(life, 0, async (finished) => reported.push(finished));
   switches.turn(fault, true);
   for (const tabletId of [8, 9]) {
     agent.submit({
@@ -132,7 +132,7 @@ test.each([
     await pass(0);
   }
   await pass(4);
-  expect([told.map(({ signature }) => signature), told.map(({ reportVersion }) => reportVersion)]).toEqual([
+  expect([reported.map(({ signature }) => signature), reported.map(({ reportVersion }) => reportVersion)]).toEqual([
     [9, 8],
     versions,
   ]);

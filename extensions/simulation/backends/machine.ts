@@ -11,7 +11,7 @@ import type { Witness } from './witness.ts';
 /** A backend as its own tasks and the other backends see it. */
 export interface Machine {
   readonly host: string;
-  /** As the last heartbeat has told it. */
+  /** As the last heartbeat has reported it. */
   readonly id: number | undefined;
   readonly isUp: boolean;
   readonly storage: Storage;
@@ -21,7 +21,7 @@ export interface Machine {
 }
 
 /** What all backends share. They hand each other rows and rowsets in memory. */
-export interface Surroundings {
+export interface BackendContext {
   readonly network: Network;
   readonly clock: Clock;
   /** Of compute nodes; gRPC and S3 when absent. */
@@ -38,20 +38,20 @@ export interface Surroundings {
   /** How often those reports include disks and tablets; always when absent. */
   readonly inventoryMs?: number;
   log(line: string): void;
-  /** Told of all that the frontend asks of them. */
+  /** Called with all that the frontend asks of them. */
   onOrder?(order: Order): void;
-  /** Told of the rows of each load that they have stored. */
+  /** Called with the rows of each load that they have stored. */
   onWrite?(write: Write): void;
-  /** Told of each snapshot that a clone begins to download. */
+  /** Called for each snapshot that a clone begins to download. */
   onSnapshot?(snapshot: Snapshot): void;
-  /** Told of each plan and task that was refused because the backends do not know it. */
+  /** Called for each plan and task that was refused because the backends do not know it. */
   onNotOffered(what: string): void;
 }
 
 /** One run of a backend's process, from its start to its crash. */
 export interface Life {
   readonly machine: Machine;
-  readonly surroundings: Surroundings;
+  readonly context: BackendContext;
   /** Comes with the crash. */
   readonly signal: AbortSignal;
   /** Calls the frontend at this address, or the leader. */
@@ -80,5 +80,5 @@ export async function callOn<Argument, Result>(
   }
 }
 
-/** Those who are told what a node does. */
-export type Listeners = Pick<Surroundings, 'log' | 'onNotOffered' | 'onOrder' | 'onWrite'>;
+/** Listeners for what a node does. */
+export type Listeners = Pick<BackendContext, 'log' | 'onNotOffered' | 'onOrder' | 'onWrite'>;

@@ -27,7 +27,7 @@ export async function changeMedium(life: Life, tabletId: number, medium: number)
 
 /** Moves a tablet to another disk of its backend (storage/task/engine_storage_migration_task.cpp). */
 export async function migrate(life: Life, tabletId: number, disk: Disk): Promise<TaskResult> {
-  const { clock } = life.surroundings;
+  const { clock } = life.context;
   const [startMs, tablet] = [clock.now(), tabletOn(life.machine, tabletId)];
   if (!tablet.isReady) throw new Refusal('storage migrate failed, tablet is in schemachange process.');
   const moved = tablet.disk === disk ? tablet : await using(life, tablet, true, () => move(life, tablet, disk));

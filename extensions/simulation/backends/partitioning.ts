@@ -3,7 +3,7 @@ import { statusCodes } from '../wire/messages/common.ts';
 import { createPartition, type NewPartitions, updateImmutablePartition } from '../wire/messages/frontendService.ts';
 import type { SinkPartition, TableSink, Term } from '../wire/messages/plans.ts';
 import { type Clock, wait } from './clock.ts';
-import type { Life, Surroundings } from './machine.ts';
+import type { BackendContext, Life } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 
 /** A cell. */
@@ -59,14 +59,14 @@ export function sortedRows(sink: TableSink, values: Values): SortedRows | Refusa
  * @throws Refusal when the frontend refuses
  */
 export async function withNewPartitions(
-  { surroundings, call }: Pick<Life, 'surroundings' | 'call'>,
+  { context, call }: Pick<Life, 'context' | 'call'>,
   planned: TableSink,
   values: Values,
   timeoutSeconds = TIMEOUT_SECONDS,
 ): Promise<TableSink> {
   // Such a load fails in `write` before it has asked for anything.
   if (routingFailure(planned) !== undefined) return planned;
-  const full = planned.layout.partitions.filter((each) => isFull(surroundings, planned, each)).map(({ id }) => id);
+  const full = planned.layout.partitions.filter((each) => isFull(context, planned, each)).map(({ id }) => id);
   const sink =
     full.length === 0 ? planned : await extended(planned, call(updateImmutablePartition, { ...planned, full }), full);
   if (sink.layout.isAutomatic !== true) return sink;
@@ -74,7 +74,7 @@ export async function withNewPartitions(
   const keys = [...new Set(homeless.map((row) => partitionKeyOf(sink, row)))].map((key) => [String(key)]);
   if (keys.length === 0) return sink;
   const create = () => call(createPartition, { ...sink, keys, ...(sink.isDynamicOverwrite && { isTemporary: true }) });
-  return extended(sink, retriedWhileBusy(surroundings.clock, (timeoutSeconds * 1000) / 2, create), []);
+  return extended(sink, retriedWhileBusy(context.clock, (timeoutSeconds * 1000) / 2, create), []);
 }
 
 /** The first retry follows at once, the others after a pause. */
@@ -92,7 +92,7 @@ async function retriedWhileBusy(
 }
 
 /** storage/delta_writer.cpp, _init */
-function isFull({ peers }: Surroundings, { bucketBytes = 0 }: TableSink, { indexes }: SinkPartition): boolean {
+function isFull({ peers }: BackendContext, { bucketBytes = 0 }: TableSink, { indexes }: SinkPartition): boolean {
   if (bucketBytes <= 0) return false;
   const ids = indexes.flatMap(({ tabletIds }) => tabletIds);
   const copies = [...peers.values()].flatMap(({ isUp, storage }) =>

@@ -6,9 +6,9 @@ import type { Life } from './machine.ts';
 /** What switches do to publications. */
 export type Obeyed = Obeys<'publish', { 'publish stalls': true }>;
 
-/** Gives the rows of a transaction their versions, and tells those of all tablets of its partitions (agent/publish_version.cpp). */
+/** Gives the rows of a transaction their versions, and reports those of all tablets of its partitions (agent/publish_version.cpp). */
 export async function publish(
-  { machine, surroundings, signal }: Life,
+  { machine, context, signal }: Life,
   { transactionId, partitions, isSynchronous }: PublishRequest,
 ): Promise<TaskResult & { readonly status?: Status }> {
   const { storage, switches } = machine;
@@ -29,7 +29,7 @@ export async function publish(
   const published = targets.filter(
     (each) => !broken.includes(each) && each.tablet.publish(transactionId, each.version),
   );
-  for (const { tablet } of published) surroundings.witness.holds(machine, tablet);
+  for (const { tablet } of published) context.witness.holds(machine, tablet);
   // A tablet that lags counts as failed only if the backend had nothing at all to publish.
   const judged = isSynchronous === true && published.length === 0 ? targets : broken;
   const failed = judged.filter(({ tablet, version }) => tablet.copy.version < version);

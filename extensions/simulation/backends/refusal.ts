@@ -21,7 +21,7 @@ export class NotOffered extends Refusal {
   }
 }
 
-/** The status that tells of a failure. The frontend reads its first message, so there is always one. */
+/** The status that reports a failure. The frontend reads its first message, so there is always one. */
 export function statusOf(error: Refusal): Status {
   return { code: error.code, messages: [error.message] };
 }

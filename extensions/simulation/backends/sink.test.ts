@@ -42,11 +42,11 @@ test.each<[(typeof quorums)[number], Harm[], { stored: number[]; blocked: number
   ['ONE', ['failing', 'sound', 'sound'], { stored: [], blocked: [1] }],
   ['ONE', ['lost', 'sound', 'sound'], { stored: [], blocked: [1] }],
 ])('under %s, with replicas that are %j and the first as primary: %j', (quorum, states, expected) => {
-  const { machines, surroundings } = threeMachines();
+  const { machines, context } = threeMachines();
   const tablets = machines.map((machine) => holding(machine));
   for (const [nth, machine] of machines.entries()) harms[states[nth] ?? 'sound'](machine);
 
-  const { stored, failed, refusal } = write(surroundings, sinkWith(quorum), [[4]]);
+  const { stored, failed, refusal } = write(context, sinkWith(quorum), [[4]]);
 
   const blocked = failed.filter(({ tabletId }) => tabletId === -1).map(({ backendId }) => backendId);
   expect({ stored: stored.map(({ backendId }) => backendId), blocked }).toEqual(expected);
@@ -57,18 +57,16 @@ test.each<[(typeof quorums)[number], Harm[], { stored: number[]; blocked: number
 test('a row that fits no partition fails the load, not the backend', () => {
   const sink = { ...sinkWith('ALL'), layout: { bucketColumns: ['k'], partitions: [] } };
 
-  expect(write(threeMachines().surroundings, sink, [[4]]).refusal?.message).toBe('The row is out of partition ranges');
+  expect(write(threeMachines().context, sink, [[4]]).refusal?.message).toBe('The row is out of partition ranges');
 });
 
 test('a load fails as a whole if one index lacks its quorum', () => {
-  const { machines, surroundings } = threeMachines();
+  const { machines, context } = threeMachines();
   const tablets = machines.map((machine) => holding(machine));
   const layout = { partitions: [{ id: 1, indexes: [7, 8].map((id) => ({ id, tabletIds: [id] })) }] };
   const location = { tablets: [7, 8].map((tabletId) => ({ tabletId, backendIds: [1, 2, 3] })) };
 
-  expect(write(surroundings, { ...sinkWith('ONE'), layout, location }, [[4]]).refusal?.message).toContain(
-    'tablet_id=8',
-  );
+  expect(write(context, { ...sinkWith('ONE'), layout, location }, [[4]]).refusal?.message).toContain('tablet_id=8');
   expect(tablets.map(({ pending }) => pending.size)).toEqual([0, 0, 0]);
 });
 
@@ -76,9 +74,9 @@ test.each([
   ['createPartition', { layout: { partitions: [], partitionColumns: ['k'], isAutomatic: true } }],
   ['updateImmutablePartition', { bucketBytes: 1 }],
 ])('a load that has no partition for its rows calls %s, and fails with that call', async (name, plan) => {
-  const { machines, surroundings } = threeMachines();
+  const { machines, context } = threeMachines();
   holding(machines[0], 2);
-  const life = { surroundings, call: (method: { readonly name: string }) => Promise.reject(new Error(method.name)) };
+  const life = { context, call: (method: { readonly name: string }) => Promise.reject(new Error(method.name)) };
 
   await expect(withNewPartitions(life, { ...sinkWith('ALL'), ...plan }, [[4]])).rejects.toThrow(name);
   expect(await withNewPartitions(life, sinkWith('ALL'), [[4]])).toEqual(sinkWith('ALL'));
@@ -99,10 +97,10 @@ test.each([
   ['Unknown node_id: 3', { directory: { nodes: [{ id: 1 }, { id: 2 }] } }],
   ['Failed to find tablet 7 location info', { location: { tablets: [] } }],
 ])('an incomplete plan fails under any quorum: %s', (message, plan) => {
-  const { machines, surroundings } = threeMachines();
+  const { machines, context } = threeMachines();
   for (const machine of machines) holding(machine);
 
-  expect(write(surroundings, { ...sinkWith('ONE'), ...plan }, [[4]])).toMatchObject({
+  expect(write(context, { ...sinkWith('ONE'), ...plan }, [[4]])).toMatchObject({
     stored: [],
     refusal: { message },
   });
@@ -110,7 +108,7 @@ test.each([
 
 /** A load of 20 s at most needs a new partition. The frontend is busy so many times, and then names these nodes. */
 function loadIntoNewPartition(busyTimes: number, nodeIds: readonly number[]) {
-  const { machines, surroundings } = threeMachines();
+  const { machines, context } = threeMachines();
   for (const machine of machines) holding(machine);
   const { layout, location, ...sink } = sinkWith('ONE');
   const askedMs: number[] = [];
@@ -130,10 +128,10 @@ function loadIntoNewPartition(busyTimes: number, nodeIds: readonly number[]) {
     };
     return decode(method.result, encode(createPartition.result, { result })).result;
   };
-  const life = { surroundings: { ...surroundings, clock: { now: () => nowMs, after } }, call };
+  const life = { context: { ...context, clock: { now: () => nowMs, after } }, call };
   const empty = { layout: { partitions: [], isAutomatic: true }, location: { tablets: [] } };
   const extending = withNewPartitions(life, { ...sink, ...empty, directory: { nodes: [{ id: 1 }] } }, [[4]], 20);
-  return { askedMs, written: extending.then((extended) => write(surroundings, extended, [[4]])) };
+  return { askedMs, written: extending.then((extended) => write(context, extended, [[4]])) };
 }
 
 test('the backends of a new partition must be named by the plan or by the answer', async () => {

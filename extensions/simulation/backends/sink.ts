@@ -5,7 +5,7 @@ import { type Replicas, statusCodes } from '../wire/messages/common.ts';
 import { quorums, type TableSink } from '../wire/messages/plans.ts';
 import { storeRows } from './computeNodes/load.ts';
 import type { Worker } from './computeNodes/worker.ts';
-import type { Machine, Surroundings } from './machine.ts';
+import type { BackendContext, Machine } from './machine.ts';
 import { ordersIn } from './orders.ts';
 import { routingFailure, type SortedRows, sortedRows, type Value } from './partitioning.ts';
 import { given, Refusal } from './refusal.ts';
@@ -39,8 +39,8 @@ interface Sent extends Written {
  * Sorts rows into tablets and writes them to the replicas that the frontend has named (exec/tablet_sink.cpp). Every tablet of a partition
  * that gets a row takes part, also one that gets none (runtime/local_tablets_channel.cpp, _commit_tablets).
  */
-export function write(surroundings: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
-  const { peers, clock, onOrder, onWrite } = surroundings;
+export function write(context: BackendContext, sink: TableSink, values: readonly (readonly Value[])[]): Written {
+  const { peers, clock, onOrder, onWrite } = context;
   if (onOrder !== undefined) ordersIn(sink).forEach(onOrder);
   const sorted = routingFailure(sink) ?? sortedRows(sink, values);
   if (sorted instanceof Refusal) return { stored: [], failed: [], refusal: sorted };

@@ -10,7 +10,7 @@ import {
   streamLoadPut,
 } from '../wire/messages/frontendService.ts';
 import type { Deployment } from '../wire/messages/plans.ts';
-import type { Life, Surroundings } from './machine.ts';
+import type { BackendContext, Life } from './machine.ts';
 import { withNewPartitions } from './partitioning.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 import { type Written, write } from './sink.ts';
@@ -38,7 +38,7 @@ const COMMIT_MS = 4_000;
  * (runtime/stream_load/stream_load_executor.cpp). They are made as by a backend without replicas, which no fault reaches.
  */
 export class StreamLoads {
-  readonly #surroundings: Surroundings;
+  readonly #context: BackendContext;
   readonly #call: Life['call'];
   /** A frontend mixes up loads that begin at once with one label, also in different databases (StreamLoadMgr.java, addLoadTask). */
   readonly #inTurn = turns();
@@ -48,15 +48,15 @@ export class StreamLoads {
   #repeats = false;
   #begun = 0n;
 
-  constructor(surroundings: Surroundings, call: Life['call']) {
-    this.#surroundings = surroundings;
+  constructor(context: BackendContext, call: Life['call']) {
+    this.#context = context;
     this.#call = call;
   }
 
   /** Plans a load and writes its rows. */
   async begin({ database, table, label, partitions, rows }: TwoStepLoad, login: Login): Promise<Outcome> {
     this.#begun += 1n;
-    const loadId = { hi: BigInt(this.#surroundings.clock.now()), lo: this.#begun << 32n };
+    const loadId = { hi: BigInt(this.#context.clock.now()), lo: this.#begun << 32n };
     const loader = { ...login, database, table, loadId };
     const begun = await this.#inTurn(() => this.#call(loadTxnBegin, { ...loader, clientHost: '127.0.0.1', label }));
     if (begun.status.code !== statusCodes.ok) return refused(begun.status);
@@ -128,13 +128,9 @@ export class StreamLoads {
 
   async #write(plan: Deployment | undefined, rows: TwoStepLoad['rows']): Promise<Written> {
     const planned = given(plan?.fragment?.sink?.table, 'a sink');
-    const life = { surroundings: this.#surroundings, call: this.#call };
+    const life = { context: this.#context, call: this.#call };
     try {
-      return write(
-        life.surroundings,
-        await withNewPartitions(life, planned, rows, plan?.options?.timeoutSeconds),
-        rows,
-      );
+      return write(life.context, await withNewPartitions(life, planned, rows, plan?.options?.timeoutSeconds), rows);
     } catch (refusal) {
       if (refusal instanceof Refusal && !(refusal instanceof NotOffered)) return { stored: [], failed: [], refusal };
       throw refusal;

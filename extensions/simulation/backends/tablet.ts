@@ -39,7 +39,7 @@ const EXPIRED_MS = 1_800_000;
 export class Tablet {
   readonly identity: Identity;
   readonly disk: Disk;
-  /** Told by how much its size has changed. */
+  /** Called with each change of its size. */
   onGrowth: ((bytes: number) => void) | undefined;
   #copy: Copy;
   #rowBytes = ROW_BYTES;

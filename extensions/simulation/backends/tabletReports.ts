@@ -40,12 +40,12 @@ export class TabletReports {
     this.#latest = undefined;
   }
 
-  async #late({ surroundings, signal }: Life, report: TabletReport): Promise<TabletReport> {
+  async #late({ context, signal }: Life, report: TabletReport): Promise<TabletReport> {
     // A millisecond longer, so that the leader has handled this report before the next one is made.
-    this.#underWay = wait(surroundings.clock, LATE_REPORT_MS + 1).then(() => {
+    this.#underWay = wait(context.clock, LATE_REPORT_MS + 1).then(() => {
       this.#underWay = undefined;
     });
-    await wait(surroundings.clock, LATE_REPORT_MS);
+    await wait(context.clock, LATE_REPORT_MS);
     signal.throwIfAborted();
     return this.#arrived(report);
   }

@@ -8,7 +8,7 @@ import { NotOffered, Refusal } from './refusal.ts';
 
 type View = Pick<NonNullable<PlanNode['view']>, 'name' | 'user'>;
 type Caller = Pick<Life, 'call'>;
-type Told = Readonly<Record<string, Value | boolean | undefined>>;
+type ViewCells = Readonly<Record<string, Value | boolean | undefined>>;
 
 /** The frontend has a backend read a view, and the backend asks the frontend (exec/schema_scanner). */
 export async function viewRows(view: View, life: Caller): Promise<readonly Row[]> {
@@ -19,7 +19,7 @@ export async function viewRows(view: View, life: Caller): Promise<readonly Row[]
   return rows.map((row) => Object.fromEntries(Object.entries(row).map(asCell)));
 }
 
-function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: readonly Told[] | undefined }> {
+function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: readonly ViewCells[] | undefined }> {
   switch (name) {
     case 'partitions_meta':
       return partitions(user, life);
@@ -36,8 +36,8 @@ function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: read
   }
 }
 
-async function partitions(user: View['user'], life: Caller): Promise<{ readonly rows: readonly Told[] }> {
-  const rows: Told[] = [];
+async function partitions(user: View['user'], life: Caller): Promise<{ readonly rows: readonly ViewCells[] }> {
+  const rows: ViewCells[] = [];
   for (let offset = 0, last = -1; offset > last; ) {
     const { partitions: page = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });
     rows.push(...page);
@@ -46,7 +46,7 @@ async function partitions(user: View['user'], life: Caller): Promise<{ readonly 
   return { rows };
 }
 
-function asCell([column, value]: readonly [string, Told[string]]): readonly [string, Value] {
+function asCell([column, value]: readonly [string, ViewCells[string]]): readonly [string, Value] {
   if (column.endsWith('_time')) return [column, timeText(Number(value))];
   return [column, typeof value === 'boolean' ? Number(value) : (value ?? null)];
 }

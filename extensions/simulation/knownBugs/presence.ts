@@ -27,7 +27,7 @@ export class ListedBugs {
   }
 
   /**
-   * The answer for each listed habit that these entries name.
+   * The answer for each listed known deviation that these entries name.
    * @throws TargetError when the build breaks off
    */
   async presenceOf(entries: KnownBuild['listed']): Promise<ReadonlyMap<string, Presence>> {
@@ -82,13 +82,13 @@ export class ListedBugs {
     return (await replay(build, { entries: entriesOf(habit, this.#build.release) }, attempts)) !== undefined;
   }
 
-  /** Several habits can be symptoms of one bug, and then any of them proves it. One with a fix of its own stands alone. */
+  /** Several known deviations can be symptoms of one bug, and then any of them proves it. One with a fix of its own stands alone. */
   #symptomsWith(habit: Habit): readonly Habit[] {
     const fixtures = hasFix(habit) ? [] : this.#fixturesOfBug(habit);
     return [habit, ...habits.filter((other) => other !== habit && fixtures.includes(other.counterexample ?? ''))];
   }
 
-  /** Its own fixture, and those of its bug that belong to no habit. */
+  /** Its own fixture, and those of its bug that belong to no known deviation. */
   #scenariosOf(habit: Habit): readonly Scenario[] {
     const folder = this.#folder;
     if (folder === undefined || habit.counterexample === undefined) return [];

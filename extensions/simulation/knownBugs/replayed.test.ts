@@ -31,7 +31,7 @@ async function replayed(name: ProfileName, report: Reporting, items: string[] = 
   return unlistedBugs({ adapter, profile, release, configItems, listed }, folder);
 }
 
-/** A folder with the shipped fixtures of these habits. */
+/** A folder with the shipped fixtures of these known deviations. */
 function foundOnly(...names: readonly string[]): string {
   const folder = mkdtempSync(join(root, 'found-'));
   for (const { counterexample } of habits.filter(({ name }) => names.includes(name)))
@@ -113,7 +113,7 @@ test('a build of main is not excused for a bug that was fixed before it', async 
   expect(await replayed('starrocks-main', () => [stale], ['leader_demotion_drain_timeout_sec'], folder)).toEqual([]);
 });
 
-test('a fixture without a habit excuses its exception with the same facts, on a build that shows it', async () => {
+test('a fixture without a known deviation excuses its exception with the same facts, on a build that shows it', async () => {
   const folder = folderWith('EX-1-report-dies', 'EX-1', nullPointer.kind);
   const known = await replayed('starrocks-main', () => [nullPointer], [], folder);
   const isExcused = (thread: string) =>

@@ -44,7 +44,7 @@ interface Candidate {
   readonly name: string;
   readonly fixture: Fixture;
   readonly entries: readonly KnownDeviation[];
-  /** No habit describes it, so the facts of the replay take the place of a predicate. */
+  /** No known deviation describes it, so the facts of the replay take the place of a predicate. */
   readonly isBare: boolean;
 }
 
@@ -58,7 +58,7 @@ interface Candidate {
 export async function unlistedBugs(build: KnownBuild, folder = shippedFixtures()): Promise<readonly KnownDeviation[]> {
   if (folder === undefined) return [];
   const unlisted = habits.filter(({ name }) => !build.listed.some(({ habit }) => habit === name));
-  const candidates = [...habitFixtures(build, unlisted, folder), ...bareFixtures(build, folder)];
+  const candidates = [...cataloguedFixtures(build, unlisted, folder), ...bareFixtures(build, folder)];
   const added: KnownDeviation[] = [];
   for (const candidate of candidates.filter(({ fixture }) => fits(fixture.scenario, build.adapter))) {
     const { entries, isBare } = candidate;
@@ -78,7 +78,7 @@ function entriesFor({ name, entries, isBare }: Candidate, { failure, sequels }: 
   ]);
 }
 
-function habitFixtures(
+function cataloguedFixtures(
   { release, configItems }: KnownBuild,
   inQuestion: readonly Habit[],
   folder: string,

@@ -5,7 +5,7 @@ import { TargetError } from '../../../adapters/adapter.ts';
 export interface ConfinementOptions {
   /** The frontend is not started unless it gets a network of its own. */
   readonly mustBeConfined?: boolean;
-  /** Told what the user must know. */
+  /** Receives warnings for the user. */
   readonly tell?: (line: string) => void;
 }
 

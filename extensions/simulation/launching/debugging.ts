@@ -4,16 +4,20 @@ import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { TargetError } from '../../../adapters/adapter.ts';
 import type { Login } from '../backends/streamLoads.ts';
-import { socketsIn } from '../keeper/orders.ts';
-import { relay } from '../keeper/relay.ts';
-import type { Keeper } from './keeper.ts';
+import { socketsIn } from '../supervisor/orders.ts';
+import { relay } from '../supervisor/relay.ts';
+import type { Supervisor } from './supervisor.ts';
 
 /**
  * Lets debuggers reach the frontend by a port of the loopback, and waits for the first.
  * @throws TargetError `unable` when the port is taken
  */
-export async function awaitDebugger(keeper: Keeper, port: number, tell: (line: string) => void): Promise<Server> {
-  const server = await relay({ host: '127.0.0.1', port }, { path: socketsIn(keeper.folder).debugger }).catch(
+export async function awaitDebugger(
+  supervisor: Supervisor,
+  port: number,
+  tell: (line: string) => void,
+): Promise<Server> {
+  const server = await relay({ host: '127.0.0.1', port }, { path: socketsIn(supervisor.folder).debugger }).catch(
     (error: Error) => {
       throw new TargetError('unable', `no debugger can attach to port ${port}: ${error.message}`, error);
     },
@@ -24,9 +28,9 @@ export async function awaitDebugger(keeper: Keeper, port: number, tell: (line: s
 }
 
 /** Says how a frontend that stays can be reached. Its password is not printed, but stands in a file of the user's. */
-export function keptText(keeper: Keeper, { user, password }: Login): string {
-  const file = join(keeper.folder, 'client.cnf');
-  const lines = ['[client]', `socket=${socketsIn(keeper.folder).mysql}`, `user=${user}`, `password=${password}`];
+export function keptText(supervisor: Supervisor, { user, password }: Login): string {
+  const file = join(supervisor.folder, 'client.cnf');
+  const lines = ['[client]', `socket=${socketsIn(supervisor.folder).mysql}`, `user=${user}`, `password=${password}`];
   writeFileSync(file, `${lines.join('\n')}\n`, { mode: 0o600 });
-  return `the frontend keeps running until Ctrl-C. Its log is ${keeper.logs.files[0]}; connect by mysql --defaults-file=${file}`;
+  return `the frontend keeps running until Ctrl-C. Its log is ${supervisor.logs.files[0]}; connect by mysql --defaults-file=${file}`;
 }

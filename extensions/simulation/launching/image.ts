@@ -3,20 +3,20 @@ import { fileURLToPath } from 'node:url';
 import { GenericContainer } from 'testcontainers';
 import { launch, noWait } from '../../cluster/containers/member.ts';
 import { openRuntime } from '../../cluster/containers/runtime.ts';
-import { type Belongings, keeperProgram, type Launch, type Launched } from './launch.ts';
+import { type Launch, type Launched, type SupervisorFiles, supervisorProgram } from './launch.ts';
 
 /** The folder of the kit's package, seen from its built files. */
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
 /**
- * Starts the keeper in a container without a network. The container gets the Node.js that runs the kit, so the engine must run on this
- * machine. It ends with the keeper, and is removed then.
+ * Starts the supervisor in a container without a network. The container gets the Node.js that runs the kit, so the engine must run on this
+ * machine. It ends with the supervisor, and is removed then.
  */
 export function launchIn(image: string, temporary: string): Launch {
-  return { temporary, start: (belongings) => startIn(image, belongings) };
+  return { temporary, start: (supervisorFiles) => startIn(image, supervisorFiles) };
 }
 
-async function startIn(image: string, { folder, logFiles }: Belongings): Promise<Launched> {
+async function startIn(image: string, { folder, logFiles }: SupervisorFiles): Promise<Launched> {
   const client = await openRuntime();
   const mounts = (mode: 'ro' | 'rw', ...paths: readonly string[]) =>
     paths.map((path) => ({ source: path, target: path, mode }));
@@ -28,7 +28,7 @@ async function startIn(image: string, { folder, logFiles }: Belongings): Promise
       ...mounts('rw', folder, ...logFiles),
     ])
     .withEntrypoint(['sh', '-c', 'log=$1; shift; exec "$@" >>"$log" 2>&1', 'sh', logFiles[1]])
-    .withCommand([process.execPath, keeperProgram, folder, ...logFiles])
+    .withCommand([process.execPath, supervisorProgram, folder, ...logFiles])
     .withAutoCleanup(false)
     .withWaitStrategy(noWait);
   const started = await launch(container, `of ${image}`);

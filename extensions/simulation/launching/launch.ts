@@ -3,17 +3,17 @@ import { closeSync, openSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { keeperEnvironment } from './environment.ts';
+import { supervisorEnvironment } from './environment.ts';
 
-/** What a keeper is started with. */
-export interface Belongings {
+/** What a supervisor is started with. */
+export interface SupervisorFiles {
   /** For its sockets. */
   readonly folder: string;
   /** Of the frontend, and of the backends. */
   readonly logFiles: readonly [frontend: string, backends: string];
 }
 
-/** A keeper that was started. */
+/** A supervisor that was started. */
 export interface Launched {
   /** Nothing on this machine or beyond can reach its ports. */
   readonly isConfined: boolean;
@@ -21,40 +21,42 @@ export interface Launched {
   readonly ended: Promise<string>;
 }
 
-/** Starts a keeper somewhere. */
+/** Starts a supervisor somewhere. */
 export interface Launch {
-  /** Where the keeper's folder is made. */
+  /** Where the supervisor's folder is made. */
   readonly temporary: string;
-  start(belongings: Belongings): Promise<Launched>;
+  start(supervisorFiles: SupervisorFiles): Promise<Launched>;
 }
 
-/** The program of the keeper, beside this file. */
-export const keeperProgram = fileURLToPath(new URL(`../keeper/main${extname(import.meta.url)}`, import.meta.url));
+/** The program of the supervisor, beside this file. */
+export const supervisorProgram = fileURLToPath(
+  new URL(`../supervisor/main${extname(import.meta.url)}`, import.meta.url),
+);
 
 /**
- * Starts a keeper on this machine.
+ * Starts a supervisor on this machine.
  * @param confinement the words before its command that give it a network of its own; none for the network of this machine
  * @param env names its temporary folder and its Java
  */
 export function launchHere(confinement: readonly string[], env = process.env): Launch {
-  return { temporary: env.TMPDIR || tmpdir(), start: (belongings) => launchBy(confinement, env, belongings) };
+  return { temporary: env.TMPDIR || tmpdir(), start: (supervisorFiles) => launchBy(confinement, env, supervisorFiles) };
 }
 
 async function launchBy(
   confinement: readonly string[],
   env: NodeJS.ProcessEnv,
-  { folder, logFiles }: Belongings,
+  { folder, logFiles }: SupervisorFiles,
 ): Promise<Launched> {
   // From the sources the process needs the same loader as this one.
-  const loader = keeperProgram.endsWith('.ts') ? ['--import', 'tsx'] : [];
-  // With the frontend's home in the same folder, the kit removes it even if the keeper is killed.
+  const loader = supervisorProgram.endsWith('.ts') ? ['--import', 'tsx'] : [];
+  // With the frontend's home in the same folder, the kit removes it even if the supervisor is killed.
   const paths = [folder, ...logFiles, folder];
-  const [program = '', ...words] = [...confinement, process.execPath, ...loader, keeperProgram, ...paths];
+  const [program = '', ...words] = [...confinement, process.execPath, ...loader, supervisorProgram, ...paths];
   const log = openSync(logFiles[1], 'a');
   // Detached, since an interrupt from the keyboard goes to all processes of the terminal's group, and the kit still needs it then.
   const child = spawn(program, words, {
     detached: true,
-    env: keeperEnvironment(env),
+    env: supervisorEnvironment(env),
     stdio: ['ignore', log, log],
   });
   closeSync(log);

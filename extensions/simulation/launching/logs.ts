@@ -4,8 +4,8 @@ import { logsOf } from '../../../reports/logs.ts';
 
 /** So much of the end of a log is searched: a few minutes of a busy frontend. */
 const TAIL_BYTES = 16 * 1024 * 1024;
-/** So many lines are told of an exception, or of what came last, and so much of each. */
-const told = { lines: 5, characters: 300 };
+/** So many lines are quoted of an exception, or of what came last, and so much of each. */
+const excerptLimits = { lines: 5, characters: 300 };
 
 /** An entry begins with its time and its offset from UTC, such as `2025-12-17 02:06:01.123+08:00`. */
 const entryStart = /^(?=\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3})/m;
@@ -36,7 +36,7 @@ export class Logs {
     return exceptionsIn(tailOf(this.#open[0]), fromMs, toMs);
   }
 
-  /** Gives a function that tells the exceptions which the frontend logs from now on. */
+  /** Gives a function that reports the exceptions which the frontend logs from now on. */
   followExceptions(): () => readonly string[] {
     const { size } = fstatSync(this.#open[0]);
     return () => exceptionsIn(tailOf(this.#open[0], size), 0, Number.POSITIVE_INFINITY);
@@ -106,15 +106,15 @@ function thrownIn(entry: string): string {
 }
 
 function firstLines(entry: string): string {
-  return entry.trimEnd().split('\n', told.lines).map(cut).join('\n');
+  return entry.trimEnd().split('\n', excerptLimits.lines).map(cut).join('\n');
 }
 
 function lastLines(log: string): string {
-  return log.trimEnd().split('\n').slice(-told.lines).map(cut).join('\n');
+  return log.trimEnd().split('\n').slice(-excerptLimits.lines).map(cut).join('\n');
 }
 
 function cut(line: string): string {
-  return line.replaceAll('\t', '  ').slice(0, told.characters);
+  return line.replaceAll('\t', '  ').slice(0, excerptLimits.characters);
 }
 
 function tailOf(file: number, from = 0): string {

@@ -7,8 +7,8 @@ import type { OnAnswer } from '../../../adapters/starrocks/connection/wire.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { MOST_FRONTENDS } from '../../../reports/logs.ts';
-import { memoryBytes } from '../keeper/memory.ts';
-import type { Boot } from '../keeper/orders.ts';
+import { memoryBytes } from '../supervisor/memory.ts';
+import type { Boot } from '../supervisor/orders.ts';
 import { ownConfiguration } from './configuration.ts';
 import type { ConfinementOptions } from './confinement.ts';
 import type { Logs } from './logs.ts';
@@ -53,15 +53,15 @@ export interface FrontendOptions extends ConfinementOptions {
   readonly endMs?: number;
   /** Commands that will never be given. */
   readonly without?: readonly CommandKind[];
-  /** Told what is waited for. */
+  /** Receives progress messages. */
   readonly onProgress?: (text: string) => void;
-  /** Told of every statement and its answer. */
+  /** Called for every statement and its answer. */
   readonly onAnswer?: OnAnswer;
 }
 
 /** A real frontend with backends that the kit plays. */
 export interface FrontendAdapter extends AsyncAdapter {
-  /** As `SHOW FRONTENDS` tells it. */
+  /** As `SHOW FRONTENDS` reports it. */
   readonly version: string;
   /** The names in its configuration, if it is stepped. */
   readonly configItems?: ReadonlySet<string>;
@@ -75,7 +75,7 @@ export interface FrontendAdapter extends AsyncAdapter {
 /** Where the images `fe-*` and `allin1-*` of StarRocks have it. */
 const inImage = { folder: '/opt/starrocks/fe', otherFolders: ['/data/deploy/starrocks/fe'] };
 
-/** Two frontends with their keepers, and what else runs on the machine. */
+/** Two frontends with their supervisors, and what else runs on the machine. */
 const bytesForTwo = { real: 6 * 2 ** 30, virtual: 3.5 * 2 ** 30 };
 
 /** How many frontends a campaign runs side by side. */

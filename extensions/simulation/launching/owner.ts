@@ -6,13 +6,13 @@ import { faultKinds, isDenseKind } from '../../../model/commands/kinds.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import type { Login } from '../backends/streamLoads.ts';
-import type { Keeper } from './keeper.ts';
+import type { Supervisor } from './supervisor.ts';
 
 /**
  * The faults of backends that the kit plays.
  * @param restart kills the frontend and starts it again; undefined where it is not the kit's
  */
-export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefined): FaultInjector {
+export function faultsOf(supervisor: Supervisor, restart: (() => Promise<void>) | undefined): FaultInjector {
   return {
     commands: new Set<CommandKind>([
       ...faultKinds.filter((kind) => !isDenseKind(kind)),
@@ -22,33 +22,36 @@ export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefi
       if (backend === undefined) return restart?.();
       const tablet = backend.tabletId === undefined ? {} : { tabletId: Number(backend.tabletId) };
       const only = backend.onlyTablets && { onlyTablets: backend.onlyTablets.map(Number) };
-      const refusal = await keeper.order('inject', { command, host: backend.host, ...tablet, ...only });
+      const refusal = await supervisor.order('inject', { command, host: backend.host, ...tablet, ...only });
       if (refusal !== null) throw new FaultRefused(`${backend.name}: ${refusal}`);
     },
-    heal: async () => void (await keeper.order('heal', null)),
+    heal: async () => void (await supervisor.order('heal', null)),
     meansOf: () => "the frontend: the backends are the kit's own",
   };
 }
 
 /** Starts and removes backends that the kit plays. */
-export function supplyOf(keeper: Keeper): BackendSupply {
-  return { start: (disks) => keeper.order('startBackend', disks), keepOnly: (kept) => keeper.order('shape', kept) };
+export function supplyOf(supervisor: Supervisor): BackendSupply {
+  return {
+    start: (disks) => supervisor.order('startBackend', disks),
+    keepOnly: (kept) => supervisor.order('shape', kept),
+  };
 }
 
 /** What else the kit can do with backends that it plays. */
-export function ownerOf(keeper: Keeper, shaper: Shaper, login: Login): Owner {
+export function ownerOf(supervisor: Supervisor, shaper: Shaper, login: Login): Owner {
   return {
     shape: (wire, topology, commands) => shaper.shape(wire, topology, commands),
     enlist: (wire, topology) => shaper.enlist(wire, topology),
     startBackend: async () => {
-      const { host, port } = await keeper.order('startBackend', [plainDisk]);
+      const { host, port } = await supervisor.order('startBackend', [plainDisk]);
       return `${host}:${port}`;
     },
-    beginLoad: (load) => keeper.order('beginLoad', { ...load, ...login }),
-    prepareLoad: (database, label) => keeper.order('prepareLoad', { database, label }),
-    endLoad: (database, label, how) => keeper.order('endLoad', { database, label, how }),
-    sightings: (tabletIds) => keeper.order('sightings', tabletIds),
-    vouch: () => vouchBy(keeper.notOffered),
+    beginLoad: (load) => supervisor.order('beginLoad', { ...load, ...login }),
+    prepareLoad: (database, label) => supervisor.order('prepareLoad', { database, label }),
+    endLoad: (database, label, how) => supervisor.order('endLoad', { database, label, how }),
+    sightings: (tabletIds) => supervisor.order('sightings', tabletIds),
+    vouch: () => vouchBy(supervisor.notOffered),
   };
 }
 

@@ -8,8 +8,8 @@ import { configOf } from '../../../adapters/starrocks/live/discovery.ts';
 import { frontendsOf, versionOf } from '../../../adapters/starrocks/live/frontends.ts';
 import { patiently } from '../../../adapters/starrocks/live/patience.ts';
 import type { ConfigInForce } from '../../../adapters/starrocks/live/profileInForce.ts';
-import { type Boot, socketsIn } from '../keeper/orders.ts';
-import type { Keeper } from './keeper.ts';
+import { type Boot, socketsIn } from '../supervisor/orders.ts';
+import type { Supervisor } from './supervisor.ts';
 
 /** How long a frontend may take until it answers, also on a busy machine. */
 export const BOOT_MS = 180_000;
@@ -27,27 +27,27 @@ export interface Started {
  * @throws TargetError with the cause when it does not come up
  */
 export async function startBy(
-  keeper: Keeper,
+  supervisor: Supervisor,
   boot: Boot,
   patience: Pick<Target, 'timeoutMs' | 'loadSeconds'>,
 ): Promise<Started> {
   const dial = () => {
-    keeper.expectThere();
-    return connect(socketsIn(keeper.folder).mysql);
+    supervisor.expectThere();
+    return connect(socketsIn(supervisor.folder).mysql);
   };
   const open: Target = { host: 'the frontend', port: 0, user: 'root', password: '', ...patience, dial };
-  const target = keeper.isConfined ? open : { ...open, password: randomBytes(16).toString('hex') };
-  await keeper.order('boot', boot);
+  const target = supervisor.isConfined ? open : { ...open, password: randomBytes(16).toString('hex') };
+  await supervisor.order('boot', boot);
   if (target !== open)
-    await whenUp(keeper, open, (wire) => mustDo(wire, `SET PASSWORD = PASSWORD('${target.password}')`));
-  const atBoot = await whenUp(keeper, target, configOfLeader);
+    await whenUp(supervisor, open, (wire) => mustDo(wire, `SET PASSWORD = PASSWORD('${target.password}')`));
+  const atBoot = await whenUp(supervisor, target, configOfLeader);
   return {
     target,
     restart: async () => {
       // In a cluster, what was set reaches all frontends, so that the next leader has it too.
-      const lines = changedLines(atBoot, await whenUp(keeper, target, configOf));
-      await keeper.order('boot', { ...boot, configuration: [...boot.configuration, ...lines] });
-      await whenUp(keeper, target, configOfLeader);
+      const lines = changedLines(atBoot, await whenUp(supervisor, target, configOf));
+      await supervisor.order('boot', { ...boot, configuration: [...boot.configuration, ...lines] });
+      await whenUp(supervisor, target, configOfLeader);
     },
   };
 }
@@ -62,14 +62,14 @@ function isChanged(atBoot: ConfigInForce, name: string, value: string): boolean 
   return atBoot.get(name) !== value && /^[a-z]\w*$/.test(name) && /^[\w.+-]*$/.test(value);
 }
 
-/** A leader tells its release when it has sent its first heartbeats. */
+/** A leader shows its release when it has sent its first heartbeats. */
 export async function configOfLeader(wire: Wire): Promise<ConfigInForce> {
   if (['', 'NULL'].includes(versionOf(await frontendsOf(wire))))
     throw new TargetError('unable', 'it does not lead yet');
   return configOf(wire);
 }
 
-async function whenUp<T>(keeper: Keeper, target: Target, use: (wire: Wire) => Promise<T>): Promise<T> {
+async function whenUp<T>(supervisor: Supervisor, target: Target, use: (wire: Wire) => Promise<T>): Promise<T> {
   const attempt = async (): Promise<T> => {
     const wire = await openWire(target);
     return use(wire).finally(() => wire.close());
@@ -77,6 +77,6 @@ async function whenUp<T>(keeper: Keeper, target: Target, use: (wire: Wire) => Pr
   return patiently(attempt, BOOT_MS, POLL_MS).catch((error: unknown) => {
     if (!(error instanceof TargetError) || error instanceof GoneError) throw error;
     const late = `the frontend does not answer ${BOOT_MS / 1000} s after its start (${error.message})`;
-    throw new TargetError('unable', `${late}. It printed last:\n${keeper.logs.lastOfFrontend()}`);
+    throw new TargetError('unable', `${late}. It printed last:\n${supervisor.logs.lastOfFrontend()}`);
   });
 }

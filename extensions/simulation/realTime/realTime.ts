@@ -12,7 +12,6 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import { addedConfiguration, PATIENT_PLANNER, sharedNothingConfiguration } from '../launching/configuration.ts';
 import { awaitDebugger, keptText } from '../launching/debugging.ts';
-import { Keeper } from '../launching/keeper.ts';
 import type { Launch } from '../launching/launch.ts';
 import {
   bootOf,
@@ -25,6 +24,7 @@ import {
 import { faultsOf, ownerOf, supplyOf } from '../launching/owner.ts';
 import { withSpares } from '../launching/spares.ts';
 import { startBy } from '../launching/started.ts';
+import { Supervisor } from '../launching/supervisor.ts';
 import { expectVacant } from './attached.ts';
 
 /** Scenarios that do not ask for anything else have four backends, so that a lost replica of three finds a place. */
@@ -61,18 +61,18 @@ async function startOne(
 ): Promise<FrontendAdapter> {
   const added = addedConfiguration(options.configuration ?? [], 'the configuration');
   options.onProgress?.('starting the frontend');
-  const keeper = await Keeper.start(launch, options.logFolder, nth);
-  const stop = (): void => void keeper.close();
+  const supervisor = await Supervisor.start(launch, options.logFolder, nth);
+  const stop = (): void => void supervisor.close();
   options.signal?.addEventListener('abort', stop);
   try {
     options.signal?.throwIfAborted();
-    if (options.hasSharedData === true) return await withSharedData(keeper, from, added, options);
-    const reached = 'url' in from ? await attach(from.url, options) : await start(keeper, from, added, options);
-    const adapter = await adapterOn(keeper, reached, options);
-    if (options.debugPort !== undefined) await awaitDebugger(keeper, options.debugPort, options.tell ?? (() => {}));
+    if (options.hasSharedData === true) return await withSharedData(supervisor, from, added, options);
+    const reached = 'url' in from ? await attach(from.url, options) : await start(supervisor, from, added, options);
+    const adapter = await adapterOn(supervisor, reached, options);
+    if (options.debugPort !== undefined) await awaitDebugger(supervisor, options.debugPort, options.tell ?? (() => {}));
     return { ...adapter, target: `frontend:${nameOf(from)}` };
   } catch (error) {
-    await keeper.close();
+    await supervisor.close();
     throw error;
   } finally {
     options.signal?.removeEventListener('abort', stop);
@@ -87,30 +87,30 @@ interface Reached {
 }
 
 async function start(
-  keeper: Keeper,
+  supervisor: Supervisor,
   from: FrontendSource,
   added: readonly string[],
   { debugPort }: FrontendOptions,
 ): Promise<Reached> {
   const isDebugged = debugPort !== undefined;
   const boot = bootOf(from, [...sharedNothingConfiguration, ...added], isDebugged);
-  return startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
+  return startBy(supervisor, boot, isDebugged ? debuggedPatience : usualPatience);
 }
 
 async function withSharedData(
-  keeper: Keeper,
+  supervisor: Supervisor,
   from: FrontendSource,
   added: readonly string[],
   options: FrontendOptions,
 ): Promise<FrontendAdapter> {
   const { startWithSharedData } = await import('../sharedData/realTime/adapter.ts');
-  const adapter = await startWithSharedData(keeper, bootOf(from, added, false), usualPatience.timeoutMs, options);
+  const adapter = await startWithSharedData(supervisor, bootOf(from, added, false), usualPatience.timeoutMs, options);
   return {
     ...adapter,
     target: `frontend:${nameOf(from)}`,
-    logs: keeper.logs,
-    remarks: () => [...keeper.refusals(), ...adapter.remarks()],
-    close: () => adapter.close().finally(() => keeper.close()),
+    logs: supervisor.logs,
+    remarks: () => [...supervisor.refusals(), ...adapter.remarks()],
+    close: () => adapter.close().finally(() => supervisor.close()),
   };
 }
 
@@ -121,33 +121,37 @@ async function attach(url: string, { password = '' }: FrontendOptions): Promise<
   return { target };
 }
 
-async function adapterOn(keeper: Keeper, { target, restart }: Reached, options: OneOptions): Promise<FrontendAdapter> {
-  const shaper = new Shaper(supplyOf(keeper), options.endMs);
+async function adapterOn(
+  supervisor: Supervisor,
+  { target, restart }: Reached,
+  options: OneOptions,
+): Promise<FrontendAdapter> {
+  const shaper = new Shaper(supplyOf(supervisor), options.endMs);
   options.onProgress?.('starting the backends');
   const version = await onLeader(target, (wire) => populate(wire, shaper));
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const live: LiveOptions = {
     ...options,
-    faults: faultsOf(keeper, restart),
-    owner: ownerOf(keeper, shaper, { user: target.user, password: target.password }),
+    faults: faultsOf(supervisor, restart),
+    owner: ownerOf(supervisor, shaper, { user: target.user, password: target.password }),
     mayConfigure: true,
-    tell: (line) => told.add(line),
+    tell: (line) => reported.add(line),
   };
   const adapter = await connectLive(target, live);
-  told.clear();
+  reported.clear();
   return {
     ...adapter,
     version,
     access: target,
-    logs: keeper.logs,
-    remarks: () => [...keeper.refusals(), ...told],
+    logs: supervisor.logs,
+    remarks: () => [...supervisor.refusals(), ...reported],
     close: async () => {
       try {
         await adapter.close();
         if (restart === undefined) await dismissAll(target);
       } finally {
-        if (options.isKept === true) options.tell?.(keptText(keeper, target));
-        else await keeper.close();
+        if (options.isKept === true) options.tell?.(keptText(supervisor, target));
+        else await supervisor.close();
       }
     },
   };

@@ -25,7 +25,7 @@ export interface Setting {
   readonly version?: string;
   /** Observations go over the MySQL port too. */
   readonly readsBySql: boolean;
-  /** Told what the backends print. */
+  /** Receives what the backends print. */
   readonly log: (line: string) => void;
   /** Counts what they refuse because they do not know it. */
   readonly notOffered: Map<string, number>;
@@ -42,7 +42,7 @@ export interface Setup {
   readonly look: SqlLook;
   /** It grows as the backends get them. */
   readonly orders: Order[];
-  /** Whoever is added here is told what the backends do. */
+  /** Listeners for what the backends do. */
   readonly audits: Audit[];
 }
 

@@ -28,11 +28,11 @@ export interface SharedCluster extends Partial<Pick<AsyncSession, 'prepare' | 'c
   /** Ends the faults of the store and the nodes. */
   heal(): void;
   crash(): Promise<unknown>;
-  /** Starts the frontend from its disk, or from the snapshot that a file names. Tells why it has ended instead. */
+  /** Starts the frontend from its disk, or from the snapshot that a file names. Returns why it has ended instead. */
   start(restoreFile?: string): Promise<string | undefined>;
   /** Begins a restore, and kills the frontend when it fetches its nth file. */
   breakOff(restoreFile: string, nth: number): Promise<void>;
-  /** Told whether a restore may leave metadata of which nothing is promised. */
+  /** Receives whether a restore may leave metadata of which nothing is promised. */
   noteRestore(isSpoiled: boolean): void;
   withStock(use: (stock: Stock) => Promise<Outcome>): Promise<Outcome>;
   /** Carries out a statement, or a command that only its clock has. */

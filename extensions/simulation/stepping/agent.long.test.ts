@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../../adapters/adapter.ts';
-import { agentExports, agentSources, buildAgent, classCacheOptions } from '../keeper/agent.ts';
-import { javaHome } from '../keeper/java.ts';
+import { agentExports, agentSources, buildAgent, classCacheOptions } from '../supervisor/agent.ts';
+import { javaHome } from '../supervisor/java.ts';
 import { play, START_MS, sourceOf, tool, toyBench } from '../testing/toy.ts';
 import { Listing } from './listing.ts';
 

@@ -47,8 +47,8 @@ export class Clients {
   async suspendable<T>(work: () => Promise<T>): Promise<T | undefined> {
     const simulation = this.#simulation;
     if (this.spare === undefined || this.isBusy || simulation.notices.isHolding) return work();
-    const suspended = new Promise<{ resume(): void }>((tell) => {
-      simulation.suspend = () => new Promise((resume) => tell({ resume }));
+    const suspended = new Promise<{ resume(): void }>((onSuspended) => {
+      simulation.suspend = () => new Promise((resume) => onSuspended({ resume }));
     });
     const ended = work().then((result) => ({ result }));
     const first = await Promise.race([ended, suspended]).finally(() => {

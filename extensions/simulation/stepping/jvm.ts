@@ -10,13 +10,13 @@ import { mustDo } from '../../../adapters/starrocks/connection/ask.ts';
 import type { Target } from '../../../adapters/starrocks/connection/target.ts';
 import { openWire, overheard, type Wire } from '../../../adapters/starrocks/connection/wire.ts';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
-import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
-import { type Boot, socketsIn } from '../keeper/orders.ts';
-import type { Keeper } from '../launching/keeper.ts';
 import { BOOT_MS } from '../launching/started.ts';
+import type { Supervisor } from '../launching/supervisor.ts';
+import { agentExports, LINE_DESCRIPTOR } from '../supervisor/agent.ts';
+import { type Boot, socketsIn } from '../supervisor/orders.ts';
 import { Clients } from './clients.ts';
 import { greeted, Line, SteppingError } from './line.ts';
-import { tellSavedFields } from './replaying/savedFields.ts';
+import { sendSavedFields } from './replaying/savedFields.ts';
 import { Simulation } from './simulation.ts';
 
 const HOUR_MS = 3_600_000;
@@ -26,7 +26,7 @@ const moments = { bootMs: START_MS - 2 * HOUR_MS, saveMs: START_MS - HOUR_MS };
 
 /** A turn that takes so long in real time has hung. The first ones load thousands of classes. */
 const HANG_SECONDS = 120;
-/** The watchdog of the agent is the one that tells of a hang. Under a debugger nobody does. */
+/** The watchdog of the agent is the one that reports a hang. Under a debugger nobody does. */
 const silenceMs = { usual: 2_000 * HANG_SECONDS, debugged: 24 * HOUR_MS };
 /** While the journal elects a leader in real time, virtual time passes in such steps. */
 const bootStep = { realMs: 20, virtualMs: 100 };
@@ -85,12 +85,12 @@ export function agentOptions(jar: string, bootMs: number, hangSeconds: number): 
 }
 
 /**
- * Starts an empty frontend in place of the keeper's last one, and saves the state that scenarios begin with.
+ * Starts an empty frontend in place of the supervisor's last one, and saves the state that scenarios begin with.
  * @throws SteppingError when it cannot be stepped; another TargetError when it does not start at all
  */
-export async function startJvm(keeper: Keeper, boot: Boot): Promise<Jvm> {
-  const jvm = await bootJvm(keeper, { ...boot, isFresh: true }, moments.bootMs, '');
-  const password = keeper.isConfined ? '' : randomBytes(16).toString('hex');
+export async function startJvm(supervisor: Supervisor, boot: Boot): Promise<Jvm> {
+  const jvm = await bootJvm(supervisor, { ...boot, isFresh: true }, moments.bootMs, '');
+  const password = supervisor.isConfined ? '' : randomBytes(16).toString('hex');
   jvm.clients.spare = await newConnection(jvm);
   await protect(jvm.wire, password);
   await jvm.simulation.advanceTo(jvm.simulation.clock.nowMs + 10_000);
@@ -116,21 +116,21 @@ export function mutedBy({ hasSharedData }: Boot): string {
  * @param prepare sets up what it calls while it starts
  */
 export async function bootJvm(
-  keeper: Keeper,
+  supervisor: Supervisor,
   boot: Boot,
   bootMs: number,
   password: string,
   prepare?: (simulation: Simulation) => Promise<void>,
 ): Promise<Jvm> {
   const timeoutMs = boot.isDebugged ? silenceMs.debugged : silenceMs.usual;
-  const line = new Line(await launch(keeper, boot, bootMs), timeoutMs);
+  const line = new Line(await launch(supervisor, boot, bootMs), timeoutMs);
   const simulation = new Simulation(line, (await line.opened).nowMs);
   await prepare?.(simulation);
   simulation.hear((await line.opened).frames);
   const missing = await simulation.order('missing');
   if (missing !== '') throw new SteppingError(`it lacks what the agent needs: ${missing}`);
-  await tellSavedFields(simulation);
-  const dial = () => connect(socketsIn(keeper.folder).mysql);
+  await sendSavedFields(simulation);
+  const dial = () => connect(socketsIn(supervisor.folder).mysql);
   const access = { host: 'the frontend', port: 0, user: 'root', password, timeoutMs, dial };
   const { real, isProtected } = await logIn(
     simulation,
@@ -141,25 +141,25 @@ export async function bootJvm(
   const [wire, readingWire] = [clients.wire(true), clients.wire(false)];
   if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
-  const transcribed = overheard(wire, (...told) => keeper.onAnswer?.(...told));
+  const transcribed = overheard(wire, (...exchange) => supervisor.onAnswer?.(...exchange));
   return { simulation, clients, wire: transcribed, readingWire, observingWire: wire, access };
 }
 
 let lastBuild: Promise<unknown> = Promise.resolve();
 
-/** Keepers build it one after the other, so that the second finds it in the cache. */
-function agentOf(keeper: Keeper, boot: Boot): Promise<string> {
-  const jar = lastBuild.then(() => keeper.order('buildAgent', { boot, cache: cacheFolder(process.env) }));
+/** Supervisors build it one after the other, so that the second finds it in the cache. */
+function agentOf(supervisor: Supervisor, boot: Boot): Promise<string> {
+  const jar = lastBuild.then(() => supervisor.order('buildAgent', { boot, cache: cacheFolder(process.env) }));
   lastBuild = Promise.allSettled([jar]);
   return jar;
 }
 
-async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {
-  await keeper.order('kill', null);
-  const jar = await agentOf(keeper, boot).catch((error: Error) => {
+async function launch(supervisor: Supervisor, boot: Boot, bootMs: number): Promise<Duplex> {
+  await supervisor.order('kill', null);
+  const jar = await agentOf(supervisor, boot).catch((error: Error) => {
     throw error instanceof GoneError ? error : new SteppingError(error.message);
   });
-  const path = socketsIn(keeper.folder).agent;
+  const path = socketsIn(supervisor.folder).agent;
   const server = createServer().listen(path);
   try {
     await once(server, 'listening');
@@ -169,11 +169,11 @@ async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duple
       ...(boot.javaOptions ?? []),
       `-Dtabletproof.sharedData=${boot.hasSharedData === true}`,
     ];
-    await keeper.order('boot', { ...boot, javaOptions, agentSocket: path });
+    await supervisor.order('boot', { ...boot, javaOptions, agentSocket: path });
     return await duringBoot('load the agent', async () => {
-      keeper.expectThere();
-      const how = boot.mayEnd === true ? await keeper.order('howEnded', null) : null;
-      if (how !== null) throw new LaunchError(keeper.logs.whyEnded(how));
+      supervisor.expectThere();
+      const how = boot.mayEnd === true ? await supervisor.order('howEnded', null) : null;
+      if (how !== null) throw new LaunchError(supervisor.logs.whyEnded(how));
       return Promise.race([connected, wait(bootStep.realMs, undefined)]);
     });
   } finally {

@@ -19,7 +19,7 @@ export class Simulation {
   turns = 0;
   /** Called once a thread is held while a client waits. That client steps nothing until this resolves, so others can. */
   suspend: (() => Promise<void>) | undefined;
-  /** Told of each call of the frontend, until the network is replaced. */
+  /** Called for each call of the frontend, until the network is replaced. */
   onCall: ((request: Buffer) => void) | undefined;
   readonly #line: Line;
   readonly #outbox: Frame[] = [];

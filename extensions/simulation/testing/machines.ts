@@ -2,7 +2,7 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import { newCopy } from '../../../model/replication/copies.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { realClock } from '../backends/clock.ts';
-import type { Life, Machine, Surroundings } from '../backends/machine.ts';
+import type { BackendContext, Life, Machine } from '../backends/machine.ts';
 import { Storage } from '../backends/storage.ts';
 import { Switches } from '../backends/switches.ts';
 import { Tablet } from '../backends/tablet.ts';
@@ -23,7 +23,7 @@ export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
   });
   const machines = [machine(1), machine(2), machine(3)] as const;
   const notOffered: string[] = [];
-  const surroundings: Surroundings = {
+  const context: BackendContext = {
     network: new MemoryNetwork([], () => Buffer.of(0)),
     peers: new Map(machines.map((each) => [each.host, each])),
     witness: new Witness(),
@@ -35,11 +35,11 @@ export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
   };
   const lifeOf = (of: Machine): Life => ({
     machine: of,
-    surroundings,
+    context,
     signal: new AbortController().signal,
     call: () => Promise.reject(new Error('no frontend')),
   });
-  return { machines, surroundings, notOffered, lifeOf };
+  return { machines, context, notOffered, lifeOf };
 }
 
 /** Gives a backend the tablet 7 of the partition 70, with one row for each of these versions. */

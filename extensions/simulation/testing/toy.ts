@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
-import { asmJars, buildAgent, LINE_DESCRIPTOR, SYSTEM_LIBRARIES } from '../keeper/agent.ts';
-import { javaHome } from '../keeper/java.ts';
 import { agentOptions } from '../stepping/jvm.ts';
 import { greeted, Line } from '../stepping/line.ts';
 import { Simulation } from '../stepping/simulation.ts';
+import { asmJars, buildAgent, LINE_DESCRIPTOR, SYSTEM_LIBRARIES } from '../supervisor/agent.ts';
+import { javaHome } from '../supervisor/java.ts';
 
 /** When each scenario of a small Java program begins. */
 export const START_MS = 1_000_000_000;

@@ -21,10 +21,10 @@ import type { SteppingWithSources } from '../../../engine/scenarios/walking/plan
 import { denseKinds, faultKinds, schemaChangeKinds, unmodelledKinds } from '../../../model/commands/kinds.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
-import type { Boot } from '../keeper/orders.ts';
-import type { Keeper } from '../launching/keeper.ts';
+import type { Supervisor } from '../launching/supervisor.ts';
 import { simulationSources } from '../scenarios/sources.ts';
 import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
+import type { Boot } from '../supervisor/orders.ts';
 import { blockedAfter } from './blockage.ts';
 import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
@@ -61,8 +61,8 @@ export interface SteppingOptions {
   readonly frontends: number;
   /** They log all that they do. */
   readonly isLogged: boolean;
-  /** Gives the keeper of the nth, from 1. Whoever gives it also closes it. */
-  readonly keeperOf: (nth: number) => Promise<Keeper>;
+  /** Gives the supervisor of the nth, from 1. Whoever gives it also closes it. */
+  readonly supervisorOf: (nth: number) => Promise<Supervisor>;
 }
 
 /** Stepped frontends as a target. */
@@ -80,13 +80,13 @@ export interface Stepped {
  * @throws SteppingError when it cannot be stepped
  */
 export async function startStepped(options: SteppingOptions): Promise<Stepped> {
-  const { target, boot, defaultBoot, profile, release, frontends, isLogged, keeperOf, startAudit } = options;
+  const { target, boot, defaultBoot, profile, release, frontends, isLogged, supervisorOf, startAudit } = options;
   const start = async (nth: number): Promise<Instance> =>
-    Instance.start(await keeperOf(nth), boot, isLogged, startAudit);
+    Instance.start(await supervisorOf(nth), boot, isLogged, startAudit);
   const beganMs = performance.now();
   let latest = await start(1);
   const pool = new Pool(latest, frontends, start, (used) =>
-    used.isSpent ? Instance.start(used.keeper, boot, isLogged, startAudit) : used,
+    used.isSpent ? Instance.start(used.supervisor, boot, isLogged, startAudit) : used,
   );
   const repeats = new Repeats();
   const coverage = new Coverage();
@@ -104,11 +104,11 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
     afresh: async (use, isLarge) => {
       let instance = await pool.takeAsItIs();
       try {
-        instance = await Instance.start(instance.keeper, boot, true, startAudit);
+        instance = await Instance.start(instance.supervisor, boot, true, startAudit);
         latest = instance;
-        const exceptions = instance.keeper.logs.followExceptions();
+        const exceptions = instance.supervisor.logs.followExceptions();
         const transcriber = new Transcriber();
-        instance.keeper.onAnswer = transcriber.hear;
+        instance.supervisor.onAnswer = transcriber.hear;
         const result = await use(async (topology) =>
           transcriber.following(await instance.open(topology, isLarge ? 'census' : 'sql')),
         );
@@ -118,7 +118,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
           transcript: transcriber.transcript(described.version, boot.configuration),
         };
       } finally {
-        instance.keeper.onAnswer = undefined;
+        instance.supervisor.onAnswer = undefined;
         pool.give(instance);
       }
     },
@@ -132,7 +132,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
     const replaced = await pool.takeAsItIs();
     replaced.isSpent = true;
     try {
-      const instance = await Instance.start(replaced.keeper, other, false, startAudit);
+      const instance = await Instance.start(replaced.supervisor, other, false, startAudit);
       const timed = await describe(instance.jvm.wire, profile, release);
       await use({ ...adapter, ...timed, open: (topology) => instance.open(topology, 'inside'), close: async () => {} });
     } finally {

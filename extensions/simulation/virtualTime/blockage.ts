@@ -52,7 +52,7 @@ async function playKeepingLocks(instance: Instance, { topology, commands }: Scen
   } catch (error) {
     // A command that meets one of those locks gets no answer, as if the frontend were gone.
     if (!(error instanceof TargetError)) throw error;
-    instance.keeper.expectThere();
+    instance.supervisor.expectThere();
   }
 }
 

@@ -10,9 +10,9 @@ import type { Command } from '../../../model/scenario.ts';
 import { startAudit } from '../../../properties/core/index.ts';
 import { steppedConfiguration } from '../launching/configuration.ts';
 import { confinement } from '../launching/confinement.ts';
-import { Keeper } from '../launching/keeper.ts';
 import { launchHere } from '../launching/launch.ts';
 import { bootOf } from '../launching/options.ts';
+import { Supervisor } from '../launching/supervisor.ts';
 import { bootJvm, type Jvm } from '../stepping/jvm.ts';
 import { Instance } from './instance.ts';
 
@@ -55,9 +55,9 @@ function bootWith(...lines: string[]) {
 }
 
 async function started(): Promise<Instance> {
-  const keeper = await Keeper.start(launchHere(confinement({ mustBeConfined: true })), undefined);
-  onTestFinished(() => keeper.close());
-  return Instance.start(keeper, bootWith(), false, startAudit);
+  const supervisor = await Supervisor.start(launchHere(confinement({ mustBeConfined: true })), undefined);
+  onTestFinished(() => supervisor.close());
+  return Instance.start(supervisor, bootWith(), false, startAudit);
 }
 
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
@@ -72,7 +72,9 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     const replayed = await catalogOf(instance.jvm);
     // The restarted one has no backends, and must neither give them up nor repair anything before it is read.
     const idle = bootWith('heartbeat_retry_times = 100000', 'tablet_sched_max_scheduling_tablets = -1');
-    const restarted = await catalogOf(await bootJvm(instance.keeper, idle, instance.jvm.simulation.clock.nowMs, ''));
+    const restarted = await catalogOf(
+      await bootJvm(instance.supervisor, idle, instance.jvm.simulation.clock.nowMs, ''),
+    );
 
     expect(replayed.tables).not.toEqual(before.tables);
     expect(replayed).toEqual(restarted);

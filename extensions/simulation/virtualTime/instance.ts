@@ -4,8 +4,7 @@ import { type AsyncSession, GoneError, type StartAudit, TargetError } from '../.
 import { configOf } from '../../../adapters/starrocks/live/discovery.ts';
 import { frontendsOf, versionOf } from '../../../adapters/starrocks/live/frontends.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
-import type { Boot } from '../keeper/orders.ts';
-import type { Keeper } from '../launching/keeper.ts';
+import type { Supervisor } from '../launching/supervisor.ts';
 import { LargeSession } from '../replicas/large/session.ts';
 import { SteppedSession } from '../replicas/session.ts';
 import type { Setting } from '../replicas/setup.ts';
@@ -18,8 +17,9 @@ import { SteppingError } from '../stepping/line.ts';
 import { ReplayInspector } from '../stepping/replaying/replayInspector.ts';
 import { Views } from '../stepping/views.ts';
 import { watched } from '../stepping/watched.ts';
+import type { Boot } from '../supervisor/orders.ts';
 
-/** So long after the line to the agent has closed, the keeper has told how the frontend ended. */
+/** So long after the line to the agent has closed, the supervisor has reported how the frontend ended. */
 const NEWS_MS = 500;
 /** A frontend that is kept gets its time in such steps. */
 const TICK_MS = 50;
@@ -29,7 +29,7 @@ export type Reading = 'inside' | 'compared' | 'sql' | 'census';
 
 /** One stepped frontend, which runs one scenario at a time. */
 export class Instance {
-  readonly keeper: Keeper;
+  readonly supervisor: Supervisor;
   readonly jvm: Jvm;
   /** Why SHOW statements cannot be run inside its JVM; undefined where they can. */
   readonly whyReadBySql: string | undefined;
@@ -44,22 +44,22 @@ export class Instance {
   #leader: Leader | undefined;
 
   /**
-   * Starts a JVM in place of the keeper's last one.
+   * Starts a JVM in place of the supervisor's last one.
    * @param isLogged frontend and backends log all that they do, and Java verifies each class, which costs a search too much
    */
-  static async start(keeper: Keeper, boot: Boot, isLogged: boolean, startAudit: StartAudit): Promise<Instance> {
+  static async start(supervisor: Supervisor, boot: Boot, isLogged: boolean, startAudit: StartAudit): Promise<Instance> {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
     const options = isLogged ? ['-Dtabletproof.tracesLocks=true'] : unverified;
     const own = { ...boot, configuration, javaOptions: [...(boot.javaOptions ?? []), ...options] };
-    const jvm = await explained(keeper, startJvm(keeper, own));
-    const instance = new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own, startAudit);
+    const jvm = await explained(supervisor, startJvm(supervisor, own));
+    const instance = new Instance(supervisor, jvm, await obstacleToViews(jvm), isLogged, own, startAudit);
     instance.#config = await configOf(jvm.readingWire);
     instance.#version = versionOf(await frontendsOf(jvm.readingWire));
     return instance;
   }
 
   private constructor(
-    keeper: Keeper,
+    supervisor: Supervisor,
     jvm: Jvm,
     whyReadBySql: string | undefined,
     isLogged: boolean,
@@ -68,7 +68,7 @@ export class Instance {
   ) {
     this.#startAudit = startAudit;
     this.#boot = boot;
-    this.keeper = keeper;
+    this.supervisor = supervisor;
     this.jvm = jvm;
     this.whyReadBySql = whyReadBySql;
     this.#isLogged = isLogged;
@@ -76,7 +76,7 @@ export class Instance {
 
   /** Resets it for a scenario. One that is read by SQL takes no other shortcut either: with shared data its restarts are real. */
   async open(topology: Topology, reading: Reading): Promise<AsyncSession> {
-    const { keeper, jvm } = this;
+    const { supervisor, jvm } = this;
     const setting = {
       jvm,
       startAudit: this.#startAudit,
@@ -84,12 +84,12 @@ export class Instance {
       version: this.#version,
       readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),
-      notOffered: keeper.notOffered,
+      notOffered: supervisor.notOffered,
       hasDefaultTimings: this.#boot.hasDefaultTimings === true,
     };
     if (reading === 'census') return this.#openLarge(setting, topology);
-    const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
-    const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
+    const session = await explained(supervisor, this.#session(setting, topology, reading === 'sql')).catch(withCure);
+    const replay = await explained(supervisor, ReplayInspector.open(session)).catch(withCure);
     const commands = session instanceof SteppedCluster ? new SharedDataSession(session) : session;
     let isCompared = reading === 'compared';
     const apply = (command: Command) => {
@@ -100,12 +100,12 @@ export class Instance {
     const audit: Inspector[] = session instanceof SteppedSession ? [async () => session.inspect()] : [];
     const inspectors = [...audit, (isLast: boolean) => replay.inspect(isLast)];
     const opened: AsyncSession = {
-      apply: (command) => explained(keeper, apply(command)).catch((error) => withCure(error, command.do)),
+      apply: (command) => explained(supervisor, apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
-      details: () => explained(keeper, session.details()).catch(withCure),
+      details: () => explained(supervisor, session.details()).catch(withCure),
       inspect: (isLast) =>
-        explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
-      handOver: (order) => explained(keeper, session.handOver(order)),
+        explained(supervisor, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
+      handOver: (order) => explained(supervisor, session.handOver(order)),
       reschedule: async (schedule) => void (await this.leading.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
@@ -118,12 +118,12 @@ export class Instance {
   }
 
   async #openLarge(setting: Setting, topology: Topology): Promise<AsyncSession> {
-    const { keeper, jvm } = this;
-    const session = await explained(keeper, LargeSession.open(setting, topology)).catch(withCure);
+    const { supervisor, jvm } = this;
+    const session = await explained(supervisor, LargeSession.open(setting, topology)).catch(withCure);
     const opened: AsyncSession = {
-      apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
+      apply: (command) => explained(supervisor, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
-      details: () => explained(keeper, session.details()).catch(withCure),
+      details: () => explained(supervisor, session.details()).catch(withCure),
       reschedule: async (schedule) => void (await jvm.simulation.order('schedule', schedule)),
       close: async () => {},
     };
@@ -157,11 +157,11 @@ export class Instance {
       if (topology.sharedData === undefined) return SteppedSession.open(setting, topology);
       throw new TargetError('unable', 'this frontend was started without shared data');
     }
-    const keeper = async (): Promise<Keeper> => {
+    const supervisor = async (): Promise<Supervisor> => {
       this.isSpent = isExpendable;
-      return isExpendable ? this.keeper : this.keeper.second();
+      return isExpendable ? this.supervisor : this.supervisor.second();
     };
-    const session = await SteppedCluster.open({ ...setting, boot: this.#boot, isExpendable, keeper }, topology);
+    const session = await SteppedCluster.open({ ...setting, boot: this.#boot, isExpendable, supervisor }, topology);
     this.#leader = session.leader;
     return session;
   }
@@ -178,7 +178,7 @@ export class Instance {
   #log(line: string): void {
     if (!this.#isLogged) return;
     const time = new Date(this.jvm.simulation.clock.nowMs).toISOString();
-    appendFileSync(this.keeper.logs.files[1], `${time} ${JSON.stringify(line).slice(1, -1)}\n`);
+    appendFileSync(this.supervisor.logs.files[1], `${time} ${JSON.stringify(line).slice(1, -1)}\n`);
   }
 }
 
@@ -190,10 +190,10 @@ async function obstacleToViews({ simulation }: Jvm): Promise<string | undefined>
 }
 
 /** If the frontend has ended, its log says more than the line to the agent. */
-function explained<T>(keeper: Keeper, work: Promise<T>): Promise<T> {
+function explained<T>(supervisor: Supervisor, work: Promise<T>): Promise<T> {
   return work.catch(async (error: unknown) => {
     if (error instanceof SteppingError) await wait(NEWS_MS);
-    keeper.expectThere();
+    supervisor.expectThere();
     throw error;
   });
 }

@@ -1,5 +1,4 @@
 import type { StartAudit } from '../../../adapters/adapter.ts';
-import type { Boot } from '../keeper/orders.ts';
 import {
   addedConfiguration,
   sharedDataConfiguration,
@@ -8,7 +7,6 @@ import {
   withoutTimings,
 } from '../launching/configuration.ts';
 import { awaitDebugger, keptText } from '../launching/debugging.ts';
-import { Keeper } from '../launching/keeper.ts';
 import type { Launch } from '../launching/launch.ts';
 import {
   bootOf,
@@ -18,7 +16,9 @@ import {
   type FrontendSource,
   nameOf,
 } from '../launching/options.ts';
+import { Supervisor } from '../launching/supervisor.ts';
 import { storeConfiguration } from '../sharedData/stepped/store.ts';
+import type { Boot } from '../supervisor/orders.ts';
 import { startStepped } from './adapter.ts';
 
 /**
@@ -36,13 +36,13 @@ export async function onVirtualClock(
   // Trying other timings would end the process that a user is waiting to look at.
   const staysAsItIs = options.hasDefaultTimings === true || options.isKept === true || debugPort !== undefined;
   const defaultBoot = staysAsItIs ? undefined : steppedBoot(from, { ...options, hasDefaultTimings: true });
-  const keepers: Keeper[] = [];
-  const keeperOf = async (nth: number): Promise<Keeper> => {
-    const keeper = await Keeper.start(launch, options.logFolder, nth);
-    keepers.push(keeper);
-    return keeper;
+  const supervisors: Supervisor[] = [];
+  const supervisorOf = async (nth: number): Promise<Supervisor> => {
+    const supervisor = await Supervisor.start(launch, options.logFolder, nth);
+    supervisors.push(supervisor);
+    return supervisor;
   };
-  const stop = async (): Promise<void> => void (await Promise.all(keepers.map((keeper) => keeper.close())));
+  const stop = async (): Promise<void> => void (await Promise.all(supervisors.map((supervisor) => supervisor.close())));
   options.onProgress?.('starting the frontend');
   try {
     const [target, frontends] = [`frontend:${nameOf(from)}?clock=virtual`, countOf(from, options, 'virtual')];
@@ -54,17 +54,17 @@ export async function onVirtualClock(
       release,
       frontends,
       isLogged,
-      keeperOf,
+      supervisorOf,
       startAudit,
     });
-    if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
+    if (debugPort !== undefined) await awaitDebugger(latest().supervisor, debugPort, tell);
     const { whyReadBySql } = latest();
     if (whyReadBySql !== undefined)
       tell(`the views of this frontend cannot be read inside its JVM, so the run is slower: ${whyReadBySql}`);
     const lacking = await latest().jvm.simulation.order('replay', 'missing');
     if (lacking !== '') tell(`followers, images and restores are not checked, since this frontend lacks ${lacking}`);
     const keep = async (): Promise<void> => {
-      tell(keptText(latest().keeper, latest().jvm.access));
+      tell(keptText(latest().supervisor, latest().jvm.access));
       latest().runFreely().catch(stop);
     };
     return {
@@ -73,7 +73,7 @@ export async function onVirtualClock(
       access: latest().jvm.access,
       // Its log has virtual times. A finding gets its exceptions when it is confirmed.
       logs: { exceptionsBetween: () => [] },
-      remarks: () => keepers.flatMap((keeper) => keeper.refusals()),
+      remarks: () => supervisors.flatMap((supervisor) => supervisor.refusals()),
       close: options.isKept === true ? keep : stop,
     };
   } catch (error) {

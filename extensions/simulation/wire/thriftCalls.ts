@@ -66,7 +66,7 @@ export function whenReady<Value, Next>(
 
 /**
  * Answers the calls on a connection. There are no frames: a message is complete when it parses.
- * @param onUnknown told the name of a method that nothing carries out; the caller gets an exception
+ * @param onUnknown called with the name of a method that nothing carries out; the caller gets an exception
  */
 export function serveThrift(
   connection: Duplex,

@@ -1,6 +1,6 @@
 import type { Bucket, SharedDataState, StoredObject, Volume } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import { drawVolume, isUp, type SharedDataLetter } from './places.ts';
+import { drawVolume, isUp, type SharedDataGenerator } from './places.ts';
 
 /** Where copies of volumes are put; volumes never begin there. */
 const COPIES = 's3://copies';
@@ -15,7 +15,7 @@ export const copyVolume = {
     const volume = drawVolume(state, random);
     return { do: 'copyVolume', volume, location: `${copyOf(volume, serial)}${oneIn(random, 3) ? '/' : ''}` };
   },
-} as const satisfies SharedDataLetter;
+} as const satisfies SharedDataGenerator;
 
 /** Where a copy of a volume is put. */
 export function copyOf(volume: string, serial: number): string {

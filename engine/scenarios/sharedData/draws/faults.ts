@@ -2,7 +2,7 @@ import type { Command } from '../../../../model/scenario.ts';
 import type { SnapshotPart } from '../../../../model/snapshot/commands.ts';
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import { isBusy, isDown, isUp, jobsWithFolder, newestFinished, type SharedDataLetter } from './places.ts';
+import { isBusy, isDown, isUp, jobsWithFolder, newestFinished, type SharedDataGenerator } from './places.ts';
 
 const parts: readonly SnapshotPart[] = ['VERSION', 'ROLE', 'feImage', 'feImage', 'checksum', 'starmgrImage'];
 
@@ -10,7 +10,7 @@ const parts: readonly SnapshotPart[] = ['VERSION', 'ROLE', 'feImage', 'feImage',
 const clockSteps: readonly number[] = [-3600, -300, -60, -20, -5, -1, 1, 5, 20, 60, 300, 3600];
 
 /** Faults of the store, of the FE and of its clock, and damage to snapshots. */
-export const faultLetters = {
+export const faultGenerators = {
   failPut: { kind: 'failStore', isEnabled: isStoreWhole, draw: failing('put', 6) },
   failDelete: { kind: 'failStore', isEnabled: isStoreWhole, draw: failing('delete', 6) },
   failBusyPut: { kind: 'failStore', isEnabled: isUploading, draw: failing('put', 5) },
@@ -39,7 +39,7 @@ export const faultLetters = {
     draw: (_state, random) => ({ do: 'stepClock', seconds: oneOf(random, clockSteps) }),
   },
   heal: { kind: 'heal', isEnabled: hasFault, draw: () => ({ do: 'heal' }) },
-} as const satisfies Readonly<Record<string, SharedDataLetter>>;
+} as const satisfies Readonly<Record<string, SharedDataGenerator>>;
 
 function isStoreWhole({ faults, isUp: up }: SharedDataState): boolean {
   return up && !faults.isBroken;

@@ -3,14 +3,14 @@ import type { ClusterObject } from '../../../../model/snapshot/commands.ts';
 import type { Meta, SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
 import { freeName } from '../../walking/freeName.ts';
-import type { SharedDataLetter } from './places.ts';
+import type { SharedDataGenerator } from './places.ts';
 import { drawTable, drawVolume, hasTable, isUp, NO_DATABASE, NO_TABLE, namesOf } from './places.ts';
 
 const mostTables = 4;
 const mostOfAKind = 3;
 
 /** What happens to tables and the other objects that a snapshot must hold. */
-export const objectLetters = {
+export const objectGenerators = {
   createDatabase: {
     kind: 'createObject',
     isEnabled: (state) => state.isUp && state.meta.databases.length === 0,
@@ -71,7 +71,7 @@ export const objectLetters = {
     draw: () => ({ do: 'eraseRecycleBin' }),
   },
   checkpoint: { kind: 'checkpoint', isEnabled: isUp, draw: () => ({ do: 'checkpoint' }) },
-} as const satisfies Readonly<Record<string, SharedDataLetter>>;
+} as const satisfies Readonly<Record<string, SharedDataGenerator>>;
 
 function isPublishing({ isUp: up, publishIsHeld }: SharedDataState): boolean {
   return up && !publishIsHeld;
@@ -210,9 +210,9 @@ function drawTableName({ tables }: Meta, random: Random): string {
 }
 
 /** What fills a cluster at the start of a scenario. */
-export const openingObjects: readonly SharedDataLetter[] = [
-  objectLetters.createDatabase,
-  objectLetters.createTable,
+export const openingObjects: readonly SharedDataGenerator[] = [
+  objectGenerators.createDatabase,
+  objectGenerators.createTable,
   {
     kind: 'writeTable',
     isEnabled: hasTable,

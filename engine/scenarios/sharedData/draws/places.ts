@@ -1,9 +1,9 @@
 import type { Job, SharedDataState, Volume } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 
 /** How one kind of command on a shared-data cluster is drawn. */
-export type SharedDataLetter = Letter<SharedDataState>;
+export type SharedDataGenerator = CommandGenerator<SharedDataState>;
 
 /** Names that nothing has, for commands that must be refused. */
 export const NO_VOLUME = 'nowhere';

@@ -7,14 +7,14 @@ import {
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
 import { copyVolume, drawMove } from './copies.ts';
-import type { SharedDataLetter } from './places.ts';
+import type { SharedDataGenerator } from './places.ts';
 import { drawVolume, isBusy, isDown, jobsWithFolder, newestFinished, wholeSnapshots } from './places.ts';
 
 /** The steps of a restore are fewer. */
 const mostSteps = 14;
 
-/** Restores in all forms: those that must be refused and those that are broken off have letters of their own. */
-export const restoreLetters = {
+/** Restores in all forms: those that must be refused and those that are broken off have generators of their own. */
+export const restoreGenerators = {
   restoreSnapshot: restoring(hasFinished, (state, random) => ({ source: drawSource('snapshot', state, random) })),
   restoreMeta: restoring(hasFinished, (state, random) => ({ source: drawSource('meta', state, random) })),
   /** The folder of the job under way is there in part. */
@@ -64,14 +64,14 @@ export const restoreLetters = {
     (state) => newestFinished(state) === undefined,
     (state, random) => ({ source: drawAnySource(state, random) }),
   ),
-} as const satisfies Readonly<Record<string, SharedDataLetter>>;
+} as const satisfies Readonly<Record<string, SharedDataGenerator>>;
 
 type Wanted = Pick<Restore, 'source' | 'volumes' | 'flaw' | 'killedAfter'>;
 
 function restoring(
   isEnabled: (state: SharedDataState) => boolean,
   draw: (state: SharedDataState, random: Random) => Wanted,
-): SharedDataLetter & { readonly kind: 'restore' } {
+): SharedDataGenerator & { readonly kind: 'restore' } {
   return {
     kind: 'restore',
     isEnabled,

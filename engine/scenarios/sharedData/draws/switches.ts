@@ -1,7 +1,7 @@
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
 import { freeName } from '../../walking/freeName.ts';
-import type { SharedDataLetter } from './places.ts';
+import type { SharedDataGenerator } from './places.ts';
 import { drawVolume, idleVolumes, isBusy, isOff, isOn, isUp, NO_VOLUME, namesOf } from './places.ts';
 
 /** So many volumes at a time. */
@@ -9,8 +9,8 @@ const mostVolumes = 4;
 
 const comments: readonly string[] = ['cold', 'moved soon', ''];
 
-/** ON, OFF and what happens to volumes; those that must be refused have letters of their own so that they are seldom. */
-export const switchLetters = {
+/** ON, OFF and what happens to volumes; those that must be refused have generators of their own so that they are seldom. */
+export const switchGenerators = {
   turnOn: { kind: 'enableSnapshots', isEnabled: isOff, draw: drawOn },
   turnOnAgain: { kind: 'enableSnapshots', isEnabled: isOn, draw: drawOn },
   turnOff: { kind: 'disableSnapshots', isEnabled: isOn, draw: () => ({ do: 'disableSnapshots' }) },
@@ -55,7 +55,7 @@ export const switchLetters = {
     isEnabled: isUp,
     draw: (state, random) => ({ do: 'describeVolume', volume: drawVolume(state, random) }),
   },
-} as const satisfies Readonly<Record<string, SharedDataLetter>>;
+} as const satisfies Readonly<Record<string, SharedDataGenerator>>;
 
 /** On the default volume, or on a volume by its name; now and then on one that does not exist. */
 function drawOn(state: SharedDataState, random: Random): { readonly do: 'enableSnapshots'; readonly volume?: string } {

@@ -1,6 +1,6 @@
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { SharedDataLetter } from './places.ts';
+import type { SharedDataGenerator } from './places.ts';
 
 const durations: readonly number[] = [1, 1, 2, 3, 5, 8, 10, 15, 20, 30, 60, 61];
 
@@ -11,7 +11,7 @@ const shortIntervals: readonly string[] = ['10', '15', '20', '30', '60'];
 export const INTERVAL = 'automated_cluster_snapshot_interval_seconds';
 
 /** Time that passes, and items of the configuration. */
-export const timeLetters = {
+export const timeGenerators = {
   advance: {
     kind: 'advance',
     isEnabled: () => true,
@@ -30,7 +30,7 @@ export const timeLetters = {
       return { do: 'setConfig', name, value };
     },
   },
-} as const satisfies Readonly<Record<string, SharedDataLetter>>;
+} as const satisfies Readonly<Record<string, SharedDataGenerator>>;
 
 /** Few ended jobs that are kept, other intervals, and what must be refused. */
 const settings: readonly (readonly [name: string, value: string])[] = [

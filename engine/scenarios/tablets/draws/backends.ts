@@ -3,14 +3,14 @@ import { isOn } from '../../../../model/replication/backendFaults.ts';
 import type { Backend, State } from '../../../../model/replication/state.ts';
 import type { OnReplica } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
 import { freeName } from '../../walking/freeName.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { always, drawNeededReplica, drawReplica, drawWaitingReplica, hasTable } from './places.ts';
 
 const maxBackends = 7;
 
 /** What happens to backends, to the replicas on them, and to the leader. */
-export const backendLetters: readonly Letter[] = [
+export const backendGenerators: readonly CommandGenerator[] = [
   onBackend('crashBackend', (backend) => backend.running),
   onBackend('restartBackend', (backend) => !backend.running),
   {
@@ -74,7 +74,7 @@ function drawDecommissioned(state: State, random: Random): string {
 export function onBackend(
   kind: 'crashBackend' | 'restartBackend' | 'dropBackend' | 'dropBackendWithoutForce' | 'decommissionBackend',
   suits: (backend: Backend, state: State) => boolean,
-): Letter {
+): CommandGenerator {
   return {
     kind,
     isEnabled: (state) => state.backends.some((backend) => suits(backend, state)),
@@ -86,7 +86,7 @@ export function onBackend(
 }
 
 /** Turns a switch of any backend. */
-export function faultSwitch(kind: FaultSwitch): Letter {
+export function faultSwitch(kind: FaultSwitch): CommandGenerator {
   return {
     kind,
     isEnabled: always,
@@ -97,7 +97,7 @@ export function faultSwitch(kind: FaultSwitch): Letter {
   };
 }
 
-function onReplica(kind: 'loseReplica' | 'compact', drawPlace: typeof drawReplica): Letter {
+function onReplica(kind: 'loseReplica' | 'compact', drawPlace: typeof drawReplica): CommandGenerator {
   return { kind, isEnabled: hasTable, draw: (state, random) => ({ do: kind, ...drawPlace(state, random) }) };
 }
 

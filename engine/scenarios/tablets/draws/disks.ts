@@ -1,12 +1,12 @@
 import type { Backend, Disk, State } from '../../../../model/replication/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 
 /** So many disks are broken at a time, so that there is a place left to repair on. */
 const maxBroken = 2;
 
 /** What happens to storage paths. */
-export const diskLetters: readonly Letter[] = [
+export const diskGenerators: readonly CommandGenerator[] = [
   {
     kind: 'failDisk',
     isEnabled: (state) => broken(state) < maxBroken,

@@ -1,11 +1,11 @@
 import { nameOf } from '../../../../model/replication/names.ts';
 import type { State } from '../../../../model/replication/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { drawClonedReplica, drawReplica, drawTable, hasTable, NO_PARTITION } from './places.ts';
 
 /** Loads in one piece or in several, and reads. */
-export const loadLetters: readonly Letter[] = [
+export const loadGenerators: readonly CommandGenerator[] = [
   {
     kind: 'load',
     isEnabled: hasTable,
@@ -42,7 +42,7 @@ export const loadLetters: readonly Letter[] = [
 ];
 
 /** Prepares one of the open loads. */
-export const prepareLoad: Letter = {
+export const prepareLoad: CommandGenerator = {
   kind: 'prepareLoad',
   isEnabled: hasOpenLoad,
   draw: (state, random) => ({ do: 'prepareLoad', load: oneOf(random, openLoads(state)) }),

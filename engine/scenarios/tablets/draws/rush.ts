@@ -2,9 +2,9 @@ import { isOn } from '../../../../model/replication/backendFaults.ts';
 import { nameOf } from '../../../../model/replication/names.ts';
 import { isAvailable, type State } from '../../../../model/replication/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { always, drawClonedReplica, hasTable } from './places.ts';
-import { setConfigLetter } from './time.ts';
+import { setConfigGenerator } from './time.ts';
 
 /** So many steps are made before and after an operator may come in. */
 const STEPS = 7;
@@ -16,7 +16,7 @@ const BUCKETS = 8;
  *
  * @param hinted whether an operator asks for the repair of some of it meanwhile.
  */
-export function rush(random: Random, hinted: boolean): readonly Letter[] {
+export function rush(random: Random, hinted: boolean): readonly CommandGenerator[] {
   const failing = oneIn(random, 3) ? [failingWrites] : [failingWrites, failingWrites];
   const working = failing.map(() => workingWrites);
   const steps = Array.from({ length: STEPS }, () => approach);
@@ -44,12 +44,12 @@ export function rush(random: Random, hinted: boolean): readonly Letter[] {
   ];
 }
 
-function slotsOf(number: string): Letter {
-  return setConfigLetter([['tablet_sched_slot_num_per_path', number]]);
+function slotsOf(number: string): CommandGenerator {
+  return setConfigGenerator([['tablet_sched_slot_num_per_path', number]]);
 }
 
 /** A table that takes loads even where backends fail; with two replicas what lags is more urgent than with three. */
-function crowdedTable(replicationNum: number): Letter {
+function crowdedTable(replicationNum: number): CommandGenerator {
   return {
     kind: 'createTable',
     isEnabled: always,
@@ -65,19 +65,19 @@ function crowdedTable(replicationNum: number): Letter {
 }
 
 /** What is urgent finds room in a queue that is full. */
-const shortQueue = setConfigLetter([['tablet_sched_max_scheduling_tablets', '2']]);
+const shortQueue = setConfigGenerator([['tablet_sched_max_scheduling_tablets', '2']]);
 
 /** Clones to one of the backends hang, and keep the slots of their sources from those to the other. */
-const stallingClones: Letter = {
+const stallingClones: CommandGenerator = {
   kind: 'stallClones',
   isEnabled: (state) => failingOnes(state, true).length > 0,
   draw: (state, random) => ({ do: 'stallClones', backend: oneOf(random, failingOnes(state, true)), on: true }),
 };
 
-const failingWrites: Letter = writes(true);
-const workingWrites: Letter = writes(false);
+const failingWrites: CommandGenerator = writes(true);
+const workingWrites: CommandGenerator = writes(false);
 
-function writes(on: boolean): Letter {
+function writes(on: boolean): CommandGenerator {
   return {
     kind: 'failWrites',
     isEnabled: (state) => failingOnes(state, !on).length > 0,
@@ -90,7 +90,7 @@ function failingOnes({ backends }: State, failing: boolean): readonly string[] {
 }
 
 /** One load for each table in turn. */
-const wholeLoad: Letter = {
+const wholeLoad: CommandGenerator = {
   kind: 'load',
   isEnabled: hasTable,
   draw: ({ tables }, random, serial) => {
@@ -104,21 +104,21 @@ const wholeLoad: Letter = {
   },
 };
 
-const hint: Letter = {
+const hint: CommandGenerator = {
   kind: 'repairTable',
   isEnabled: hasTable,
   draw: (state, random) => ({ do: 'repairTable', table: nameOf(oneOf(random, state.tables)) }),
 };
 
 /** What was cloned is read, with what was loaded meanwhile. */
-const reads: readonly Letter[] = Array.from({ length: 4 }, () => ({
+const reads: readonly CommandGenerator[] = Array.from({ length: 4 }, () => ({
   kind: 'readReplica',
   isEnabled: hasTable,
   draw: (state, random) => ({ do: 'readReplica', ...drawClonedReplica(state, random) }),
 }));
 
 /** Round by round while tasks compete, from one round of the checker to the next before. */
-const approach: Letter = {
+const approach: CommandGenerator = {
   kind: 'advance',
   isEnabled: always,
   draw: ({ pending, profile }) => {
@@ -128,12 +128,12 @@ const approach: Letter = {
 };
 
 /**
- * The same letter of an opening for a release. There a load fails as a whole when its primary replica cannot write, so replicas are
+ * The same generator of an opening for a release. There a load fails as a whole when its primary replica cannot write, so replicas are
  * left behind by stalling their publication instead.
  */
-export function lagByStalling(letter: Letter): Letter {
-  if (letter !== failingWrites && letter !== workingWrites) return letter;
-  const on = letter === failingWrites;
+export function lagByStalling(generator: CommandGenerator): CommandGenerator {
+  if (generator !== failingWrites && generator !== workingWrites) return generator;
+  const on = generator === failingWrites;
   const switchable = ({ backends }: State) => backends.filter((backend) => isOn(backend, 'stallPublish') !== on);
   return {
     kind: 'stallPublish',

@@ -3,11 +3,11 @@ import type { State } from '../../../../model/replication/state.ts';
 import type { ShowReplicaStatus, ShowTablets, StatusFilter } from '../../../../model/scenario.ts';
 import { concatMap } from '../../../../model/util/lists.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { always, drawPartitions, drawTablet, hasTable } from './places.ts';
 
 /** What an operator asks and orders: repair hints, and statements that show something. */
-export const statementLetters: readonly Letter[] = [
+export const statementGenerators: readonly CommandGenerator[] = [
   {
     kind: 'repairTable',
     isEnabled: hasTable,
@@ -150,7 +150,7 @@ function rowsOf(state: State, { table: name, partitions: named }: ShowTablets): 
 }
 
 /** The views of balance, which the edition 4.0 adds. */
-export const showBalanceLetter: Letter = {
+export const showBalanceGenerator: CommandGenerator = {
   kind: 'showBalance',
   isEnabled: hasTable,
   draw: (state, random) => {

@@ -2,8 +2,8 @@ import { nameOf } from '../../../../model/replication/names.ts';
 import { isAvailable, type State } from '../../../../model/replication/state.ts';
 import type { Command, CreateTable, Medium } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
 import { freeName } from '../../walking/freeName.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { drawTable, drawTableName, hasTable, NO_PARTITION } from './places.ts';
 
 /** What tables are drawn from. */
@@ -23,7 +23,7 @@ export interface TableShape {
 }
 
 /** CREATE TABLE of tables of that shape. */
-export function createTableLetter(shape: TableShape): Letter {
+export function createTableGenerator(shape: TableShape): CommandGenerator {
   return {
     kind: 'createTable',
     isEnabled: (state) => state.tables.length < shape.most,
@@ -32,7 +32,7 @@ export function createTableLetter(shape: TableShape): Letter {
 }
 
 /** Everything else that happens to tables. */
-export const tableLetters: readonly Letter[] = [
+export const tableGenerators: readonly CommandGenerator[] = [
   {
     kind: 'alterWriteQuorum',
     isEnabled: hasTable,

@@ -1,13 +1,13 @@
 import type { State } from '../../../../model/replication/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Letter } from '../../walking/alphabet.ts';
+import type { CommandGenerator } from '../../walking/generators.ts';
 import { always } from './places.ts';
 
 /** An item of the configuration with a value, as a client writes both. */
 export type Setting = readonly [name: string, value: string];
 
 /** Time that passes: mostly one of these durations in seconds, now and then just as long as something lasts. */
-export function advanceLetter(durations: readonly number[]): Letter {
+export function advanceGenerator(durations: readonly number[]): CommandGenerator {
   return {
     kind: 'advance',
     isEnabled: always,
@@ -16,7 +16,7 @@ export function advanceLetter(durations: readonly number[]): Letter {
 }
 
 /** Time that passes for one of these durations in seconds. */
-export function advanceFor(durations: readonly number[]): Letter {
+export function advanceFor(durations: readonly number[]): CommandGenerator {
   return {
     kind: 'advance',
     isEnabled: always,
@@ -25,7 +25,7 @@ export function advanceFor(durations: readonly number[]): Letter {
 }
 
 /** ADMIN SET FRONTEND CONFIG of one of these. */
-export function setConfigLetter(settings: readonly Setting[]): Letter {
+export function setConfigGenerator(settings: readonly Setting[]): CommandGenerator {
   return {
     kind: 'setConfig',
     isEnabled: always,

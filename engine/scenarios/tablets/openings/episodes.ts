@@ -20,9 +20,9 @@ import { plainCluster } from '../../../../model/plainCluster.ts';
 import type { Profile } from '../../../../model/profile.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
-import type { Start } from '../../walking/alphabet.ts';
+import type { Start } from '../../walking/generators.ts';
 import type { TabletSuite } from '../emphasis.ts';
-import { fitted, letterOf } from '../fitting.ts';
+import { fitted, generatorOf } from '../fitting.ts';
 import { denseEpisodes } from './denseEpisodes.ts';
 import {
   addSpare,
@@ -61,7 +61,7 @@ export function drawEpisode(
   const more = isDense && suite !== 'balancing' ? denseEpisodes : [];
   const commands = oneOf<Episode>(random, [...episodes[suite], ...more])(random, profile);
   if (fitted(commands, { capabilities }, []).lacking.length > 0) return undefined;
-  return { topology: plainCluster(backends.length), opening: commands.map(letterOf) };
+  return { topology: plainCluster(backends.length), opening: commands.map(generatorOf) };
 }
 
 /** A replica that a load needs for its quorum is lost between commit and publication. */

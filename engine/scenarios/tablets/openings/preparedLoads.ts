@@ -23,8 +23,8 @@ import type { Profile } from '../../../../model/profile.ts';
 import { preparedTimeout } from '../../../../model/replication/configItems.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import { inTurn, oneIn, oneOf, type Random } from '../../random.ts';
-import { just, type Letter } from '../../walking/alphabet.ts';
-import { letterOf } from '../fitting.ts';
+import { type CommandGenerator, just } from '../../walking/generators.ts';
+import { generatorOf } from '../fitting.ts';
 import { addSpare, missedLoad, perhaps, restart, untilCloned, untilRepair } from './steps.ts';
 
 const backends = ['b1', 'b2', 'b3'];
@@ -72,7 +72,7 @@ const events: readonly Event[] = [
  *
  * @param turn chooses the first of those things. In its first turn nothing else disturbs the load.
  */
-export function aroundPreparedLoad(turn: number, profile: Profile, random: Random): readonly Letter[] {
+export function aroundPreparedLoad(turn: number, profile: Profile, random: Random): readonly CommandGenerator[] {
   const sometimes = (count: number): boolean => turn >= events.length && oneIn(random, count);
   const replicationNum = sometimes(2) ? oneOf(random, [1, 3, 3]) : 2;
   const writeQuorum = sometimes(2) ? oneOf(random, ['ONE', 'ONE', 'ALL']) : 'MAJORITY';
@@ -96,5 +96,5 @@ export function aroundPreparedLoad(turn: number, profile: Profile, random: Rando
     query,
     ...times(2, () => [readReplica(oneOf(random, backends))]),
   ];
-  return script.map((command) => (command.do === 'load' ? letterOf(command) : just(command)));
+  return script.map((command) => (command.do === 'load' ? generatorOf(command) : just(command)));
 }

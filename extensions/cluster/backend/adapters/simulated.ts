@@ -1,6 +1,6 @@
 import { Agent } from '../../../simulation/backends/agent.ts';
 import type { Clock } from '../../../simulation/backends/clock.ts';
-import type { Machine, Surroundings } from '../../../simulation/backends/machine.ts';
+import type { BackendContext, Machine } from '../../../simulation/backends/machine.ts';
 import { refusalOf } from '../../../simulation/backends/refusal.ts';
 import { write } from '../../../simulation/backends/sink.ts';
 import { Storage } from '../../../simulation/backends/storage.ts';
@@ -45,7 +45,7 @@ export interface Simulation {
 /** One tablet on the backends that the kit simulates for a frontend. */
 export class SimulatedSession implements TabletSession {
   readonly #table: TableKind;
-  readonly #surroundings: Surroundings;
+  readonly #context: BackendContext;
   readonly #survivals: boolean[];
   readonly #processes = new Map<number, { readonly agent: Agent; readonly end: AbortController }>();
   readonly #tasks = new Map<string, (answer: Answer) => void>();
@@ -56,7 +56,7 @@ export class SimulatedSession implements TabletSession {
   constructor({ keys, change }: TableKind, { version, survivals = [] }: Simulation = {}) {
     this.#table = { keys, change };
     this.#survivals = [...survivals];
-    this.#surroundings = {
+    this.#context = {
       ...{ version, network: tcp, clock: instantClock, witness: new Witness(), cloneMs: 0, reportMs: 0 },
       peers: new Map(backendNumbers.map(newMachine).map((machine) => [machine.host, machine])),
       log: () => {},
@@ -68,7 +68,7 @@ export class SimulatedSession implements TabletSession {
 
   /** The backend with this number. */
   machine(on: number): Machine {
-    const machine = this.#surroundings.peers.get(`b${on}`);
+    const machine = this.#context.peers.get(`b${on}`);
     if (machine === undefined) throw new Error(`there is no backend ${on}`);
     return machine;
   }
@@ -98,7 +98,7 @@ export class SimulatedSession implements TabletSession {
   }
 
   async sweep(): Promise<void> {
-    for (const { storage } of this.#surroundings.peers.values()) {
+    for (const { storage } of this.#context.peers.values()) {
       storage.sweep();
       for (const tablet of storage.tablets.values()) tablet.expire();
     }
@@ -150,7 +150,7 @@ export class SimulatedSession implements TabletSession {
     machine.switches.heal();
     machine.storage.reload();
     const call = () => Promise.reject(new Error('no frontend takes calls'));
-    const life = { machine, surroundings: this.#surroundings, signal: end.signal, call };
+    const life = { machine, context: this.#context, signal: end.signal, call };
     const agent = new Agent(life, ++this.#starts, async (finished) => {
       const settle = this.#tasks.get(`${on} ${finished.type} ${finished.signature}`);
       // The agent frees the signature first.
@@ -189,7 +189,7 @@ export class SimulatedSession implements TabletSession {
     return writtenTo(request, async (tablet) => {
       const changes = changesOf(this.#table, request);
       const sink = simulatedSink(request, tabletIdAt(TABLET_ID, tablet), changes.length === 0);
-      const { stored } = write(this.#surroundings, sink, changes.length === 0 ? [[0, 0]] : changes);
+      const { stored } = write(this.#context, sink, changes.length === 0 ? [[0, 0]] : changes);
       return stored.map(({ backendId }) => backendId).sort();
     });
   }

@@ -2,10 +2,10 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import type { Belongings, NodeSpec } from './orders.ts';
+import type { NodeSpec, SupervisorFiles } from './orders.ts';
 
 /** So much of the end of a log goes into a message. */
-const told = { lines: 20, characters: 200 };
+const excerptLimits = { lines: 20, characters: 200 };
 /** In the stack of a backend that has crashed, these would push out the frames that say where. */
 const libraryFrame = /^\s+@\s+0x[0-9a-f]+ (?!starrocks::)/;
 
@@ -15,7 +15,7 @@ export class NodeLogs {
   readonly #lastLines = new Map<string, readonly string[]>();
 
   /** Without files, only the end of each log is remembered. */
-  constructor(files: Belongings['logFiles']) {
+  constructor(files: SupervisorFiles['logFiles']) {
     this.#files = files?.map((path) => createWriteStream(path, { flags: 'a' })) ?? [];
   }
 
@@ -27,7 +27,7 @@ export class NodeLogs {
       createInterface(output).on('line', (line) => {
         this.#files[kind === 'fe' ? 0 : 1]?.write(`${line} [${host}]\n`);
         if (libraryFrame.test(line)) return;
-        if (last.push(line.slice(0, told.characters)) > told.lines) last.shift();
+        if (last.push(line.slice(0, excerptLimits.characters)) > excerptLimits.lines) last.shift();
       });
   }
 

@@ -4,7 +4,7 @@ import { ROUTER } from '../addresses.ts';
 import { Relay } from '../relay/relay.ts';
 import { awaitSweep, countFiles } from './disks.ts';
 import { Network } from './network.ts';
-import type { Belongings, Given, Message, Order, OrderName, Result } from './orders.ts';
+import type { Given, Message, Order, OrderName, Result, SupervisorFiles } from './orders.ts';
 import { Processes } from './processes.ts';
 import { mountInMemory } from './system.ts';
 
@@ -17,10 +17,10 @@ import { mountInMemory } from './system.ts';
 const HOMES_BYTES = 64 * 2 ** 30;
 const CONNECT_MS = 3_000;
 
-const belongings: Belongings = JSON.parse(process.argv[2] ?? '');
-const network = new Network(belongings.mountPoint);
-const relay = new Relay(belongings.cloneMs);
-const processes = new Processes(belongings, network, (host, death) => say({ host, death }));
+const supervisorFiles: SupervisorFiles = JSON.parse(process.argv[2] ?? '');
+const network = new Network(supervisorFiles.mountPoint);
+const relay = new Relay(supervisorFiles.cloneMs);
+const processes = new Processes(supervisorFiles, network, (host, death) => say({ host, death }));
 
 type Handlers = {
   readonly [Name in OrderName]: (given: Given<Name>) => Promise<Result<Name> extends null ? unknown : Result<Name>>;
@@ -68,7 +68,7 @@ async function carryOut<Name extends OrderName>({ id, name, given }: Order<Name>
   }
 }
 
-const ready = Promise.all([mountInMemory(belongings.mountPoint, HOMES_BYTES), network.open(), relay.listen()]);
+const ready = Promise.all([mountInMemory(supervisorFiles.mountPoint, HOMES_BYTES), network.open(), relay.listen()]);
 // Each order is answered with the error.
 ready.catch(() => {});
 process.on('message', (order: Order) => void carryOut(order)).on('disconnect', () => process.exit());

@@ -3,7 +3,7 @@ import type { SwitchName } from '../../../simulation/backends/switches.ts';
 import type { FileCount } from './disks.ts';
 
 /** What a supervisor is started with. */
-export interface Belongings {
+export interface SupervisorFiles {
   /** The release or build, with `fe` and `be`. */
   readonly folder: string;
   /** Any folder. Inside the supervisor's namespace it is covered by the homes of the nodes. */
@@ -33,7 +33,7 @@ export interface ScriptRun {
   readonly output: string;
 }
 
-/** What a supervisor can be told. Nodes are named by their hosts. */
+/** The requests that a supervisor takes. Nodes are named by their hosts. */
 export interface Orders {
   /** Gives a node its network, home and disks unless it has them, and starts it. */
   start(node: NodeSpec): null;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { configureHome, diskIn, makeHome, removeHome } from './home.ts';
 import { NodeLogs } from './logs.ts';
 import type { Network } from './network.ts';
-import type { Belongings, Given, NodeSpec, ScriptRun } from './orders.ts';
+import type { Given, NodeSpec, ScriptRun, SupervisorFiles } from './orders.ts';
 
 /** The last lines of a process arrive after the news of its end. */
 const LAST_LINES_MS = 100;
@@ -13,16 +13,16 @@ const LAST_LINES_MS = 100;
 /** The processes of the nodes. */
 export class Processes {
   readonly logs: NodeLogs;
-  readonly #belongings: Belongings;
+  readonly #supervisorFiles: SupervisorFiles;
   readonly #network: Network;
   readonly #onDeath: (host: string, message: string) => void;
   readonly #nodes = new Map<string, NodeSpec>();
   readonly #running = new Map<string, ChildProcess>();
 
-  /** @param onDeath told of a node that ends although nobody has killed it */
-  constructor(belongings: Belongings, network: Network, onDeath: (host: string, message: string) => void) {
-    this.logs = new NodeLogs(belongings.logFiles);
-    this.#belongings = belongings;
+  /** @param onDeath called for a node that ends although nobody has killed it */
+  constructor(supervisorFiles: SupervisorFiles, network: Network, onDeath: (host: string, message: string) => void) {
+    this.logs = new NodeLogs(supervisorFiles.logFiles);
+    this.#supervisorFiles = supervisorFiles;
     this.#network = network;
     this.#onDeath = onDeath;
   }
@@ -31,7 +31,7 @@ export class Processes {
   async start(node: NodeSpec): Promise<void> {
     const { host, kind, name, flags } = node;
     const home = this.#homeOf(node);
-    if (!this.#nodes.has(host)) await makeHome(home, join(this.#belongings.folder, kind), node);
+    if (!this.#nodes.has(host)) await makeHome(home, join(this.#supervisorFiles.folder, kind), node);
     this.#nodes.set(host, node);
     await this.#network.add(host);
     configureHome(home, node);
@@ -74,7 +74,7 @@ export class Processes {
 
   /** Hands the nodes over to a script. */
   async runScript({ text, variables, limitMs }: Given<'runScript'>): Promise<ScriptRun> {
-    const { mountPoint } = this.#belongings;
+    const { mountPoint } = this.#supervisorFiles;
     const at = (name: string): string => join(mountPoint, name);
     this.#running.clear();
     const remoteShell = `#!/bin/sh\ncd ${at('nodes')}/$1 && exec ${this.#network.on('$1').join(' ')} sh -c "$2"\n`;
@@ -98,7 +98,7 @@ export class Processes {
   }
 
   #homeOf({ host, kind }: NodeSpec): string {
-    return join(this.#belongings.mountPoint, 'nodes', host, kind);
+    return join(this.#supervisorFiles.mountPoint, 'nodes', host, kind);
   }
 }
 

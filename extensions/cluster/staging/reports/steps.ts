@@ -130,10 +130,10 @@ function unmodelledStatements(
 function waitLines(seconds: number, before: Observation, after: Observation, isAwaited: boolean): readonly string[] {
   const earlier = situationLines(before);
   const changed = isAwaited ? situationLines(after).filter((line) => !earlier.includes(line)) : [];
-  const isTold =
+  const isShown =
     changed.some((line) => line.includes('versions_of')) ||
     (changed.length > 0 && replicaIds(before) === replicaIds(after));
-  return isTold || seconds === 0 ? changed : [...changed, `sleep ${seconds}`];
+  return isShown || seconds === 0 ? changed : [...changed, `sleep ${seconds}`];
 }
 
 function replicaIds(seen: Observation): string {

@@ -15,11 +15,11 @@ const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile')
 describe('histories', () => {
   for (const scope of sampled(scopes, 2)) {
     it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, () => {
-      const letters = scope.alphabet.flatMap(({ commands }) => commands);
+      const allowed = scope.commandGroups.flatMap(({ commands }) => commands);
       const histories = new Histories();
       const known = new Map<string, History>();
       fc.assert(
-        fc.property(fc.array(fc.constantFrom(...letters), { minLength: 5, maxLength: 30 }), (commands) => {
+        fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 30 }), (commands) => {
           const ledger = newLedger();
           let history = histories.first;
           let state = initialState(profile, scope.topology);

@@ -19,12 +19,12 @@ function textOf(state: State): string {
   });
 }
 
-function toldBy({ state, outcome, touched }: StepResult): unknown {
+function effectsOf({ state, outcome, touched }: StepResult): unknown {
   return { state: textOf(state), outcome, touched: [...touched] };
 }
 
-function runsOf({ alphabet }: Scope) {
-  const command = fc.constantFrom(...alphabet.flatMap(({ commands }) => commands), { do: 'advance', seconds: 20 });
+function runsOf({ commandGroups }: Scope) {
+  const command = fc.constantFrom(...commandGroups.flatMap(({ commands }) => commands), { do: 'advance', seconds: 20 });
   return fc.array(fc.record({ command, choice: fc.nat(5) }), { minLength: 10, maxLength: 30 });
 }
 
@@ -40,7 +40,7 @@ describe.each([profiles['documented-3.4'], profiles['starrocks-main']])('under $
           const expected = step(referenceRules, plain, command, (count) => choice % count);
           const result = step(referenceRules, opened.record, command, (count) => choice % count);
           opened = interner.open(interner.intern(result.state, opened));
-          expect(toldBy({ ...result, state: opened.record })).toEqual(toldBy(expected));
+          expect(effectsOf({ ...result, state: opened.record })).toEqual(effectsOf(expected));
           plain = expected.state;
         }
       }),

@@ -159,7 +159,7 @@ describe('key of a state', () => {
 
   it('notices since when a tablet is unhealthy, if a start delay may be configured later', () => {
     const delay = once({ do: 'setConfig', name: 'tablet_sched_repair_delay_factor_second', value: '600' });
-    const delaying = keysOf({ ...repair, alphabet: [delay] });
+    const delaying = keysOf({ ...repair, commandGroups: [delay] });
     const since = (unhealthySinceMs: number): State => ({
       ...busy,
       tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, unhealthySinceMs }),
@@ -173,7 +173,7 @@ describe('key of a state', () => {
   });
 
   it.each(scopes)('does not depend on the keys that were made before, in $name', { tags: 'long' }, (scope) => {
-    const command = fc.constantFrom(...scope.alphabet.flatMap(({ commands }) => commands));
+    const command = fc.constantFrom(...scope.commandGroups.flatMap(({ commands }) => commands));
     const seasoned = keysOf(scope);
     const histories = new Histories();
     fc.assert(
@@ -200,8 +200,8 @@ describe('key of a state', () => {
   });
 
   it('is the same when backends that are alike change places', () => {
-    const letters = repair.alphabet.flatMap(({ commands }) => commands);
-    const move = fc.record({ command: fc.constantFrom(...letters), choice: fc.constant(0) });
+    const allowed = repair.commandGroups.flatMap(({ commands }) => commands);
+    const move = fc.record({ command: fc.constantFrom(...allowed), choice: fc.constant(0) });
     const swap = new Map([
       ['b2', 'b4'],
       ['b4', 'b2'],

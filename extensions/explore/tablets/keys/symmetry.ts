@@ -5,7 +5,7 @@ import { commandsIn, type Scope } from '../../breadthFirst/scope.ts';
 
 /**
  * The backends of a scope by name, each with the number of its class. Backends are of one class when neither the topology
- * nor the alphabet tells them apart: exchanging their names everywhere gives the same scope again.
+ * nor the commands tell them apart: exchanging their names everywhere gives the same scope again.
  */
 export function backendClasses(scope: Scope, behaviour: Profile): ReadonlyMap<string, number> {
   const classes = new Map<string, number>();
@@ -51,7 +51,7 @@ function areAlike(scope: Scope, left: string, right: string): boolean {
   const disksOf = (name: string): string =>
     JSON.stringify(scope.topology.backends.find((backend) => backend.name === name)?.disks);
   if (disksOf(left) !== disksOf(right)) return false;
-  return scope.alphabet.every(({ commands, inOrder }) => {
+  return scope.commandGroups.every(({ commands, inOrder }) => {
     const texts = commands.map((command) => JSON.stringify(command));
     const swapped = commands.map((command) => JSON.stringify(exchanged(command, left, right)));
     return inOrder === true ? texts.join() === swapped.join() : texts.sort().join() === swapped.sort().join();

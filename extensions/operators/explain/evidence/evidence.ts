@@ -13,8 +13,8 @@ import { has, latestIn, type Row, rowsWith, type Sheet, sheetsIn } from './sheet
 import { type SeenReplica, type SeenTablet, type Statistic, statisticIn, tabletsIn } from './tablets.ts';
 import { type Scheduler, schedulerIn } from './tasks.ts';
 
-/** What somebody has been told by a cluster. */
-export interface Told {
+/** The answers and error messages of a cluster that are to be explained. */
+export interface ExplainInput {
   readonly answers: readonly SessionAnswer[];
   readonly loose?: readonly LooseLine[];
   readonly texts?: readonly string[];
@@ -26,7 +26,7 @@ export interface Told {
 }
 
 /** Everything that the answers say, by subject. Nothing in it is concluded. */
-export interface Evidence extends Scheduler, Told {
+export interface Evidence extends Scheduler, ExplainInput {
   readonly sheets: readonly Sheet[];
   /** The release that the answers name, or empty. */
   readonly version: string;
@@ -48,8 +48,8 @@ export interface Evidence extends Scheduler, Told {
   readonly isCopied: boolean;
 }
 
-export function evidenceOf(told: Told): Evidence {
-  const { answers, loose = [], isCopied = false, profile } = told;
+export function evidenceOf(input: ExplainInput): Evidence {
+  const { answers, loose = [], isCopied = false, profile } = input;
   const shown = sheetsIn(answers, isCopied);
   const messages = messagesIn(refusalsIn(answers, isCopied), shown, loose);
   const done = [...answers.flatMap(({ line, sql: text = '', error }) => (error ? [] : { line, text })), ...loose];
@@ -71,7 +71,7 @@ export function evidenceOf(told: Told): Evidence {
   const hasNoBackend =
     !list &&
     sheets.some(({ rows, sql = '' }) => rows.length === 0 && /^SHOW\s+(?:BACKENDS|PROC\W+backends\W+)$/i.test(sql));
-  return { ...told, ...known, ...schedulerIn(sheets, list, config), statistic, outdated, hasNoBackend, isCopied };
+  return { ...input, ...known, ...schedulerIn(sheets, list, config), statistic, outdated, hasNoBackend, isCopied };
 }
 
 /** No profile describes a release before 3.4, and that of 3.4 is nearest. */

@@ -1,11 +1,11 @@
 import type { Session } from '../../../../fixtures/runs/session.ts';
 import { textLinesOf } from '../../pasted/decode.ts';
 import { respelled } from '../../pasted/lines.ts';
-import type { Told } from './evidence.ts';
+import type { ExplainInput } from './evidence.ts';
 import { isError } from './messages.ts';
 
 /** What a text tells: the answers that were read from it, if there are any, and its other lines. */
-export function toldIn(bytes: Buffer, session: Session | undefined): Told {
+export function inputFrom(bytes: Buffer, session: Session | undefined): ExplainInput {
   if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
   const texts = textLinesOf(bytes);
   const lineAt = (line: number) => ({ line, text: respelled(texts[line - 1] ?? '') });

@@ -28,9 +28,9 @@ export function transactionsIn(sheets: readonly Sheet[]): readonly SeenTransacti
       const status = statusOf(row);
       const ageMs =
         nowMs - Number(row.moment(status === 'COMMITTED' ? 'CommitTime' : 'PrepareTime', 'ExecuteStartTime'));
-      const isTold = clockMs === undefined ? ageMs > 0 : !Number.isNaN(ageMs);
+      const isShown = clockMs === undefined ? ageMs > 0 : !Number.isNaN(ageMs);
       const isRepeated = before !== undefined && statusOf(before) === status;
-      return { id: idOf(row), status, row, isRepeated, ageMs: isTold ? ageMs : undefined };
+      return { id: idOf(row), status, row, isRepeated, ageMs: isShown ? ageMs : undefined };
     });
 }
 

@@ -50,8 +50,8 @@ export function unjudgedBeside(known: Known, problems: readonly Problem[]): read
   );
   const isOwn = ({ row, columns }: Quote) =>
     !has(row.sheet, 'DbId') || columns.some((name) => /^(?:Inconsistent|ErrorState)/i.test(name));
-  const isTold = problems.some(({ cause }) => cause === 'schema-change');
-  const tables = known.sheets.filter((sheet) => !isTold && has(sheet, 'TableId', 'State'));
+  const isReported = problems.some(({ cause }) => cause === 'schema-change');
+  const tables = known.sheets.filter((sheet) => !isReported && has(sheet, 'TableId', 'State'));
   return aboutRows(known, [...latest, ...tables].flatMap((sheet) => signsIn(sheet, known)).filter(isOwn));
 }
 

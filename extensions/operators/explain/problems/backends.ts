@@ -36,8 +36,8 @@ import { backendColumns } from './tablets.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
 
 /** Dead and leaving backends, unless a problem with tablets has told of them. */
-export function backendProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
-  const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'repair-under-way' ? [] : backends)));
+export function backendProblems(evidence: Evidence, reported: readonly Problem[]): readonly Problem[] {
+  const known = new Set(reported.flatMap(({ cause, backends = [] }) => (cause === 'repair-under-way' ? [] : backends)));
   const others = evidence.backends.filter(({ id }) => !known.has(id));
   const dead = others.filter(({ alive, decommissioned }) => !alive && !decommissioned);
   const empty = others.filter(({ decommissioned, replicas }) => decommissioned && replicas === 0);
@@ -45,7 +45,7 @@ export function backendProblems(evidence: Evidence, told: readonly Problem[]): r
   const shortage = evidence.tablets.size === 0 ? shortageProblem(evidence, [...dead, ...leaving]) : undefined;
   const byObjection = grouped(dead, ({ row }) => objectionIn(row) ?? '');
   const each = [...byObjection.values()].map((same) => deadProblem(evidence, same));
-  if (leaving.length > 0) each.push(leavingProblem(evidence, leaving, told));
+  if (leaving.length > 0) each.push(leavingProblem(evidence, leaving, reported));
   return [...(shortage ? [shortage] : each), ...(empty.length > 0 ? [emptiedProblem(evidence, empty)] : [])];
 }
 
@@ -126,14 +126,14 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
   };
 }
 
-function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
+function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], reported: readonly Problem[]): Problem {
   const shown = shownBy(leaving);
   const left = heldBy(leaving);
   const still = left === 0 ? '' : `, with ${counted(left, 'replica')} still there`;
   const what = `${backendsThat(shown.backends, 'is')} being decommissioned${still}`;
   const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
   const { statistic, config } = evidence;
-  if (told.length > 0) return { ...base, cause: 'decommission-under-way', ...afterRepairs(evidence, told) };
+  if (reported.length > 0) return { ...base, cause: 'decommission-under-way', ...afterRepairs(evidence, reported) };
   const isBusy = allTasks(evidence).some((task) => isOpen(task) || task.agoMs < 3 * config.checkerIntervalMs);
   const questions = [...ask.unhealthy(evidence), ...ask.unseenTasks(evidence, 'pending', 'running', 'history')];
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
@@ -186,14 +186,14 @@ function areAllElsewhere({ backends, statistic, outdated }: Evidence): boolean {
 }
 
 /** A backend leaves only when every one of its tablets is repaired. So it rests on all that those repairs rest on, and on the unseen ones. */
-function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Problem, 'outlook' | 'provisos'> {
+function afterRepairs(evidence: Evidence, reported: readonly Problem[]): Pick<Problem, 'outlook' | 'provisos'> {
   const text = 'It ends when the repairs of its tablets do.';
-  if (!evidence.config.dropsDecommissioned || told.some(({ outlook }) => outlook.ends !== 'by itself'))
+  if (!evidence.config.dropsDecommissioned || reported.some(({ outlook }) => outlook.ends !== 'by itself'))
     return { outlook: { ends: 'unknown', text } };
   const { tablets, unhealthy } = evidence.statistic;
-  const hasAll = tablets !== undefined && told.flatMap((each) => each.tablets ?? []).length >= unhealthy;
+  const hasAll = tablets !== undefined && reported.flatMap((each) => each.tablets ?? []).length >= unhealthy;
   const provisos = [
-    ...told.flatMap((each) => each.provisos ?? []),
+    ...reported.flatMap((each) => each.provisos ?? []),
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : ask.unhealthy(evidence)),
     ...ifDropping(evidence),
     // A load that is open shows in no view until a task waits for it.

@@ -30,7 +30,6 @@ import {
 import {
   advice,
   asking,
-  backendsTold,
   endedBy,
   type Problem,
   passing,
@@ -38,6 +37,7 @@ import {
   type Question,
   quotesOf,
   type Reason,
+  reportedBackends,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { distinct, durationText, listed, percentText } from '../words.ts';
@@ -49,10 +49,10 @@ const settings = ask.settings('balanc', 'whether balancing is switched on, and w
 const rule = 'The balancer moves replicas of healthy tablets from fuller to emptier places of the same medium.';
 
 /** Uneven backends and disks, and why nothing is moved. */
-export function balanceProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+export function balanceProblems(evidence: Evidence, reported: readonly Problem[]): readonly Problem[] {
   // Moves that fail are the reason why it stays uneven.
-  if (sharesData(evidence.backends) || told.some(({ harm }) => harm === 'uneven')) return [];
-  const full = backendsTold(told, 'disk-full', 'no-room');
+  if (sharesData(evidence.backends) || reported.some(({ harm }) => harm === 'uneven')) return [];
+  const full = reportedBackends(reported, 'disk-full', 'no-room');
   const found = unevennessIn(evidence).filter(
     ({ stores, backendId, cluttered = -1 }) => !full.has(stores.length === 0 ? backendId : cluttered),
   );

@@ -2,7 +2,7 @@ import { profiles } from '../../../../model/profile.ts';
 import { configOf } from '../../../../model/replication/config.ts';
 import { grouped } from '../../../../model/util/lists.ts';
 import { type Evidence, isOpen, isStalled, type Row, rowsWith, type SeenTask, settingOf } from '../evidence/index.ts';
-import { advice, asking, type Cause, type Problem, quotesOf, tabletsTold, untold } from '../problem.ts';
+import { advice, asking, type Cause, type Problem, quotesOf, reportedTablets, unknownOutlook } from '../problem.ts';
 import { settingStep } from '../remedies.ts';
 import { backendsText, distinct, listed, tabletsText } from '../words.ts';
 
@@ -33,7 +33,7 @@ function repeatsAmong(tasks: readonly SeenTask[]): readonly SeenTask[] {
 
 /** Adds the tablets that are copied again and again. No problem with those is said to end by itself. */
 export function withRepeats(evidence: Evidence, problems: readonly Problem[]): readonly Problem[] {
-  const explained = tabletsTold(problems.filter(({ outlook }) => outlook.ends === 'not by itself'));
+  const explained = reportedTablets(problems.filter(({ outlook }) => outlook.ends === 'not by itself'));
   const series = [...evidence.tasks].flatMap(([id, tasks]) => (explained.has(id) ? [] : repeatsAmong(tasks)));
   const repeats = [...grouped(series, ({ isMove }) => (isMove ? 'moved' : 'repaired'))].map(
     ([verb, tasks]): Problem => {
@@ -45,10 +45,10 @@ export function withRepeats(evidence: Evidence, problems: readonly Problem[]): r
       return { ...asking(), harm, what, why, quotes, lookAt, tablets, backends };
     },
   );
-  const repeated = tabletsTold(repeats);
+  const repeated = reportedTablets(repeats);
   const isHit = ({ tablets = [], outlook }: Problem) =>
     outlook.ends === 'by itself' && (isStalled(evidence) || tablets.some((id) => repeated.has(id)));
-  return [...repeats, ...problems.map((each) => (isHit(each) ? { ...each, outlook: untold } : each))];
+  return [...repeats, ...problems.map((each) => (isHit(each) ? { ...each, outlook: unknownOutlook } : each))];
 }
 
 const repeating = {

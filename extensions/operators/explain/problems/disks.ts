@@ -3,7 +3,7 @@ import type { Config } from '../../../../model/replication/state.ts';
 import { roomWithin } from '../../../../model/replication/usage.ts';
 import { counted } from '../../../../reports/text.ts';
 import { type Evidence, isDiskless, type Row, type SeenBackend, sharesData } from '../evidence/index.ts';
-import { asking, backendsTold, endedBy, type Problem, quotesOf, stuck, uncertain } from '../problem.ts';
+import { asking, endedBy, type Problem, quotesOf, reportedBackends, stuck, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { diskReturn, roomOn } from '../remedies.ts';
 import {
@@ -34,9 +34,12 @@ interface Filled {
 const columns = 'BackendId|RootPath|State|UsedPct|MaxDiskUsedPct|TotalUsedPct|OtherUsedCapacity|AvailCapacity';
 
 /** Disks that are full or offline, unless a problem with tablets has told of them. */
-export function diskProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+export function diskProblems(evidence: Evidence, reported: readonly Problem[]): readonly Problem[] {
   const { disableBalance } = evidence.config;
-  const [known, silent] = [backendsTold(told, 'no-room'), backendsTold(told, 'no-room', 'reports-missing')];
+  const [known, silent] = [
+    reportedBackends(reported, 'no-room'),
+    reportedBackends(reported, 'no-room', 'reports-missing'),
+  ];
   const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
   const diskless = evidence.backends.filter((backend) => isDiskless(backend) && !silent.has(backend.id));
   return [

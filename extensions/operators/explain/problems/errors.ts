@@ -18,7 +18,7 @@ import {
   type Problem,
   type Question,
   quotesOf,
-  tabletsTold,
+  reportedTablets,
   uncertain,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
@@ -31,8 +31,8 @@ import { replicaColumns } from './tablets.ts';
 import { flawOf, isUsable } from './tabletWords.ts';
 
 /** Loads that were refused although the tablet has its quorum, because sound replicas on living backends did not store the rows. */
-export function writeProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
-  const lacking = tabletsTold(told.filter(({ harm }) => harm === 'unreadable' || harm === 'unwritable'));
+export function writeProblems(evidence: Evidence, reported: readonly Problem[]): readonly Problem[] {
+  const lacking = reportedTablets(reported.filter(({ harm }) => harm === 'unreadable' || harm === 'unwritable'));
   const refusals = evidence.messages
     .filter(({ complaint, tabletId = -1 }) => complaint === 'unwritable' && !lacking.has(tabletId))
     .map((message) => ({ ...message, blamed: message.blamed.filter((id) => isSound(evidence, message, id)) }))
@@ -67,7 +67,7 @@ function isSound(evidence: Evidence, { tabletId }: Message, backendId: number): 
 
 /** An error goes to the problem with the tablet that it names. One that names none goes by its complaint, or by the backend that it names. */
 function errorsOf({ messages, backends }: Evidence, problem: Problem): readonly Message[] {
-  const [tablets, quoted] = [tabletsTold([problem]), new Set(problem.messages)];
+  const [tablets, quoted] = [reportedTablets([problem]), new Set(problem.messages)];
   const names = backends
     .filter(({ id }) => problem.backends?.includes(id))
     .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
@@ -104,8 +104,8 @@ function isOver({ tablets, sheets, catalog, well, uncounted }: Known, { complain
 
 /** What the errors say that no problem accounts for. None is passed over, not even one that seems to be of the past. */
 export function errorFindings(evidence: Known, problems: readonly Problem[]): readonly Finding[] {
-  const told = new Set(problems.flatMap((problem) => errorsOf(evidence, problem)));
-  const left = evidence.messages.filter((message) => !told.has(message));
+  const reported = new Set(problems.flatMap((problem) => errorsOf(evidence, problem)));
+  const left = evidence.messages.filter((message) => !reported.has(message));
   const present = left.filter((message) => !isOver(evidence, message));
   const past = left.find((message) => isOver(evidence, message));
   const unknown = present.find(({ complaint }) => complaint === undefined);
@@ -150,9 +150,12 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
 const failures = ['unreadable', 'unwritable'] as const;
 
 /** Tablets that something calls unwell, and that no other problem accounts for. */
-export function unexplainedTablets(evidence: Known, told: readonly Problem[]): readonly Finding[] {
+export function unexplainedTablets(evidence: Known, reported: readonly Problem[]): readonly Finding[] {
   const { statistic, messages } = evidence;
-  const [explained, quoted] = [tabletsTold(told), new Set(told.flatMap((problem) => problem.messages ?? []))];
+  const [explained, quoted] = [
+    reportedTablets(reported),
+    new Set(reported.flatMap((problem) => problem.messages ?? [])),
+  ];
   const flawed = [...evidence.tablets.values()].filter(
     (tablet) => !tablet.isWhole && !explained.has(tablet.id) && isFlawed(evidence, tablet),
   );
@@ -169,7 +172,7 @@ export function unexplainedTablets(evidence: Known, told: readonly Problem[]): r
   if (count <= 0) return [];
   const questions = questionsOf(evidence, named);
   const text = `${soMany(count, explained.size > 0 ? 'more tablet' : 'tablet', 'is')} unhealthy. The cause may be the same, but the replicas were not all shown.`;
-  if (told.length > 0 && !worst) return [{ text, questions }];
+  if (reported.length > 0 && !worst) return [{ text, questions }];
   const rows = statistic.rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
   const unhealthy = `${count === named.length ? tabletsText(named) : counted(count, 'tablet')} ${agreeing(count, 'is')} unhealthy`;
   const harm = worst ?? 'weakened';

@@ -21,8 +21,8 @@ const columns =
   'TABLE_NAME|PARTITION_NAME|VISIBLE_VERSION|NEXT_VERSION|TransactionId|TxnId|TransactionStatus|TxnStatus|CommitTime|ExecuteStartTime';
 
 /** Loads that are committed and not visible, unless a problem with tablets has told why. */
-export function loadFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
-  const explained = told.filter(({ harm }) => harm !== 'weakened' && harm !== 'uneven');
+export function loadFindings(evidence: Evidence, reported: readonly Problem[]): readonly Finding[] {
+  const explained = reported.filter(({ harm }) => harm !== 'weakened' && harm !== 'uneven');
   const homes = distinct(
     explained.flatMap(({ tablets = [] }) => tablets.flatMap((id) => evidence.tablets.get(id)?.home ?? [])),
   );

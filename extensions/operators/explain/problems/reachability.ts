@@ -12,7 +12,7 @@ import {
   upMsOf,
   ZONES_MS,
 } from '../evidence/index.ts';
-import { advised, type Problem, quotesOf, uncertain, untold } from '../problem.ts';
+import { advised, type Problem, quotesOf, uncertain, unknownOutlook } from '../problem.ts';
 import { agreeing, backendsThat, durationText, idsOf } from '../words.ts';
 
 /* Backends that answer their heartbeat, while their other connections fail. */
@@ -57,7 +57,7 @@ export function reportProblems({ backends: all }: Evidence): readonly Problem[] 
     quotes: quotesOf(silent, 'BackendId|LastStartTime|LastHeartbeat|TotalCapacity|Status'),
     why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
     clauses: ['R08'],
-    outlook: untold,
+    outlook: unknownOutlook,
     remedies: [[{ act: 'other', backends, text }]],
     backends,
   };

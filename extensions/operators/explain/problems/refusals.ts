@@ -13,7 +13,16 @@ import {
   meanings,
   switchesOff,
 } from '../evidence/index.ts';
-import { advised, endedBy, type Problem, type Question, type Remedy, stuck, uncertain, untold } from '../problem.ts';
+import {
+  advised,
+  endedBy,
+  type Problem,
+  type Question,
+  type Remedy,
+  stuck,
+  uncertain,
+  unknownOutlook,
+} from '../problem.ts';
 import * as ask from '../questions.ts';
 import { addition, revival, roomOn } from '../remedies.ts';
 import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
@@ -38,10 +47,10 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
 
 /** Of the signs in one line, those that do not merely follow from the cause that another one tells. */
 function withoutConsequences(signs: readonly Message[]): readonly Message[] {
-  const told = new Set(signs.map(({ complaint }) => complaint && meanings[complaint].cause));
+  const reported = new Set(signs.map(({ complaint }) => complaint && meanings[complaint].cause));
   return signs.filter(({ complaint }) => {
     const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
-    return cause !== undefined || !followsFrom.some((each) => told.has(each));
+    return cause !== undefined || !followsFrom.some((each) => reported.has(each));
   });
 }
 
@@ -55,7 +64,7 @@ export function problemMeaning(meaning: Meaning): Problem {
     what,
     why,
     clauses,
-    outlook: isLasting ? stuck : untold,
+    outlook: isLasting ? stuck : unknownOutlook,
     remedies: advice ? advised(advice) : [],
     ...(lookAt !== undefined && { lookAt }),
   };
@@ -158,16 +167,16 @@ function placementDetail(evidence: Evidence, { text }: Message): Partial<Problem
     const what = `a table or partition was refused: no disk that ${backendsThat(full, 'has')} reported has room`;
     return { cause: 'no-room', what, ...endedBy([roomOn(full)]), backends: full, questions };
   }
-  const [, told] = /(?:need: |to find |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
+  const [, reported] = /(?:need: |to find |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
   const [, counting] = /available backend num is (\d{1,4})/.exec(text) ?? [];
   const alive = usable?.length ?? Number(counting ?? Infinity);
   const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
   // Some releases give the default in place of the number that was asked for, and list backends whose disks are full.
   const isCounted = hosts === 0 || (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
-  if (told === undefined ? !isCounted : Number(told) <= hosts) return {};
-  const wanted = Number(told ?? Math.max(hosts + 1, evidence.config.defaultReplicationNum));
+  if (reported === undefined ? !isCounted : Number(reported) <= hosts) return {};
+  const wanted = Number(reported ?? Math.max(hosts + 1, evidence.config.defaultReplicationNum));
   const left = counted(hosts, hosts < alive ? 'host' : 'backend');
-  const what = `a table or partition was refused: it asks for ${told ? counted(wanted, 'replica') : 'more replicas'}, and ${left} could take one`;
+  const what = `a table or partition was refused: it asks for ${reported ? counted(wanted, 'replica') : 'more replicas'}, and ${left} could take one`;
   const remedies = placementRemedies(evidence, hosts, wanted);
   return { cause: 'too-few-backends', what, clauses: ['R01'], outlook: stuck, remedies, questions };
 }

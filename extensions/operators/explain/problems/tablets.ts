@@ -19,7 +19,7 @@ import {
   type Step,
   stuck,
   uncertain,
-  untold,
+  unknownOutlook,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { stepOf } from '../remedies.ts';
@@ -174,7 +174,7 @@ function outlookOf({ config }: Evidence, group: Group): Outlook {
     const text = `${stuck.text} Do not wait: once a backend has been silent for ${durationText(config.backendDownToleranceMs)}, the rules may remove its replica to make room, even the only complete one.`;
     return { ...stuck, text };
   }
-  if (times.includes(undefined)) return times.length === 1 ? stuck : untold;
+  if (times.includes(undefined)) return times.length === 1 ? stuck : unknownOutlook;
   const inMs = Math.max(...times.map((ms = 0) => ms));
   const copying = `Copying adds to that: each disk takes ${config.slotsPerPath} clones at a time.`;
   return passing(`It ends by itself, in about ${durationText(inMs)}. ${copying}`, inMs);
@@ -252,9 +252,14 @@ export function sortedOut(evidence: Evidence, unwell: readonly Examined[], isCol
   });
   const problems = [...groups].flatMap(([reason, group]) => {
     if (reason === 'usual') return [];
-    const told = reason === 'overdue' ? overdue(evidence, group[0].tablet.id, waitedMs(group[0])) : reason;
+    const wording = reason === 'overdue' ? overdue(evidence, group[0].tablet.id, waitedMs(group[0])) : reason;
     const withoutCause = group.map((each): Examined => ({ ...each, cause: 'undecided' }));
-    return tabletProblems(evidence, withoutCause, []).map((each) => ({ ...each, remedies: [], ...asking(), ...told }));
+    return tabletProblems(evidence, withoutCause, []).map((each) => ({
+      ...each,
+      remedies: [],
+      ...asking(),
+      ...wording,
+    }));
   });
   return { usual: groups.get('usual') ?? [], problems };
 }

@@ -16,7 +16,7 @@ import {
   quotesOf,
   type Step,
   stuck,
-  untold,
+  unknownOutlook,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
@@ -84,7 +84,7 @@ function unlessFutile(evidence: Evidence, obstacles: Obstacles, problem: Problem
   const ids = obstacles.filter(lacksPublishedVersion).map(({ task }) => task.tabletId);
   if (problem.outlook.ends !== 'by itself' || ids.length === 0) return problem;
   const why = `${problem.why} A committed load of ${tabletsText(ids)} is not visible, and a clone may not bring its version.`;
-  if (problem.cause !== 'repair-under-way') return { ...problem, why, outlook: untold };
+  if (problem.cause !== 'repair-under-way') return { ...problem, why, outlook: unknownOutlook };
   return { ...problem, why, provisos: [], ...asking(...questionsOf(evidence, ids)) };
 }
 
@@ -189,7 +189,7 @@ function sourceProblem(evidence: Evidence, ids: readonly number[]): Said {
 function locationProblem(_evidence: Evidence, ids: readonly number[], obstacles: Obstacles): Said {
   const what = `the replicas of ${tabletsText(ids)} do not lie where the location labels of the table ask for`;
   const isStuck = obstacles.some(({ task }) => reasonOf(task) === 'destination');
-  return { ...problemMeaning(meanings.location), what, outlook: isStuck ? stuck : untold };
+  return { ...problemMeaning(meanings.location), what, outlook: isStuck ? stuck : unknownOutlook };
 }
 
 function alteringProblem(evidence: Evidence, ids: readonly number[]): Said {

@@ -14,7 +14,7 @@ import { parseStatement, type Statement } from '../../../server/sql/index.ts';
 import { readPasted } from '../../pasted/read.ts';
 import { NoAnswerError } from '../../pasted/session.ts';
 import { type Exchange, type layouts, printed } from '../../pasted/testing/printing.ts';
-import { toldIn } from '../evidence/session.ts';
+import { inputFrom } from '../evidence/session.ts';
 import { type Explanation, explain } from '../explain.ts';
 import { inquire } from '../inquiry.ts';
 import type { Step } from '../problem.ts';
@@ -117,10 +117,10 @@ export function pasted(
 export function explainedText(text: string, profile?: Profile): Explanation {
   const bytes = Buffer.from(text);
   try {
-    return explain({ ...toldIn(bytes, readPasted('paste', bytes)), profile });
+    return explain({ ...inputFrom(bytes, readPasted('paste', bytes)), profile });
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
-    return explain({ ...toldIn(bytes, undefined), profile });
+    return explain({ ...inputFrom(bytes, undefined), profile });
   }
 }
 

@@ -2,7 +2,7 @@ import { tabletsOfTable } from '../../../../model/operations/lookup.ts';
 import { suffers } from '../../../../model/replication/backendFaults.ts';
 import type { State } from '../../../../model/replication/state.ts';
 import type { Explanation } from '../explain.ts';
-import { type Cause, type Problem, type Remedy, tabletsTold } from '../problem.ts';
+import { type Cause, type Problem, type Remedy, reportedTablets } from '../problem.ts';
 import { commandsOf, faults, minutes, played, refusalOf } from './reference.ts';
 import { isTrueOf, settling, tabletsOf, unwellIn } from './stuck.ts';
 
@@ -69,7 +69,7 @@ export function trialOf(
   const truth: Truth = {
     isStuck: tablets.length + errors.length + leaving.length > 0,
     isNamedBy: (decided) =>
-      tablets.every((id) => tabletsTold(decided).has(id)) &&
+      tablets.every((id) => reportedTablets(decided).has(id)) &&
       errors.every((error) => decided.some(({ messages }) => messages?.includes(error))) &&
       leaving.every((id) => decided.some(({ backends }) => backends?.includes(id))),
     isTrue: (problem) => hasTrueCause(state, problem) && hasTrueOutlook(state, problem, stillUnwell, leaving),

@@ -1,3 +1,3 @@
 /** What others may use of this folder; the rest is private. */
-export { bystanderProperties, type Judgement, lookAndJudge, type Tolerance } from './bystander.ts';
+export { type Judgement, observerProperties, pollAndCheck, type Tolerance } from './checker.ts';
 export { droppedTablets } from './dropped.ts';

@@ -6,7 +6,7 @@ import type { Bucket } from './bucket.ts';
 
 const TIMEOUT_MS = 60_000;
 
-/** The folder of a partition in its store, reached by the address and the keys that the star manager has told. */
+/** The folder of a partition in its store, reached by the address and the keys that the star manager has reported. */
 export class Folder {
   /** What the keys of its objects begin with. */
   readonly prefix: string;
@@ -33,7 +33,7 @@ export class Folder {
     return text === undefined ? undefined : JSON.parse(text);
   }
 
-  /** @throws Refusal that tells of an object which is not there */
+  /** @throws Refusal that reports an object which is not there */
   missing(name: string): never {
     throw new Refusal(`Not found: ${this.prefix}${name}`, statusCodes.notFound);
   }

@@ -25,11 +25,11 @@ interface Ended {
 /** Publishes, vacuums and deletes what lies in the store (service/service_be/lake_service.cpp). */
 export class LakeService {
   readonly #worker: Worker;
-  readonly #surroundings: Listeners;
+  readonly #context: Listeners;
 
-  constructor(worker: Worker, surroundings: Listeners) {
+  constructor(worker: Worker, context: Listeners) {
     this.#worker = worker;
-    this.#surroundings = surroundings;
+    this.#context = context;
   }
 
   /** The response to a request over bRPC; undefined for a method of another service. */
@@ -117,7 +117,7 @@ export class LakeService {
   }
 
   async #vacuum(request: Lake.VacuumRequest): Promise<Buffer> {
-    this.#surroundings.onOrder?.(orderOf(request));
+    this.#context.onOrder?.(orderOf(request));
     let reached: Vacuumed = { version: 0, tablets: [] };
     const { status } = await this.#tried([], async () => {
       reached = await vacuum(this.#worker, request);
@@ -127,7 +127,7 @@ export class LakeService {
 
   async #vacuumFully(request: Lake.FullVacuumRequest): Promise<Buffer> {
     const { fromVersion, belowVersion, graceSeconds, retained } = request;
-    this.#surroundings.onOrder?.({
+    this.#context.onOrder?.({
       verb: `vacuum fully below version ${belowVersion}`,
       terms: { MinCheckVersion: fromVersion, GraceTimestamp: graceSeconds, Retained: retained?.join(', ') },
     });
@@ -140,15 +140,15 @@ export class LakeService {
     return together(await Promise.all(tries));
   }
 
-  /** @param tabletIds those that a failure is told of */
+  /** @param tabletIds those that a failure is reported for */
   async #tried(tabletIds: readonly number[], act: () => Promise<void>): Promise<Ended> {
     try {
       await act();
       return fine;
     } catch (error) {
       const refusal = refusalOf(error);
-      if (refusal instanceof NotOffered) this.#surroundings.onNotOffered(refusal.what);
-      this.#surroundings.log(`${tabletIds.length > 0 ? `tablet ${tabletIds}` : 'a partition'}: ${refusal.message}`);
+      if (refusal instanceof NotOffered) this.#context.onNotOffered(refusal.what);
+      this.#context.log(`${tabletIds.length > 0 ? `tablet ${tabletIds}` : 'a partition'}: ${refusal.message}`);
       return { failed: tabletIds, status: { code: refusal.code, message: refusal.message } };
     }
   }

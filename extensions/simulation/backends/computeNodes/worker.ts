@@ -21,7 +21,7 @@ export interface Protocols {
 
 const realProtocols: Protocols = { serve: grpcServer, call: callGrpc, bucket: s3Bucket };
 
-interface Surroundings {
+interface BackendContext {
   readonly protocols?: Protocols;
   readonly network: Network;
   onNotOffered(what: string): void;
@@ -32,14 +32,14 @@ export class Worker {
   /** When the last heartbeat of the star manager came, as `Date.now()` counts. */
   heardMs = 0;
   readonly #host: string;
-  readonly #surroundings: Surroundings;
+  readonly #context: BackendContext;
   readonly #protocols: Protocols;
   #leader: Star.StarLeader | undefined;
 
-  constructor(host: string, surroundings: Surroundings) {
+  constructor(host: string, context: BackendContext) {
     this.#host = host;
-    this.#surroundings = surroundings;
-    this.#protocols = surroundings.protocols ?? realProtocols;
+    this.#context = context;
+    this.#protocols = context.protocols ?? realProtocols;
   }
 
   /** What takes the connections of the star manager. */
@@ -52,7 +52,7 @@ export class Worker {
     const { heartbeat, addShard, removeShard } = Star.starMethods;
     if (method === heartbeat) [this.#leader, this.heardMs] = [Star.starHeartbeat.decode(request), Date.now()];
     else if (method !== addShard && method !== removeShard)
-      return void this.#surroundings.onNotOffered(`the method ${method.slice(0, 64)}`);
+      return void this.#context.onNotOffered(`the method ${method.slice(0, 64)}`);
     return Star.workerResponse.encode({ status: {} });
   }
 
@@ -72,7 +72,7 @@ export class Worker {
   async #askFor(shardId: number): Promise<Buffer> {
     if (this.#leader === undefined) throw new Refusal('no star manager has sent a heartbeat');
     const [host = '', port] = this.#leader.leader.split(':');
-    const connection = this.#surroundings.network.connect({ host, port: Number(port) }, this.#host);
+    const connection = this.#context.network.connect({ host, port: Number(port) }, this.#host);
     const request = Star.shardRequest.encode({ ...this.#leader, shardId });
     return this.#protocols.call(connection, Star.starMethods.getShard, request, CALL_MS).catch((error: unknown) => {
       throw new Refusal(`the star manager does not answer: ${String(error)}`);

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { agentVersions } from '../../keeper/agent.ts';
-import { START_SCRIPT } from '../../keeper/home.ts';
-import { hasJava, JAVA_CURE, javaHomes, javaVersion } from '../../keeper/java.ts';
-import { configurationIn, variableIn } from '../../keeper/variables.ts';
+import { agentVersions } from '../../supervisor/agent.ts';
+import { START_SCRIPT } from '../../supervisor/home.ts';
+import { hasJava, JAVA_CURE, javaHomes, javaVersion } from '../../supervisor/java.ts';
+import { configurationIn, variableIn } from '../../supervisor/variables.ts';
 import type { FrontendOptions } from '../options.ts';
 import type { Choice } from './choice.ts';
 

@@ -1,10 +1,10 @@
 import { chmodSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { asmJars } from '../../keeper/agent.ts';
-import { frontendIn } from '../../keeper/home.ts';
-import { GIB, heapOption } from '../../keeper/memory.ts';
-import { javaOptionLines } from '../../keeper/variables.ts';
+import { asmJars } from '../../supervisor/agent.ts';
+import { frontendIn } from '../../supervisor/home.ts';
+import { GIB, heapOption } from '../../supervisor/memory.ts';
+import { javaOptionLines } from '../../supervisor/variables.ts';
 import { folderWith } from '../../testing/folders.ts';
 import type { FrontendOptions } from '../options.ts';
 import { firstUsable } from './choice.ts';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { TargetError } from '../../../../adapters/adapter.ts';
 import { cpuQuota } from '../../../../adapters/cores.ts';
-import { frontendIn } from '../../keeper/home.ts';
+import { frontendIn } from '../../supervisor/home.ts';
 import { confinement } from '../confinement.ts';
 import { type Launch, launchHere } from '../launch.ts';
 import type { FrontendOptions, FrontendSource } from '../options.ts';

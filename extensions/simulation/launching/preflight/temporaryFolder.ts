@@ -1,9 +1,9 @@
 import { constants, existsSync, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { isAllowed, isPlainPath } from '../../keeper/home.ts';
-import { GIB, gibText } from '../../keeper/memory.ts';
-import { FOLDER_PREFIX, socketsIn } from '../../keeper/orders.ts';
+import { isAllowed, isPlainPath } from '../../supervisor/home.ts';
+import { GIB, gibText } from '../../supervisor/memory.ts';
+import { FOLDER_PREFIX, socketsIn } from '../../supervisor/orders.ts';
 import type { Choice } from './choice.ts';
 
 /** The journal of a frontend refuses to write with less than 5 GiB free, and a run writes a little itself. */
@@ -13,7 +13,7 @@ export const JOURNAL_BYTES = 5.5 * GIB;
 const SOCKET_PATH_BYTES = 103;
 
 /**
- * The folders that could hold the sockets of a keeper and the home of its frontend.
+ * The folders that could hold the sockets of a supervisor and the home of its frontend.
  * @param folders `/var/tmp` is on a disk where `/tmp` is in memory
  */
 export function temporaryFolders(neededBytes: number, folders = [tmpdir(), '/tmp', '/var/tmp']): Choice {

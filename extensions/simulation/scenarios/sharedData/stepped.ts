@@ -1,16 +1,16 @@
 import { oneIn, oneOf, type Random } from '../../../../engine/scenarios/random.ts';
-import { faultLetters } from '../../../../engine/scenarios/sharedData/draws/faults.ts';
-import { objectLetters } from '../../../../engine/scenarios/sharedData/draws/objects.ts';
-import type { SharedDataLetter } from '../../../../engine/scenarios/sharedData/draws/places.ts';
-import { switchLetters } from '../../../../engine/scenarios/sharedData/draws/switches.ts';
-import { INTERVAL, timeLetters } from '../../../../engine/scenarios/sharedData/draws/time.ts';
+import { faultGenerators } from '../../../../engine/scenarios/sharedData/draws/faults.ts';
+import { objectGenerators } from '../../../../engine/scenarios/sharedData/draws/objects.ts';
+import type { SharedDataGenerator } from '../../../../engine/scenarios/sharedData/draws/places.ts';
+import { switchGenerators } from '../../../../engine/scenarios/sharedData/draws/switches.ts';
+import { INTERVAL, timeGenerators } from '../../../../engine/scenarios/sharedData/draws/time.ts';
 import { withEdition } from '../../../../engine/scenarios/sharedData/edition.ts';
 import { sharedDataEmphases } from '../../../../engine/scenarios/sharedData/emphasis.ts';
 import { dropDatabase, intoJob, wait } from '../../../../engine/scenarios/sharedData/episodes.ts';
 import { settling } from '../../../../engine/scenarios/sharedData/settling.ts';
 import { followed } from '../../../../engine/scenarios/sharedData/walk.ts';
-import { just } from '../../../../engine/scenarios/walking/alphabet.ts';
 import type { Course } from '../../../../engine/scenarios/walking/course.ts';
+import { just } from '../../../../engine/scenarios/walking/generators.ts';
 import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
 import { type Plan, planOf } from '../../../../engine/scenarios/walking/plan.ts';
 import type { Command, Scenario, Topology } from '../../../../model/scenario.ts';
@@ -19,8 +19,8 @@ import { fullVacuumEpisode } from './fullVacuum.ts';
 import { garbageEpisode } from './steppedGarbage.ts';
 import { damageEpisode, restoreEpisode } from './steppedRestores.ts';
 
-const { crash, crashBusy, restart } = faultLetters;
-const { createTable, writeTable, dropTable } = objectLetters;
+const { crash, crashBusy, restart } = faultGenerators;
+const { createTable, writeTable, dropTable } = objectGenerators;
 
 /** Longer scenarios would be fewer, and slower to shrink. */
 const MOST_COMMANDS = 80;
@@ -56,7 +56,7 @@ export function steppedFullVacuum(nth: number, options: WalkOptions, random: Ran
 export function steppedWalk(nth: number, options: WalkOptions, random: Random): Scenario {
   const plan = walkPlan(clusterOf(options, nth % 4 === 0), options, random);
   const adapt = adapting(nth, random);
-  const adapted = { ...plan, opening: plan.opening.map(adapt), letters: plan.letters.map(adapt) };
+  const adapted = { ...plan, opening: plan.opening.map(adapt), generators: plan.generators.map(adapt) };
   return endingWith([...settling, ...untilErased].map(adapt), adapted, options, random);
 }
 
@@ -67,24 +67,25 @@ function clusterOf({ topology }: WalkOptions, neighbour: boolean): Topology {
 }
 
 function scripted(
-  episode: readonly SharedDataLetter[],
+  episode: readonly SharedDataGenerator[],
   topology: Topology,
   options: WalkOptions,
   random: Random,
 ): Scenario {
-  const empty = { suite: 'snapshot', topology, opening: [], letters: [], length: 0, settles: true } as const;
+  const empty = { suite: 'snapshot', topology, opening: [], generators: [], length: 0, settles: true } as const;
   return endingWith(episode, empty, options, random);
 }
 
 function endingWith(
-  letters: readonly SharedDataLetter[],
+  generators: readonly SharedDataGenerator[],
   plan: Plan<SharedDataState>,
   options: WalkOptions,
   random: Random,
 ): Scenario {
   const end = (course: Course<SharedDataState>): void => {
-    for (const letter of letters)
-      if (letter.isEnabled(course.state)) course.take(letter.draw(course.state, random, course.commands.length + 1));
+    for (const generator of generators)
+      if (generator.isEnabled(course.state))
+        course.take(generator.draw(course.state, random, course.commands.length + 1));
   };
   return { profile: options.profile.name, suite: options.suite, ...followed(plan, options, random, end) };
 }
@@ -99,30 +100,30 @@ function walkPlan(
   const cheap = new Set([...capabilities].filter((each) => !scriptedOnly.some((kind) => kind === each)));
   const plan = planOf(emphasis, Math.min(length, MOST_COMMANDS), cheap, random);
   // Such a release would sleep through the usual interval first.
-  const prelude = profile.firstJobAfter === 'firstRound' ? [timeLetters.setInterval, crash, restart] : [];
+  const prelude = profile.firstJobAfter === 'firstRound' ? [timeGenerators.setInterval, crash, restart] : [];
   return {
     ...plan,
     topology,
     opening: [...prelude, ...plan.opening],
-    letters: [...plan.letters, ...moreLetters(random)],
+    generators: [...plan.generators, ...moreGenerators(random)],
   };
 }
 
 /** More jobs and garbage than the reference gets, and in every other scenario more ends in the middle of a job. */
-function moreLetters(random: Random): readonly SharedDataLetter[] {
-  const times = (count: number, letters: () => readonly SharedDataLetter[]) =>
-    Array.from({ length: count }, letters).flat();
+function moreGenerators(random: Random): readonly SharedDataGenerator[] {
+  const times = (count: number, generators: () => readonly SharedDataGenerator[]) =>
+    Array.from({ length: count }, generators).flat();
   return [
     ...times(10, () => [intoJob(1 + random.below(25))]),
     ...times(3, () => [createTable, writeTable, dropTable]),
-    ...times(oneOf(random, [0, 4]), () => [crash, crashBusy, crashBusy, switchLetters.turnOffBusy]),
+    ...times(oneOf(random, [0, 4]), () => [crash, crashBusy, crashBusy, switchGenerators.turnOffBusy]),
     dropDatabase,
     ...times(30, () => [restart]),
   ];
 }
 
-/** Gives the letters of one scenario its interval, and drops tables in all ways that a frontend has. Half of the requests that fail time out. */
-function adapting(nth: number, ofScenario: Random): (letter: SharedDataLetter) => SharedDataLetter {
+/** Gives the generators of one scenario its interval, and drops tables in all ways that a frontend has. Half of the requests that fail time out. */
+function adapting(nth: number, ofScenario: Random): (generator: SharedDataGenerator) => SharedDataGenerator {
   const [interval, parity] = [oneOf(ofScenario, intervals), Math.floor(nth / 2) % 2];
   const gone = new Set<string>();
   const adapted = (command: Command, random: Random): Command => {
@@ -137,8 +138,8 @@ function adapting(nth: number, ofScenario: Random): (letter: SharedDataLetter) =
     if (Object.keys(how).length > 0) gone.add(command.object.name);
     return { ...command, ...how };
   };
-  return (letter) => ({
-    ...letter,
-    draw: (state, random, serial) => adapted(letter.draw(state, random, serial), random),
+  return (generator) => ({
+    ...generator,
+    draw: (state, random, serial) => adapted(generator.draw(state, random, serial), random),
   });
 }

@@ -1,6 +1,6 @@
 import { oneIn, oneOf, type Random } from '../../../../engine/scenarios/random.ts';
-import type { SharedDataLetter } from '../../../../engine/scenarios/sharedData/draws/places.ts';
-import { just } from '../../../../engine/scenarios/walking/alphabet.ts';
+import type { SharedDataGenerator } from '../../../../engine/scenarios/sharedData/draws/places.ts';
+import { just } from '../../../../engine/scenarios/walking/generators.ts';
 import type { Command } from '../../../../model/scenario.ts';
 
 const tables = ['t1', 't2', 't3', 't4', 't5'];
@@ -64,7 +64,7 @@ function drops(turn: number): readonly Command[] {
  * The whole of the nth scenario about garbage, from 0. At the documented interval a snapshot is replaced before the
  * recycle bin erases anything. Here jobs fail for longer than that, so that only the snapshot keeps the data. Then it lets go.
  */
-export function garbageEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
+export function garbageEpisode(nth: number, random: Random): readonly SharedDataGenerator[] {
   const perhapsRestart = () => (oneIn(random, 3) ? restart : []);
   const commands: readonly Command[] = [
     ...filled,

@@ -1,8 +1,8 @@
 import { inTurn, oneIn, oneOf, type Random } from '../../../../engine/scenarios/random.ts';
-import { objectLetters, openingObjects } from '../../../../engine/scenarios/sharedData/draws/objects.ts';
-import type { SharedDataLetter } from '../../../../engine/scenarios/sharedData/draws/places.ts';
+import { objectGenerators, openingObjects } from '../../../../engine/scenarios/sharedData/draws/objects.ts';
+import type { SharedDataGenerator } from '../../../../engine/scenarios/sharedData/draws/places.ts';
 import { type Episode, wait } from '../../../../engine/scenarios/sharedData/episodes.ts';
-import { just } from '../../../../engine/scenarios/walking/alphabet.ts';
+import { just } from '../../../../engine/scenarios/walking/generators.ts';
 import {
   type ClusterObject,
   type Restore,
@@ -10,7 +10,7 @@ import {
   snapshotParts,
 } from '../../../../model/snapshot/commands.ts';
 
-const { createTable, writeTable, dropTable, readTable } = objectLetters;
+const { createTable, writeTable, dropTable, readTable } = objectGenerators;
 const objects: readonly ClusterObject[] = [
   { kind: 'table', name: 't2', database: 'd1', volume: 'v2' },
   { kind: 'view', name: 'w1', database: 'd1' },
@@ -35,12 +35,12 @@ const midway = wait(300);
 const losses = [writeTable, writeTable, dropTable, wait(100)];
 
 /** It leaves a folder that is newer than the snapshot, and incomplete. */
-function failedJob(random: Random): readonly SharedDataLetter[] {
+function failedJob(random: Random): readonly SharedDataGenerator[] {
   return [just({ do: 'failStore', request: 'put', nth: 2 + random.below(4) }), oneJob, just({ do: 'heal' })];
 }
 
 /** A cluster with objects of every kind, and a snapshot of it. Some releases make none in their first round. */
-function snapshotted(random: Random): readonly SharedDataLetter[] {
+function snapshotted(random: Random): readonly SharedDataGenerator[] {
   return [
     ...openingObjects,
     ...objects.map((object) => just({ do: 'createObject', object })),
@@ -101,7 +101,7 @@ const secondGeneration: Episode = (random) => [
   ...[just({ do: 'crashFrontend' }), just({ do: 'restartFrontend' }), readTable],
 ];
 
-const damaged = (random: Random, isFirst: boolean): readonly SharedDataLetter[] => {
+const damaged = (random: Random, isFirst: boolean): readonly SharedDataGenerator[] => {
   const drawn = oneOf(random, snapshotParts);
   // Without that image a frontend may come up too broken to be observed, and a certificate needs a verdict from the first run.
   const part = drawn === 'starmgrImage' && isFirst ? 'VERSION' : drawn;
@@ -109,7 +109,7 @@ const damaged = (random: Random, isFirst: boolean): readonly SharedDataLetter[] 
 };
 
 /** Which job has made the snapshot depends on the release, so each is damaged. */
-function withDamage(part: SnapshotPart, how: 'remove' | 'truncate', random: Random): readonly SharedDataLetter[] {
+function withDamage(part: SnapshotPart, how: 'remove' | 'truncate', random: Random): readonly SharedDataGenerator[] {
   return [
     ...snapshotted(random),
     ...[1, 2, 3, 4].map((job) => just({ do: 'damageSnapshot', job, part, how })),
@@ -123,7 +123,7 @@ const damages = (['feImage', 'starmgrImage', 'checksum', 'VERSION', 'ROLE'] as c
 );
 
 /** A restore after the nth of all kinds of damage, from 0. */
-export function damageEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
+export function damageEpisode(nth: number, random: Random): readonly SharedDataGenerator[] {
   const { part, how } = inTurn(damages, nth);
   return withDamage(part, how, random);
 }
@@ -131,6 +131,6 @@ export function damageEpisode(nth: number, random: Random): readonly SharedDataL
 const episodes = [twice, elsewhere, damaged, secondGeneration];
 
 /** The whole of the nth scenario with restores, from 0. */
-export function restoreEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
+export function restoreEpisode(nth: number, random: Random): readonly SharedDataGenerator[] {
   return inTurn(episodes, nth)(random, nth < episodes.length);
 }

@@ -6,9 +6,9 @@ import type { LiveOptions } from '../../../../adapters/starrocks/live/adapter.ts
 import { discover } from '../../../../adapters/starrocks/live/discovery.ts';
 import { profileOfRelease } from '../../../../adapters/starrocks/live/profileInForce.ts';
 import type { Topology } from '../../../../model/scenario.ts';
-import { type Boot, socketsIn } from '../../keeper/orders.ts';
 import { sharedDataConfiguration } from '../../launching/configuration.ts';
-import type { Keeper } from '../../launching/keeper.ts';
+import type { Supervisor } from '../../launching/supervisor.ts';
+import { type Boot, socketsIn } from '../../supervisor/orders.ts';
 import { capabilities, refusalOf, specIn, usualSpec } from '../abilities.ts';
 import { SharedDataSession } from '../session.ts';
 import { Cluster, type Ground } from './cluster.ts';
@@ -18,7 +18,7 @@ import { Leader } from './leader.ts';
 import { RunningCluster } from './runningCluster.ts';
 import { openStore, withStore } from './store.ts';
 
-/** A frontend with shared data. Closing it leaves the keeper to whoever has started that. */
+/** A frontend with shared data. Closing it leaves the supervisor to whoever has started that. */
 export interface SharedFrontend extends Omit<AsyncAdapter, 'target'> {
   readonly version: string;
   readonly access: Target;
@@ -31,12 +31,12 @@ interface Options extends Pick<LiveOptions, 'profile' | 'release' | 'tell' | 'on
 }
 
 /**
- * Starts a frontend with shared data, whose compute nodes the keeper plays. Each scenario gets a new cluster.
+ * Starts a frontend with shared data, whose compute nodes the supervisor plays. Each scenario gets a new cluster.
  * @param timeoutMs how long a statement may take
  * @throws TargetError with the cause when it does not come up
  */
 export async function startWithSharedData(
-  keeper: Keeper,
+  supervisor: Supervisor,
   { configuration, ...boot }: Boot,
   timeoutMs: number,
   options: Options,
@@ -44,7 +44,7 @@ export async function startWithSharedData(
   const store = await openStore(options.store);
   const gate = new Gate(store.access);
   const own = { ...boot, configuration: [...sharedDataConfiguration, ...configuration] };
-  const leader = new Leader(keeper, gate, own, timeoutMs, options.onAnswer);
+  const leader = new Leader(supervisor, gate, own, timeoutMs, options.onAnswer);
   const daemons = new Daemons(options.tell);
   let clusters: Clusters | undefined;
   const close = async (): Promise<void> => {
@@ -55,8 +55,15 @@ export async function startWithSharedData(
   };
   try {
     await withStore(store, (objects) => objects.list('tabletproof-none/'));
-    await gate.listen(socketsIn(keeper.folder).store);
-    clusters = new Clusters({ keeper, leader, daemons, gate, store, endpoint: await keeper.order('relayStore', null) });
+    await gate.listen(socketsIn(supervisor.folder).store);
+    clusters = new Clusters({
+      supervisor,
+      leader,
+      daemons,
+      gate,
+      store,
+      endpoint: await supervisor.order('relayStore', null),
+    });
     await clusters.prepare();
     const [found, { next }] = [await described(leader, options), clusters];
     const release = profileOfRelease(found.version, options.release);
@@ -93,7 +100,7 @@ async function described(
   };
 }
 
-/** One cluster after the other. The first is made early, since it tells the version. */
+/** One cluster after the other. The first is made early, since it reports the version. */
 class Clusters {
   readonly #ground: Ground;
   #last: Cluster | undefined;

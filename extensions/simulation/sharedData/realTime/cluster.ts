@@ -7,7 +7,7 @@ import { createLocations, type Locations } from '../../../../adapters/starrocks/
 import type { VolumeProperty } from '../../../../model/restore/file/file.ts';
 import type { SharedDataSpec } from '../../../../model/snapshot/commands.ts';
 import { PATIENT_PLANNER } from '../../launching/configuration.ts';
-import type { Keeper } from '../../launching/keeper.ts';
+import type { Supervisor } from '../../launching/supervisor.ts';
 import type { Address } from '../../wire/network.ts';
 import { sharedDataSettings, volumeProperties, volumeStatement } from '../volumes.ts';
 import type { Daemons } from './daemons.ts';
@@ -20,7 +20,7 @@ export const JOBS = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster
 
 /** What outlasts the clusters of a run. */
 export interface Ground {
-  readonly keeper: Keeper;
+  readonly supervisor: Supervisor;
   readonly leader: Leader;
   readonly daemons: Daemons;
   readonly gate: Gate;
@@ -59,10 +59,10 @@ export class Cluster {
    * @throws TargetError when it does not come up
    */
   async create(): Promise<void> {
-    const { leader, keeper, gate } = this.ground;
+    const { leader, supervisor, gate } = this.ground;
     const [builtin, ...others] = this.spec.volumes;
     gate.faults.heal();
-    await keeper.order('shape', []);
+    await supervisor.order('shape', []);
     gate.restrictTo(this.locations.prefix);
     for (const setting of sharedDataSettings(this.locations.real(builtin?.location ?? ''), this.properties))
       this.set(...setting);
@@ -101,7 +101,7 @@ export class Cluster {
 
   /** Where the compute node of this name listens. It is started when it is first asked for. */
   async node(name: string): Promise<Address> {
-    const address = this.#nodes.get(name) ?? (await this.ground.keeper.order('startComputeNode', null));
+    const address = this.#nodes.get(name) ?? (await this.ground.supervisor.order('startComputeNode', null));
     this.#nodes.set(name, address);
     return address;
   }
@@ -128,10 +128,10 @@ export class Cluster {
 
   /** The page has the nodes started after the leader. One that runs during a restore can leave the cluster unusable (restore.md#nodes-and-volumes). */
   async #withoutNodes<T>(act: () => Promise<T>): Promise<T> {
-    const { keeper } = this.ground;
+    const { supervisor } = this.ground;
     for (const [backend, { host }] of this.#nodes)
-      await keeper.order('inject', { command: { do: 'crashBackend', backend }, host });
-    return act().finally(() => keeper.order('heal', null));
+      await supervisor.order('inject', { command: { do: 'crashBackend', backend }, host });
+    return act().finally(() => supervisor.order('heal', null));
   }
 
   async #add(name: string): Promise<void> {
@@ -144,12 +144,12 @@ export class Cluster {
    * @returns why no query can be asked in the end
    */
   async #awaitNodes(): Promise<string | undefined> {
-    const { leader, keeper } = this.ground;
+    const { leader, supervisor } = this.ground;
     const wire = await leader.wire();
     if ((await computeNodesOf(wire)).length === 0) await this.#add(READER);
     let hindrance = 'has not taken its compute nodes on';
     const answers = async (): Promise<true | undefined> => {
-      const heard = await keeper.order('heardSince', leader.startedMs);
+      const heard = await supervisor.order('heardSince', leader.startedMs);
       if (!(await computeNodesOf(wire)).every(({ host, isAlive }) => isAlive && heard.includes(host))) return undefined;
       const answer = await wire.ask(JOBS);
       if (answer.kind === 'error') hindrance = `refuses a query: ${answer.message}`;

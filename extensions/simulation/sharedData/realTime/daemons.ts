@@ -43,7 +43,7 @@ export class Daemons {
   readonly #failures = new Map<ScriptName, string>();
   readonly #tell: ((line: string) => void) | undefined;
 
-  /** @param tell told of such a failure at once */
+  /** @param tell called for such a failure at once */
   constructor(tell?: (line: string) => void) {
     this.#tell = tell;
   }

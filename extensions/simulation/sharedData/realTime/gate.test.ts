@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createS3Store } from '../../../../adapters/objects/s3/store.ts';
 import { type PlainRequest, sendSigned } from '../../../../adapters/objects/signedRequest.ts';
-import { relay } from '../../keeper/relay.ts';
+import { relay } from '../../supervisor/relay.ts';
 import { Gate } from './gate.ts';
 import { scopedRequest } from './scope.ts';
 import { openStore } from './store.ts';

@@ -53,7 +53,7 @@ export class Gate {
     this.#folder = folder;
   }
 
-  /** Tells of requests that went beyond the folder. */
+  /** Reports requests that went beyond the folder. */
   remarks(): readonly string[] {
     if (this.#refused === undefined) return [];
     const { count, first } = this.#refused;

@@ -6,9 +6,9 @@ import type { Target } from '../../../../adapters/starrocks/connection/target.ts
 import { type OnAnswer, overheard, type Wire } from '../../../../adapters/starrocks/connection/wire.ts';
 import { leaderConnections } from '../../../../adapters/starrocks/live/frontends.ts';
 import { eventually } from '../../../../adapters/starrocks/live/patience.ts';
-import { type Boot, socketsIn } from '../../keeper/orders.ts';
-import type { Keeper } from '../../launching/keeper.ts';
 import { BOOT_MS, configOfLeader } from '../../launching/started.ts';
+import type { Supervisor } from '../../launching/supervisor.ts';
+import { type Boot, socketsIn } from '../../supervisor/orders.ts';
 import type { Gate } from './gate.ts';
 
 const POLL_MS = 200;
@@ -23,17 +23,17 @@ export class Leader {
   upMs = 0;
   /** Whether it has come up, and the kit has not ended it since. */
   isUp = false;
-  readonly #keeper: Keeper;
+  readonly #supervisor: Supervisor;
   readonly #gate: Gate;
   readonly #boot: Boot;
   readonly #onAnswer: OnAnswer;
   #wire: Wire | undefined;
 
-  constructor(keeper: Keeper, gate: Gate, boot: Boot, timeoutMs: number, onAnswer: OnAnswer = () => undefined) {
-    const password = keeper.isConfined ? '' : randomBytes(16).toString('hex');
-    const dial = () => connect(socketsIn(keeper.folder).mysql);
+  constructor(supervisor: Supervisor, gate: Gate, boot: Boot, timeoutMs: number, onAnswer: OnAnswer = () => undefined) {
+    const password = supervisor.isConfined ? '' : randomBytes(16).toString('hex');
+    const dial = () => connect(socketsIn(supervisor.folder).mysql);
     this.access = { host: 'the frontend', port: 0, user: 'root', password, timeoutMs, dial };
-    this.#keeper = keeper;
+    this.#supervisor = supervisor;
     this.#gate = gate;
     this.#boot = boot;
     this.#onAnswer = onAnswer;
@@ -59,7 +59,7 @@ export class Leader {
     await this.kill();
     this.startedMs = Date.now();
     const configuration = [...this.#boot.configuration, ...how.configuration];
-    await this.#keeper.order('boot', { ...this.#boot, ...how, configuration, mayEnd: true });
+    await this.#supervisor.order('boot', { ...this.#boot, ...how, configuration, mayEnd: true });
     const end = await eventually(
       BOOT_MS,
       async () => (isGivenUp() ? { why: 'it was given up' } : this.#endOfStart()),
@@ -68,7 +68,7 @@ export class Leader {
     );
     if (end === undefined) {
       const late = `the frontend does not answer ${BOOT_MS / 1000} s after its start`;
-      throw new TargetError('unable', `${late}. It printed last:\n${this.#keeper.logs.lastOfFrontend()}`);
+      throw new TargetError('unable', `${late}. It printed last:\n${this.#supervisor.logs.lastOfFrontend()}`);
     }
     this.isUp = end.why === undefined;
     this.upMs = performance.now();
@@ -79,19 +79,19 @@ export class Leader {
   async kill(): Promise<void> {
     this.isUp = false;
     this.#wire?.close();
-    await this.#keeper.order('kill', null);
+    await this.#supervisor.order('kill', null);
     this.#gate.cutOff();
   }
 
   /** Why it has ended by itself; undefined when it has not. */
   async whyEnded(): Promise<string | undefined> {
-    const how = await this.#keeper.order('howEnded', null);
-    return how === null ? undefined : this.#keeper.logs.whyEnded(how);
+    const how = await this.#supervisor.order('howEnded', null);
+    return how === null ? undefined : this.#supervisor.logs.whyEnded(how);
   }
 
   /** What it says of its restore; null when it does not answer. */
   restoreState(): Promise<'restoring' | 'finished' | null> {
-    return this.#keeper.order('restoreState', { user: this.access.user, password: this.access.password });
+    return this.#supervisor.order('restoreState', { user: this.access.user, password: this.access.password });
   }
 
   async #endOfStart(): Promise<{ readonly why?: string } | undefined> {

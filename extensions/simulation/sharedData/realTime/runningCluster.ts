@@ -15,7 +15,7 @@ import type { Site, Stock } from '../operator.ts';
 import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import type { Cluster } from './cluster.ts';
-import { Onlooker } from './onlooker.ts';
+import { ClusterReader } from './clusterReader.ts';
 import { withStore } from './store.ts';
 import { Waiter } from './waiter.ts';
 
@@ -35,7 +35,7 @@ export class RunningCluster implements SharedCluster {
   readonly site: Site;
   readonly faults: StoreFaults;
   readonly #cluster: Cluster;
-  readonly #onlooker: Onlooker;
+  readonly #clusterReader: ClusterReader;
   readonly #waiter: Waiter;
   readonly #vouch: () => void;
   #view: SharedDataView | undefined;
@@ -51,10 +51,10 @@ export class RunningCluster implements SharedCluster {
     this.site = cluster;
     this.locations = cluster.locations;
     this.faults = cluster.ground.gate.faults;
-    this.#onlooker = new Onlooker(cluster);
+    this.#clusterReader = new ClusterReader(cluster);
     this.names = new SharedNames(cluster.spec, cluster.locations);
-    this.#waiter = new Waiter(cluster.ground, this.#onlooker, release);
-    this.#vouch = vouchBy(cluster.ground.keeper.notOffered);
+    this.#waiter = new Waiter(cluster.ground, this.#clusterReader, release);
+    this.#vouch = vouchBy(cluster.ground.supervisor.notOffered);
   }
 
   async prepare(command: Command): Promise<void> {
@@ -67,7 +67,7 @@ export class RunningCluster implements SharedCluster {
     if (this.#last !== undefined && isFresh && !this.#isStoreKeptStill) return this.#last.observation;
     await gate.hold();
     try {
-      const { nowMs, sharedData, sql } = await this.#explained(this.#onlooker.look());
+      const { nowMs, sharedData, sql } = await this.#explained(this.#clusterReader.look());
       this.names.update(sql);
       this.names.updateBucket(sharedData);
       this.#view = sharedData;
@@ -82,7 +82,7 @@ export class RunningCluster implements SharedCluster {
     this.#isSpoiled ||= command.do === 'damageSnapshot' && this.isUp;
     this.#isStoreKeptStill = false;
     this.#last = undefined;
-    if (!besideCatalog.includes(command.do)) this.#onlooker.doubtCatalog();
+    if (!besideCatalog.includes(command.do)) this.#clusterReader.doubtCatalog();
     const outcome = await this.#explained(work()).finally(() => this.#cluster.ground.gate.letGo());
     if (outcome.kind !== 'refused') await this.#explained(this.#waiter.note(command));
     return outcome;
@@ -114,12 +114,12 @@ export class RunningCluster implements SharedCluster {
   }
 
   start(restoreFile?: string): Promise<string | undefined> {
-    return this.#onlooker.slowly(0, () => this.#urgently(() => this.#cluster.start(restoreFile)));
+    return this.#clusterReader.slowly(0, () => this.#urgently(() => this.#cluster.start(restoreFile)));
   }
 
   async breakOff(restoreFile: string, nth: number): Promise<void> {
     this.faults.arm('get', nth);
-    await this.#onlooker.slowly(0, () => this.#cluster.start(restoreFile, () => this.faults.isHanging));
+    await this.#clusterReader.slowly(0, () => this.#cluster.start(restoreFile, () => this.faults.isHanging));
     await this.#cluster.ground.leader.kill();
     this.faults.disarm('get');
   }
@@ -140,7 +140,7 @@ export class RunningCluster implements SharedCluster {
     if (command.do === 'dropObject' && command.object.kind === 'table' && command.truncatedFirst === true)
       await this.#truncate(command.object.name);
     const statement = this.#statementOf(command);
-    this.#onlooker.reader.note(command);
+    this.#clusterReader.reader.note(command);
     if (command.do === 'createObject' && command.object.kind === 'table')
       this.names.creating(command.object.name, command.object.database);
     const answer = await (await this.#cluster.ground.leader.wire()).ask(statement);

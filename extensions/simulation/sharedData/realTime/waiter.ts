@@ -5,8 +5,8 @@ import type { Profile } from '../../../../model/profile.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import type { Ground } from './cluster.ts';
+import type { ClusterReader } from './clusterReader.ts';
 import { ERASING_MS } from './daemons.ts';
-import type { Onlooker } from './onlooker.ts';
 import { isOver } from './waiting.ts';
 
 const POLL_MS = 300;
@@ -21,7 +21,7 @@ const warmUp = { intervalMs: 60_000, pace: 1 / 4 };
 /** Lets time pass in a scenario. */
 export class Waiter {
   readonly #ground: Ground;
-  readonly #onlooker: Onlooker;
+  readonly #clusterReader: ClusterReader;
   readonly #release: Profile;
   #isOn = false;
   /** A wait has ended because a request hangs, so that the next one lets it fail. */
@@ -32,9 +32,9 @@ export class Waiter {
   #hastened = { upMs: -1, quickMs: Number.POSITIVE_INFINITY };
 
   /** @param release what the frontend is known to do */
-  constructor(ground: Ground, onlooker: Onlooker, release: Profile) {
+  constructor(ground: Ground, clusterReader: ClusterReader, release: Profile) {
     this.#ground = ground;
-    this.#onlooker = onlooker;
+    this.#clusterReader = clusterReader;
     this.#release = release;
   }
 
@@ -62,7 +62,7 @@ export class Waiter {
   wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
     const { gate, leader } = this.#ground;
     const isCold = this.#isOn && gate.usedMs < leader.upMs && (view?.intervalMs ?? 0) <= warmUp.intervalMs;
-    return this.#onlooker.slowly(isCold ? warmUp.pace : 1, () => this.#wait(limitMs, view));
+    return this.#clusterReader.slowly(isCold ? warmUp.pace : 1, () => this.#wait(limitMs, view));
   }
 
   async #wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
@@ -74,7 +74,7 @@ export class Waiter {
     const startMs = performance.now();
     if (this.#isOn && view.intervalMs <= limitMs) await this.#hasten();
     const wait = { ...view, startMs, limitMs, hasFailed, isOn: this.#isOn, garbageMs: this.#garbageMs() };
-    const hasEnded = async () => gate.faults.isHanging || isOver(wait, await this.#onlooker.course()) || undefined;
+    const hasEnded = async () => gate.faults.isHanging || isOver(wait, await this.#clusterReader.course()) || undefined;
     await sleep(POLL_MS);
     await eventually(startMs + limitMs - performance.now(), hasEnded, POLL_MS, 3 * POLL_MS);
     this.#isHangingKnown = gate.faults.isHanging;

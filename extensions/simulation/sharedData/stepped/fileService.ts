@@ -19,7 +19,7 @@ class Failure extends Error {
 }
 
 /** What the requests of a frontend meet. */
-export interface FileSurroundings {
+export interface FileContext {
   readonly shelf: Shelf;
   readonly faults: StoreFaults;
   /** Awaited before each file is fetched. */
@@ -31,12 +31,12 @@ export interface FileSurroundings {
 
 /** Does to the store what Hadoop's S3A would. A folder is a prefix of keys, or an empty object whose key ends with a slash. */
 export class FileService {
-  readonly #surroundings: FileSurroundings;
+  readonly #context: FileContext;
   readonly #shelf: Shelf;
 
-  constructor(surroundings: FileSurroundings) {
-    this.#surroundings = surroundings;
-    this.#shelf = surroundings.shelf;
+  constructor(context: FileContext) {
+    this.#context = context;
+    this.#shelf = context.shelf;
   }
 
   /**
@@ -46,7 +46,7 @@ export class FileService {
   async answer(head: string, body: Buffer): Promise<Buffer> {
     const [operation = '', key = '', bucket, endpoint, accessKey, secretKey] = head.split('\t');
     try {
-      if (this.#surroundings.faults.isBroken || !opensStore({ bucket, endpoint, accessKey, secretKey }))
+      if (this.#context.faults.isBroken || !opensStore({ bucket, endpoint, accessKey, secretKey }))
         throw new Failure('denied');
       return Buffer.concat([Buffer.of(statuses.done), Buffer.from((await this.#carryOut(operation, key, body)) ?? '')]);
     } catch (error) {
@@ -74,14 +74,14 @@ export class FileService {
       case 'deleteAll':
         return void (await this.#delete(key, operation === 'deleteAll'));
       default:
-        this.#surroundings.onNotOffered(`the file operation ${operation}`);
+        this.#context.onNotOffered(`the file operation ${operation}`);
         throw new Failure('denied');
     }
   }
 
   /** What becomes of one request about so many files: how many of them it reaches, and the failure that its sender sees. */
   #fateOf(operation: StoreOperation, files: number): { readonly reached: number; readonly failure?: Failure } {
-    const { faults } = this.#surroundings;
+    const { faults } = this.#context;
     const before = faults.isBroken ? 0 : faults.count(operation, files);
     if (before === undefined) return { reached: files };
     return !faults.isBroken && faults.timesOut(operation)
@@ -95,7 +95,7 @@ export class FileService {
   }
 
   async #get(key: string): Promise<Uint8Array> {
-    await this.#surroundings.beforeFetch();
+    await this.#context.beforeFetch();
     this.#expectAnswer('get');
     const object = this.#shelf.get(key);
     if (object === undefined) throw new Failure('missing');
@@ -109,7 +109,7 @@ export class FileService {
   }
 
   async #put(key: string, body: Buffer): Promise<void> {
-    await this.#surroundings.takeTime(1);
+    await this.#context.takeTime(1);
     const { reached, failure } = this.#fateOf('put', 1);
     if (reached > 0) this.#shelf.put(key, plainObject(new Uint8Array(body)));
     if (failure !== undefined) throw failure;
@@ -153,11 +153,11 @@ export class FileService {
    */
   async #deleteBatch(keys: readonly string[]): Promise<void> {
     const files = keys.filter((key) => !key.endsWith('/'));
-    await this.#surroundings.takeTime(Math.ceil(files.length / 2));
+    await this.#context.takeTime(Math.ceil(files.length / 2));
     const { reached, failure } = this.#fateOf('delete', files.length);
     const firstLeft = keys.indexOf(files[reached] ?? '');
     for (const key of firstLeft < 0 ? keys : keys.slice(0, firstLeft)) this.#shelf.remove(key);
-    await this.#surroundings.takeTime(Math.floor(files.length / 2));
+    await this.#context.takeTime(Math.floor(files.length / 2));
     if (failure !== undefined) throw failure;
   }
 }

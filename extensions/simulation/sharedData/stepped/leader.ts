@@ -4,10 +4,10 @@ import { sharedPlainStatement } from '../../../../adapters/starrocks/statements/
 import type { SetConfig } from '../../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../../model/snapshot/commands.ts';
 import { EPOCH_MS } from '../../../../model/views/columns.ts';
-import type { Boot } from '../../keeper/orders.ts';
-import type { Keeper } from '../../launching/keeper.ts';
+import type { Supervisor } from '../../launching/supervisor.ts';
 import { bootJvm, type Jvm, LaunchError, mutedBy, unverified } from '../../stepping/jvm.ts';
 import { SteppingError } from '../../stepping/line.ts';
+import type { Boot } from '../../supervisor/orders.ts';
 import { volumeStatement } from '../volumes.ts';
 import type { Outside } from './outside.ts';
 import { locations, properties } from './store.ts';
@@ -17,7 +17,7 @@ const BOOT_MS = 30_000;
 /** The frontend tells its star manager of a node that has answered, and that has heartbeats of its own. One second each. */
 const HEARTBEATS = 3;
 const JOINING_MS = 1_000 * (HEARTBEATS + 1);
-/** So long after its line has closed, the keeper knows that a frontend has ended. */
+/** So long after its line has closed, the supervisor knows that a frontend has ended. */
 const EXIT_MS = 10_000;
 
 /** The first JVM has verified the build's classes. Later ones live so briefly that only their hottest code is worth compiling. */
@@ -30,8 +30,8 @@ export interface Processes {
   readonly boot: Boot;
   /** Real starts replace that one, and every restart is real. Otherwise they happen beside it, and it stays warm. */
   readonly isExpendable: boolean;
-  /** Gives the keeper for real starts. */
-  keeper(): Promise<Keeper>;
+  /** Gives the supervisor for real starts. */
+  supervisor(): Promise<Supervisor>;
 }
 
 /** The frontend of a scenario through its crashes, restarts and restores. */
@@ -52,7 +52,7 @@ export class Leader {
   /** The frontend's time less the scenario's. */
   #originMs = EPOCH_MS;
   /** Present from the first real start on. */
-  #keeper: Keeper | undefined;
+  #supervisor: Supervisor | undefined;
   #isKilled = false;
 
   constructor(processes: Processes, outside: Outside) {
@@ -92,7 +92,7 @@ export class Leader {
   /** It gets no more turns, wherever its threads are. */
   async crash(): Promise<void> {
     this.#hits.push(...(await this.#currentHits()));
-    if (this.isUp && this.#keeper !== undefined) await this.jvm.simulation.order('saveClasses');
+    if (this.isUp && this.#supervisor !== undefined) await this.jvm.simulation.order('saveClasses');
     this.isUp = false;
   }
 
@@ -101,7 +101,7 @@ export class Leader {
    * @returns why it has ended instead
    */
   async start(restoreFile?: string): Promise<string | undefined> {
-    const isReal = restoreFile !== undefined || this.#keeper !== undefined || this.#processes.isExpendable;
+    const isReal = restoreFile !== undefined || this.#supervisor !== undefined || this.#processes.isExpendable;
     const fromMs = this.#clockMs + 1_000;
     this.#originMs += BOOT_MS + JOINING_MS;
     const why = await (isReal ? this.#boot(fromMs, restoreFile) : this.#recover()).finally(() =>
@@ -120,7 +120,7 @@ export class Leader {
     await this.crash();
   }
 
-  /** What has run in the processes that were started for this scenario, as `Coverage.java` tells it. */
+  /** What has run in the processes that were started for this scenario, as `Coverage.java` reports it. */
   async hits(): Promise<readonly string[]> {
     return [...this.#hits, ...(await this.#currentHits())];
   }
@@ -128,7 +128,7 @@ export class Leader {
   /** Ends the process that was started for this scenario. */
   async close(): Promise<void> {
     this.#isKilled = true;
-    await this.#keeper?.order('kill', null);
+    await this.#supervisor?.order('kill', null);
   }
 
   get #clockMs(): number {
@@ -136,7 +136,7 @@ export class Leader {
   }
 
   async #currentHits(): Promise<readonly string[]> {
-    return this.isUp && this.#keeper !== undefined ? [await this.jvm.simulation.order('hits')] : [];
+    return this.isUp && this.#supervisor !== undefined ? [await this.jvm.simulation.order('hits')] : [];
   }
 
   async #recover(): Promise<undefined> {
@@ -149,21 +149,23 @@ export class Leader {
 
   async #boot(fromMs: number, restoreFile: string | undefined): Promise<string | undefined> {
     const boot = this.#bootWith(restoreFile);
-    const keeper = await this.#processes.keeper();
-    [this.#keeper, this.#isKilled] = [keeper, false];
+    const supervisor = await this.#processes.supervisor();
+    [this.#supervisor, this.#isKilled] = [supervisor, false];
     try {
-      this.jvm = await bootJvm(keeper, boot, fromMs, this.password, (simulation) => this.#outside.attach(simulation));
-      await this.#endBoot(keeper);
+      this.jvm = await bootJvm(supervisor, boot, fromMs, this.password, (simulation) =>
+        this.#outside.attach(simulation),
+      );
+      await this.#endBoot(supervisor);
       return undefined;
     } catch (error) {
-      return this.#isKilled ? 'it was killed' : whyEnded(keeper, error);
+      return this.#isKilled ? 'it was killed' : whyEnded(supervisor, error);
     }
   }
 
   #bootWith(restoreFile: string | undefined): Boot {
     const { boot, isExpendable } = this.#processes;
     const configuration = [...boot.configuration, ...this.settings.map(({ name, value }) => `${name} = ${value}`)];
-    const isFresh = this.#keeper === undefined && !isExpendable;
+    const isFresh = this.#supervisor === undefined && !isExpendable;
     return {
       ...boot,
       configuration,
@@ -176,14 +178,14 @@ export class Leader {
   }
 
   /** From here on its daemons have their rounds as after a reset. */
-  async #endBoot(keeper: Keeper): Promise<void> {
+  async #endBoot(supervisor: Supervisor): Promise<void> {
     const { simulation, access } = this.jvm;
     await simulation.advanceTo(this.#clockMs - JOINING_MS);
     await simulation.order('saveTimers');
     await simulation.order('mute', mutedBy(this.#processes.boot));
     await simulation.order('restoreTimers', simulation.clock.nowMs);
     this.restoreState =
-      (await keeper.order('restoreState', { user: access.user, password: access.password })) ?? 'finished';
+      (await supervisor.order('restoreState', { user: access.user, password: access.password })) ?? 'finished';
   }
 
   /** The nodes join, and then the scheduler of snapshots has its first round. */
@@ -198,11 +200,11 @@ export class Leader {
 }
 
 /** Only a frontend that exits by itself has refused to start. Anything else is no finding. */
-async function whyEnded(keeper: Keeper, error: unknown): Promise<string> {
+async function whyEnded(supervisor: Supervisor, error: unknown): Promise<string> {
   if (error instanceof LaunchError) throw error;
-  const how = await eventually(EXIT_MS, async () => (await keeper.order('howEnded', null)) ?? undefined, 50, 50);
+  const how = await eventually(EXIT_MS, async () => (await supervisor.order('howEnded', null)) ?? undefined, 50, 50);
   if (how === undefined) throw error;
-  const why = keeper.logs.whyEnded(how);
+  const why = supervisor.logs.whyEnded(how);
   if (!how.startsWith('exit') || why.includes('out of memory')) throw new SteppingError(why);
   return why;
 }

@@ -34,7 +34,7 @@ export class Outside {
   readonly #shelf = createShelf();
   readonly objects = createMemoryStore(this.#shelf);
   readonly faults = new StoreFaults();
-  /** What the nodes were told, until it is taken out. */
+  /** The requests to the nodes, until it is taken out. */
   readonly orders: Order[] = [];
   readonly properties = properties;
   /** Awaited before the frontend gets a file. */

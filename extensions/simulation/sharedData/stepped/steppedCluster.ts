@@ -103,7 +103,7 @@ export class SteppedCluster implements SharedCluster {
     return withoutTablets(this.#look.nowMs, { ...this.#look.sharedData, retentionMs: this.#retentionMs });
   }
 
-  /** What the nodes have been told since the last call. Only a frontend that runs can name the fields. */
+  /** The requests to the nodes since the last call. Only a frontend that runs can name the fields. */
   async details(): Promise<Details> {
     const [simulation, orders] = [this.leading(), this.#parts.outside.orders.splice(0)];
     if (simulation === undefined) return { views: [], orders };

@@ -6,7 +6,7 @@ import { START_MS, toyBench } from '../../testing/toy.ts';
 import type { Simulation } from '../simulation.ts';
 import { handOver } from './handover.ts';
 import { ReplayInspector } from './replayInspector.ts';
-import { tellSavedFields } from './savedFields.ts';
+import { sendSavedFields } from './savedFields.ts';
 
 const files = readdirSync(new URL('../../testing/catalog', import.meta.url));
 const bench = toyBench(['Daemon', ...files.map((name) => `catalog/${name.replace('.java', '')}`)]);
@@ -104,7 +104,7 @@ test('an image over which a frontend would end itself is reported, and the leade
 
 test('a field that main saves, and this build does not, is left to a comparison of builds', async () => {
   const toy = await bench.start('Catalog');
-  await tellSavedFields(toy);
+  await sendSavedFields(toy);
   expect((await played(toy, 'unsavedComment')).incidents).toMatchObject([
     { kind: 'Table.comment missing', isHarmless: true, message: expect.stringContaining('Main saves Table.comment') },
   ]);

@@ -23,7 +23,7 @@ export class ReplayInspector {
   readonly #cluster: Replayed;
   readonly #commands: Command[] = [];
   readonly #journals = new Journals();
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
   /** The process whose agent has the journal. */
   #process: Simulation | undefined;
   #turnsAtCheck = 0;
@@ -88,7 +88,7 @@ export class ReplayInspector {
 
   /** One cause mostly shows in many objects. Other facts may mean another cause. */
   #isNews({ check, kind, facts, isHarmless }: Incident): boolean {
-    const { size } = this.#told;
-    return this.#told.add(JSON.stringify([check, kind, isHarmless ?? facts])).size > size;
+    const { size } = this.#reported;
+    return this.#reported.add(JSON.stringify([check, kind, isHarmless ?? facts])).size > size;
   }
 }

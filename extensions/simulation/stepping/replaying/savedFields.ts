@@ -5,7 +5,7 @@ import savedByMain from './savedFields.json' with { type: 'json' };
  * Tells a new process which fields StarRocks' main saves. Otherwise a build that has stopped saving one would pass it off as a cache.
  * `tools/savedFields.ts` writes the list.
  */
-export async function tellSavedFields(process: Simulation): Promise<void> {
+export async function sendSavedFields(process: Simulation): Promise<void> {
   const names = Object.entries(savedByMain).flatMap(([type, all]) => all.split(' ').map((field) => `${type}.${field}`));
   await process.order('replay', `savedByMain\n${names.join(' ')}`);
 }

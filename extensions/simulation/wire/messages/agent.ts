@@ -165,7 +165,7 @@ const reportType = struct({
 });
 export type Report = Omit<ValueOf<typeof reportType>, 'backend'>;
 
-/** A backend tells of its tasks, tablets or disks: of one of them at a time. */
+/** A backend reports its tasks, tablets or disks: of one of them at a time. */
 export const report = method('report', reportType, outcomeType);
 
 const versionsType = list(struct({ tabletId: needed(1, i64), version: needed(2, i64) }));
@@ -183,8 +183,8 @@ const finishedType = struct({
   versions: optional(17, versionsType),
   published: optional(18, versionsType),
 });
-/** What a task has to tell beside its status. */
+/** What a task reports beside its status. */
 export type TaskResult = Omit<ValueOf<typeof finishedType>, 'backend' | 'type' | 'signature' | 'status'>;
 
-/** A backend tells how a task has ended. */
+/** A backend reports how a task has ended. */
 export const finishTask = method('finishTask', finishedType, outcomeType);

@@ -34,7 +34,7 @@ export const streamLoadPut = method(
   struct({ status: needed(1, statusType), plan: optional(2, deploymentType) }),
 );
 
-/** What a backend tells of a stream load when it ends it. */
+/** What a backend reports a stream load when it ends it. */
 const attachmentType = struct({ loadType: needed(1, i32), byHand: needed(10, struct({ loadedRows: needed(1, i64) })) });
 
 const commitType = struct({

@@ -20,7 +20,7 @@ export type Transaction = ValueOf<typeof transactionType>;
 const numbers = repeated(int32);
 const tabletIds = optional(1, numbers);
 const someTabletIds = needed(1, numbers);
-/** Transactions of which no more is told. */
+/** Transactions of which no details are given. */
 const transactionIds = optional(2, numbers);
 
 /** Makes one version of each transaction, after the base. */

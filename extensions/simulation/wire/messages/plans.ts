@@ -70,7 +70,7 @@ export type SinkPartition = ValueOf<typeof sinkPartitionType>;
 /** The backends to which the rows of each tablet go. */
 export const locationsType = list(struct({ tabletId: needed(1, i64), backendIds: needed(2, list(i64)) }));
 
-/** The backends whose addresses a load is told. */
+/** The backends whose addresses are sent to a load. */
 export const nodesType = list(struct({ id: needed(1, i64) }));
 
 const tableSinkType = struct({
@@ -161,7 +161,7 @@ const endedType = struct({
   failed: optional(21, replicasType),
 });
 
-/** A backend tells how an instance has ended. */
+/** A backend reports how an instance has ended. */
 export const reportExecStatus = method('reportExecStatus', endedType, outcomeType);
 
 const protoId = Proto.message({ hi: needed(1, Proto.int64), lo: needed(2, Proto.int64) });

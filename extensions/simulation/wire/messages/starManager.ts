@@ -42,7 +42,7 @@ const bucketType = message({
 const placeType = message({ store: needed(1, message({ s3: optional(3, bucketType) })), path: needed(2, string) });
 export type ShardPlace = ValueOf<typeof placeType>;
 
-/** Tells it. */
+/** The star manager's answer, with the place of the shard. */
 export const shardResponse = message({
   status: optional(1, statusType),
   shard: optional(2, message({ place: needed(5, placeType) })),

@@ -8,7 +8,7 @@ import type { Address } from '../wire/network.ts';
 
 /** How a frontend is started. */
 export interface Boot {
-  /** Laid out as a release is, as the keeper sees it. */
+  /** Laid out as a release is, as the supervisor sees it. */
   readonly folder: string;
   /** Tried in turn where that one does not exist. */
   readonly otherFolders?: readonly string[];
@@ -22,7 +22,7 @@ export interface Boot {
   readonly hasDefaultTimings?: boolean;
   /** More options for Java. */
   readonly javaOptions?: readonly string[];
-  /** It starts from the classes that an earlier JVM of this keeper has saved, if one has. */
+  /** It starts from the classes that an earlier JVM of this supervisor has saved, if one has. */
   readonly cachesClasses?: boolean;
   /** Whether a debugger may attach. */
   readonly isDebugged: boolean;
@@ -34,7 +34,7 @@ export interface Boot {
   readonly mayEnd?: boolean;
 }
 
-/** What the kit asks of the keeper, each with its argument and its result. */
+/** What the kit asks of the supervisor, each with its argument and its result. */
 export interface Orders {
   /** Starts the frontend, and kills the one before, if there is one. Its journal stays. */
   boot(boot: Boot): null;
@@ -72,17 +72,17 @@ export interface Order<Name extends OrderName = OrderName> {
   readonly given: Given<Name>;
 }
 
-/** One line from the keeper: the answer to an order, or news. */
+/** One line from the supervisor: the answer to an order, or news. */
 export type Word =
   | { readonly id: number; readonly result: string }
   | { readonly id: number; readonly error: string }
   | { readonly news: 'notOffered'; readonly what: string }
   | { readonly news: 'frontendEnded'; readonly how: string };
 
-/** How the name of a keeper's folder begins. Six random characters follow. */
+/** How the name of a supervisor's folder begins. Six random characters follow. */
 export const FOLDER_PREFIX = 'tabletproof-keeper-';
 
-/** The sockets by which the kit and the keeper reach each other, in a folder that only the user may enter. */
+/** The sockets by which the kit and the supervisor reach each other, in a folder that only the user may enter. */
 export function socketsIn(folder: string) {
   const at = (name: string): string => join(folder, name);
   return { orders: at('orders'), mysql: at('mysql'), debugger: at('debugger'), store: at('store'), agent: at('agent') };

@@ -76,7 +76,7 @@ test('shows moments at +08:00 to every session, unlike now()', async () => {
 
 const documented = useServer('documented-3.4');
 
-test('a cluster by the documents has none of these habits', async () => {
+test('a cluster by the documents has none of these deviations', async () => {
   const { client } = documented;
   await client.query(`CREATE TABLE d1.t ${columns} 4`);
   expect((await client.query('SHOW TABLET FROM d1.t LIMIT 5, 8')).rows).toHaveLength(7);

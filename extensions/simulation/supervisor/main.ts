@@ -13,8 +13,8 @@ import { freePorts } from './ports.ts';
 import { relay } from './relay.ts';
 
 /**
- * The keeper: a process that plays the backends and holds the frontend. It runs where the frontend is confined, and is never kept from a
- * heartbeat by what the kit computes. When the kit is gone, however it ended, the keeper removes everything.
+ * The supervisor: a process that plays the backends and holds the frontend. It runs where the frontend is confined, and is never kept from a
+ * heartbeat by what the kit computes. When the kit is gone, however it ended, the supervisor removes everything.
  */
 
 /** A clone must last longer than a round of the scheduler, or nobody sees it. */

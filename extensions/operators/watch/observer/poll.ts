@@ -3,8 +3,8 @@ import type { Profile } from '../../../../model/profile.ts';
 import type { Overview } from '../../../../model/views/overview.ts';
 import type { Unlisted } from '../../../../model/views/unlisted.ts';
 
-/** What one look at a running system showed. */
-export interface Sight {
+/** What one poll of a running system showed. */
+export interface Poll {
   /** What was seen at the look before; nothing when that was another leader, or there was none. */
   readonly before: Observation;
   readonly after: Observation;
@@ -41,8 +41,8 @@ export interface SnapshotHealth {
   readonly snapshotsInBucket?: number;
 }
 
-/** Where a bystander stands while one leader is there. */
-export interface Post {
+/** Reads the views for as long as one leader lasts. */
+export interface LeaderReader {
   /** Looks, and compares with the look before. `again`: in place of the latest look, with the same one before it. */
-  look(again: boolean): Promise<Sight>;
+  look(again: boolean): Promise<Poll>;
 }

@@ -13,39 +13,39 @@ import {
   type Result,
   socketsIn,
   type Word,
-} from '../keeper/orders.ts';
+} from '../supervisor/orders.ts';
 import type { Launch, Launched } from './launch.ts';
 import { Logs } from './logs.ts';
 
-const KEEPER_ENDED =
+const SUPERVISOR_ENDED =
   "the kit's own process for the backends was killed or has failed, and the frontend has ended with it.";
 
 /** The kit's end of the line to the process that plays the backends and holds the frontend. */
-export class Keeper {
-  /** Has the sockets. It goes with the keeper. */
+export class Supervisor {
+  /** Has the sockets. It goes with the supervisor. */
   readonly folder: string;
   readonly logs: Logs;
   readonly isConfined: boolean;
   /** How often the backends have refused each thing that they do not know. */
   readonly notOffered = new Map<string, number>();
-  /** Told of the statements that its stepped frontend gets, whichever process that is by then. */
+  /** Called with the statements that its stepped frontend gets, whichever process that is by then. */
   onAnswer: OnAnswer | undefined;
   readonly #line: Socket;
   readonly #ended: Promise<unknown>;
   readonly #waiting = new Map<number, (word: Extract<Word, { id: number }>) => void>();
   readonly #launch: Launch;
-  #second: Promise<Keeper> | undefined;
+  #second: Promise<Supervisor> | undefined;
   #closed: Promise<void> | undefined;
   #sent = 0;
   #whyGone: string | undefined;
 
   /**
-   * Starts a keeper.
-   * @param logFolder where the logs stay; they go with the keeper when it is undefined
+   * Starts a supervisor.
+   * @param logFolder where the logs stay; they go with the supervisor when it is undefined
    * @param nth which frontend of the run it holds
    * @throws TargetError when it does not come up
    */
-  static async start(launch: Launch, logFolder: string | undefined, nth = 1): Promise<Keeper> {
+  static async start(launch: Launch, logFolder: string | undefined, nth = 1): Promise<Supervisor> {
     const folder = mkdtempSync(join(launch.temporary, FOLDER_PREFIX));
     const server = createServer();
     try {
@@ -54,7 +54,7 @@ export class Keeper {
       const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
       const launched = await launch.start({ folder, logFiles: logs.files });
       const line = await Promise.race([connected, launched.ended]);
-      if (typeof line !== 'string') return new Keeper(folder, logs, line, launched, launch);
+      if (typeof line !== 'string') return new Supervisor(folder, logs, line, launched, launch);
       throw new TargetError('unable', `the process for the backends did not start: ${line || logs.lastOfBackends()}`);
     } catch (error) {
       rmSync(folder, { recursive: true, force: true });
@@ -70,14 +70,14 @@ export class Keeper {
     this.logs = logs;
     this.isConfined = isConfined;
     this.#ended = ended;
-    this.#line = line.on('close', () => this.#lose(`${KEEPER_ENDED} ${logs.lastOfBackends()}`));
+    this.#line = line.on('close', () => this.#lose(`${SUPERVISOR_ENDED} ${logs.lastOfBackends()}`));
     createInterface(line)
       .on('error', () => line.destroy())
       .on('line', (text) => this.#hear(JSON.parse(text)));
   }
 
   /**
-   * Has the keeper do something.
+   * Has the supervisor do something.
    * @throws TargetError `unable` when that fails
    */
   async order<Name extends OrderName>(name: Name, given: Given<Name>): Promise<Result<Name>> {
@@ -92,7 +92,7 @@ export class Keeper {
   }
 
   /**
-   * Makes sure that neither the frontend nor the keeper has ended.
+   * Makes sure that neither the frontend nor the supervisor has ended.
    * @throws GoneError with the cause when one has
    */
   expectThere(): void {
@@ -107,10 +107,10 @@ export class Keeper {
     );
   }
 
-  /** Another keeper, for a frontend beside this one. It ends with this one, and its logs are not kept. */
-  second(): Promise<Keeper> {
+  /** Another supervisor, for a frontend beside this one. It ends with this one, and its logs are not kept. */
+  second(): Promise<Supervisor> {
     this.expectThere();
-    this.#second ??= Keeper.start(this.#launch, undefined);
+    this.#second ??= Supervisor.start(this.#launch, undefined);
     return this.#second;
   }
 

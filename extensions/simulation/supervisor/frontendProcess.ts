@@ -12,7 +12,7 @@ import type { Ports } from './ports.ts';
 
 const PROBE_MS = 30_000;
 
-/** Kills the program as soon as its input is closed, which the kernel does also when the keeper is killed. */
+/** Kills the program as soon as its input is closed, which the kernel does also when the supervisor is killed. */
 const TETHER = `exec 4<&0; (exec ${LINE_DESCRIPTOR}<&-; read -r _ <&4; kill -9 $$ 2>/dev/null) & exec bash "$@" 4<&-`;
 
 /** The process of a frontend, in a home that outlasts it. */
@@ -28,7 +28,7 @@ export class FrontendProcess {
 
   /**
    * @param log an open file that gets all that it prints
-   * @param onEnd told when it ends by itself
+   * @param onEnd called when it ends by itself
    */
   constructor(home: string, ports: Ports, log: number, onEnd: (how: string) => void) {
     this.#home = home;

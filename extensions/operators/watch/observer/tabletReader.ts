@@ -19,8 +19,8 @@ import {
 } from '../../../../model/views/replication.ts';
 import { replicasOf } from './neglectReader.ts';
 import { createOverviewReader } from './overviewReader.ts';
+import type { LeaderReader, TabletHealth } from './poll.ts';
 import { createRowClock } from './rowClock.ts';
-import type { Post, TabletHealth } from './sight.ts';
 import { TaskListReader, type TaskLists } from './taskLists.ts';
 
 /** How many ended tasks a release lists at most: then their number tells nothing any more. */
@@ -32,7 +32,7 @@ const LOAD_INTERVAL_MS = 60_000;
  * Looks at a cluster that keeps replicated tablets: at its backends, its statistic, and the lists of the scheduler.
  * @param databases whose tablets are counted; all when undefined
  */
-export function tabletPost(wire: Wire, profile: Profile, databases: readonly string[] | undefined): Post {
+export function tabletReader(wire: Wire, profile: Profile, databases: readonly string[] | undefined): LeaderReader {
   const readBackends = createRowReader(backendsView, neededOfBackends);
   const readStatistic = createRowReader(statisticView);
   const readCounts = createRowReader(balanceView);

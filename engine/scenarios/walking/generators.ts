@@ -4,7 +4,7 @@ import type { Suite } from '../../../properties/questions/index.ts';
 import type { Random } from '../random.ts';
 
 /** How one kind of command is drawn from the state of the model: of tablets unless it says otherwise. */
-export interface Letter<S = State> {
+export interface CommandGenerator<S = State> {
   readonly kind: CommandKind;
   /** Whether the command makes sense in this state; asked for every command, so it must be cheap. */
   readonly isEnabled: (state: S) => boolean;
@@ -12,21 +12,21 @@ export interface Letter<S = State> {
   readonly draw: (state: S, random: Random, serial: number) => Command;
 }
 
-/** The letter of a scripted command, which is the same in every state. */
-export function just(command: Command): Letter<unknown> {
+/** The generator of a scripted command, which is the same in every state. */
+export function just(command: Command): CommandGenerator<unknown> {
   return { kind: command.do, isEnabled: () => true, draw: () => command };
 }
 
-/** How often each letter is drawn compared with the others that are enabled; one without a weight is never drawn. */
+/** How often each generator is drawn compared with the others that are enabled; one without a weight is never drawn. */
 export type Weights<Name extends string = CommandKind> = Readonly<Partial<Record<Name, number>>>;
 
 /** What a walk is mostly about: one suite. */
 export interface Emphasis<S = State> {
   readonly suite: Suite;
-  /** Each letter as often as it weighs, so that one is drawn with a single number. */
-  readonly letters: readonly Letter<S>[];
+  /** Each generator repeated by its weight, so that one is drawn with a single number. */
+  readonly generators: readonly CommandGenerator<S>[];
   /** The same for every other run, without what keeps others from happening. */
-  readonly calmLetters: readonly Letter<S>[];
+  readonly calmGenerators: readonly CommandGenerator<S>[];
   /** Kinds without which a run says nothing. */
   readonly indispensable: readonly CommandKind[];
   readonly start: (random: Random) => Start<S>;
@@ -36,23 +36,23 @@ export interface Emphasis<S = State> {
 export interface Start<S = State> {
   readonly topology: Topology;
   /** What is drawn first, in this order. */
-  readonly opening: readonly Letter<S>[];
+  readonly opening: readonly CommandGenerator<S>[];
 }
 
-/** Letters by their names, each once. */
-export type Alphabet<S, Name extends string> = readonly (readonly [name: Name, letter: Letter<S>])[];
+/** Generators by their names, each once. */
+export type GeneratorTable<S, Name extends string> = readonly (readonly [name: Name, generator: CommandGenerator<S>])[];
 
 /**
- * Letters as often as they weigh.
+ * Repeats each generator by its weight.
  *
- * @param without names of letters that are left out.
+ * @param without names of generators that are left out.
  */
-export function weighed<S, Name extends string>(
-  alphabet: Alphabet<S, Name>,
+export function weighted<S, Name extends string>(
+  generatorTable: GeneratorTable<S, Name>,
   weights: Weights<Name>,
   without: readonly Name[] = [],
-): readonly Letter<S>[] {
-  return alphabet.flatMap(([name, letter]) =>
-    Array.from({ length: without.includes(name) ? 0 : (weights[name] ?? 0) }, () => letter),
+): readonly CommandGenerator<S>[] {
+  return generatorTable.flatMap(([name, generator]) =>
+    Array.from({ length: without.includes(name) ? 0 : (weights[name] ?? 0) }, () => generator),
   );
 }

@@ -15,7 +15,7 @@ import type { Course, Job } from './waiting.ts';
 const MOST_LOOKS = 8;
 
 /** Reads a cluster, and keeps the time of its scenario. */
-export class Onlooker {
+export class ClusterReader {
   readonly reader: SharedReader;
   readonly #cluster: Cluster;
   #catalog: CatalogLook | undefined;

@@ -11,17 +11,17 @@ import {
   profileOfRelease,
 } from '../../../../adapters/starrocks/live/profileInForce.ts';
 import type { Profile } from '../../../../model/profile.ts';
-import type { Post, Sight } from './sight.ts';
+import type { LeaderReader, Poll } from './poll.ts';
 import type { WatchedBucket } from './snapshotFolders.ts';
-import { snapshotPost } from './snapshotPost.ts';
-import { tabletPost } from './tabletPost.ts';
+import { snapshotReader } from './snapshotReader.ts';
+import { tabletReader } from './tabletReader.ts';
 
-/** Somebody who looks at a running system and never changes it. */
-export interface Bystander {
+/** Polls a running system, and never changes it. */
+export interface Observer {
   /** Looks, and remembers it. Rejects with a TargetError when the system cannot be seen; the next look begins anew. */
-  look(): Promise<Sight>;
+  look(): Promise<Poll>;
   /** Looks once more in place of the latest look: what was seen before that one is compared with what there is now. */
-  lookAgain(): Promise<Sight>;
+  lookAgain(): Promise<Poll>;
   /** How many statements were sent so far. */
   statements(): number;
   /** The answers of the latest look, and those about the frontends and their configuration, by statement. */
@@ -31,8 +31,8 @@ export interface Bystander {
   close(): void;
 }
 
-/** How {@link openBystander} looks. */
-export interface BystanderOptions {
+/** How {@link openObserver} looks. */
+export interface ObserverOptions {
   /** What the system promises; the nearest known profile when absent. */
   readonly profile?: Profile;
   /** Databases whose tablets are counted; all when absent. */
@@ -45,34 +45,34 @@ export interface BystanderOptions {
  * Looks at a running StarRocks by a few statements that only read, whatever the number of its tables: five while the scheduler is
  * idle, eleven while it works, two more once a minute; two where data is shared. It needs a user with OPERATE ON SYSTEM, and finds the leader by itself.
  */
-export function openBystander(target: Target, options: BystanderOptions = {}): Bystander {
+export function openObserver(target: Target, options: ObserverOptions = {}): Observer {
   const connect = leaderConnections(target);
   let statements = 0;
   let wire: Wire | undefined;
-  let post: Post | undefined;
+  let leaderReader: LeaderReader | undefined;
   let heard = new Map<string, Answer>();
   let heardFirst: ReadonlyMap<string, Answer> = new Map();
 
   function close(): void {
     wire?.close();
-    post = undefined;
+    leaderReader = undefined;
   }
 
-  /** Whatever breaks ends the post: the next leader knows nothing of the tasks of the one before it. */
-  async function look(again: boolean): Promise<Sight> {
+  /** Any error discards the reader: the next leader knows nothing of the tasks of the one before it. */
+  async function look(again: boolean): Promise<Poll> {
     try {
-      if (post === undefined) {
+      if (leaderReader === undefined) {
         const opened = await connect();
         heard = new Map();
         wire = overheard(opened, (sql, answer) => {
           statements += 1;
           heard.set(sql, answer);
         });
-        post = await postAt(wire, options);
+        leaderReader = await postAt(wire, options);
         heardFirst = heard;
       }
       heard = new Map(heardFirst);
-      return await post.look(again);
+      return await leaderReader.look(again);
     } catch (error) {
       close();
       throw error;
@@ -97,14 +97,14 @@ export function openBystander(target: Target, options: BystanderOptions = {}): B
   };
 }
 
-async function postAt(wire: Wire, { profile, databases, bucket }: BystanderOptions): Promise<Post> {
+async function postAt(wire: Wire, { profile, databases, bucket }: ObserverOptions): Promise<LeaderReader> {
   const version = versionOf(await frontendsOf(wire));
   expectKnownRelease(version);
   const config = await configIfAllowed(wire);
   const release = profileOfRelease(version);
   const inForce = profileInForce(asPatched(profile ?? release, version, release), config);
-  if (config.get('run_mode') === 'shared_data') return snapshotPost(wire, inForce, bucket);
-  return tabletPost(wire, inForce, databases);
+  if (config.get('run_mode') === 'shared_data') return snapshotReader(wire, inForce, bucket);
+  return tabletReader(wire, inForce, databases);
 }
 
 /** A user who may not see the configuration judges by the profile's own numbers. */

@@ -7,14 +7,14 @@ import { unseenSharedData, withoutTablets } from '../../../../adapters/withoutTa
 import type { Profile } from '../../../../model/profile.ts';
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../../../model/views/snapshot.ts';
 import type { Unlisted } from '../../../../model/views/unlisted.ts';
-import type { Post, Sight, SnapshotHealth } from './sight.ts';
+import type { LeaderReader, Poll, SnapshotHealth } from './poll.ts';
 import { createFolderReader, type WatchedBucket } from './snapshotFolders.ts';
 
 /**
  * Looks at a cluster with shared data: at both views of its snapshots, which are two statements, and at their folders where its bucket
  * is known.
  */
-export function snapshotPost(wire: Wire, profile: Profile, bucket: WatchedBucket | undefined): Post {
+export function snapshotReader(wire: Wire, profile: Profile, bucket: WatchedBucket | undefined): LeaderReader {
   const readFolders = bucket === undefined ? undefined : createFolderReader(bucket);
   const readSnapshots = createRowReader(clusterSnapshotsView);
   const readJobs = createRowReader(clusterSnapshotJobsView);
@@ -35,7 +35,7 @@ export function snapshotPost(wire: Wire, profile: Profile, bucket: WatchedBucket
       now = withoutTablets(0, { ...unseenSharedData, ...views, ...(folders === undefined ? {} : { bucket: folders }) });
       const seen = folders === undefined ? {} : { snapshotsInBucket: folders.folders.length };
       unlisted = unlistedAfter(unlistedBefore, performance.now(), views);
-      return { ...sightOf(before, now, profile, seen), unlisted };
+      return { ...pollOf(before, now, profile, seen), unlisted };
     },
   };
 }
@@ -49,12 +49,12 @@ async function list<Row>(wire: Wire, table: string, read: RowReader<Row>): Promi
 
 const ended: readonly string[] = ['FINISHED', 'EXPIRED', 'DELETED', 'ERROR'];
 
-function sightOf(
+function pollOf(
   before: Observation,
   after: Observation,
   profile: Profile,
   inBucket: Pick<SnapshotHealth, 'snapshotsInBucket'>,
-): Sight {
+): Poll {
   const { snapshots = [], jobs = [] } = after.sharedData ?? {};
   const health = {
     snapshots: snapshots.length,

@@ -19,13 +19,13 @@ import { statisticView } from '../../../../model/views/replication.ts';
 import type { Unlisted } from '../../../../model/views/unlisted.ts';
 import { decodeRow } from '../../../../model/views/view.ts';
 import { Folders } from '../../../../properties/questions/index.ts';
-import { bystanderProperties, judgeLooks } from './bystander.ts';
+import { judgeLooks, observerProperties } from './checker.ts';
 
 const tabletSuites = 'replication,operations,balancing';
 const snapshotSuites = 'snapshot,restore';
 
 /**
- * What a bystander sees: the lists of the scheduler, the load statistics and the backends, and no table; or the views of snapshots
+ * What an observer sees: the lists of the scheduler, the load statistics and the backends, and no table; or the views of snapshots
  * with the folders beside those that were ever listed, and nothing else of a cluster with shared data.
  */
 function glimpseOf(observation: Observation, ended: Observation['ended'], places: Set<string>): Observation {
@@ -147,7 +147,7 @@ function watchAll(
       const judgement = judgeLooks({ before, after, profile, ...tables, ...snapshots }, list);
       for (const { property, kind, message, isKnown } of judgement.failures)
         if (!isKnown) failures.set(`${property}: ${kind}`, message);
-      for (const [place, { id }] of bystanderProperties.entries()) if (judgement.exercised[place]) exercised.add(id);
+      for (const [place, { id }] of observerProperties.entries()) if (judgement.exercised[place]) exercised.add(id);
       before = after;
       known = overview;
       ended = [];
@@ -163,20 +163,20 @@ function knownOf(profile: string): ReadonlySet<string> {
 
 describe('whatever others do to the reference', () => {
   test.each(['documented-3.4', 'starrocks-main'] as const)(
-    'a bystander raises no alarm: %s',
+    'an observer raises no alarm: %s',
     (name) => {
       const tablets = watch(profiles[name], {}, tabletSuites, mostRuns);
       const snapshots = watch(profiles[name], {}, snapshotSuites, 6);
       const alarms = [...tablets.failures, ...snapshots.failures].filter(([failure]) => !knownOf(name).has(failure));
       expect(alarms).toEqual([]);
       const exercised = [...tablets.exercised, ...snapshots.exercised].sort();
-      expect(exercised).toEqual(bystanderProperties.map(({ id }) => id).sort());
+      expect(exercised).toEqual(observerProperties.map(({ id }) => id).sort());
     },
     180_000,
   );
 });
 
-/** A fault for each property, which shows from where a bystander stands. */
+/** A fault for each property, which a passive observer can see. */
 const faults: readonly (readonly [property: string, mutant: string])[] = [
   ['CK-2', 'queued-twice'],
   ['SQL-15', 'queued-twice'],
@@ -207,7 +207,7 @@ const faults: readonly (readonly [property: string, mutant: string])[] = [
   ['SQL-9', 'total-counts-one-database'],
 ];
 
-test.each(sampled(faults, 6))('%s finds %s from a bystander’s seat', (property, mutant) => {
+test.each(sampled(faults, 6))('%s finds %s from an observer’s seat', (property, mutant) => {
   const behaviour = mutantNamed(mutant) ?? expect.fail(`no mutant ${mutant}`);
   const isSnapshot = /^S[NJP]-/.test(property);
   const { failures } = watch(

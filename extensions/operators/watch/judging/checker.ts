@@ -13,7 +13,7 @@ import { judgeUnlisted, unlistedProperty } from './unlisted.ts';
  * What can be judged of a system that others use: from the lists of the scheduler and the load statistics, or from the views of
  * snapshots and the folders that they name, whatever was loaded, broken or configured between two looks. A test judges the reference from the same seat, with every command that there is.
  */
-const soundForBystanders: readonly string[] = [
+const soundForObservers: readonly string[] = [
   'CK-2',
   'SC-1',
   'SC-8',
@@ -40,13 +40,13 @@ const soundForBystanders: readonly string[] = [
   'SP-8',
 ];
 
-/** The properties that a bystander judges by. */
-export const bystanderProperties: readonly Property[] = properties.filter(
-  ({ id }) => soundForBystanders.includes(id) || overviewJudges.has(id) || id === unlistedProperty,
+/** The properties that an observer judges by. */
+export const observerProperties: readonly Property[] = properties.filter(
+  ({ id }) => soundForObservers.includes(id) || overviewJudges.has(id) || id === unlistedProperty,
 );
 
-/** Of the others an overview tells a part. */
-const judgedByLists = bystanderProperties.filter(({ id }) => soundForBystanders.includes(id));
+/** Of the others an overview reports a part. */
+const judgedByLists = observerProperties.filter(({ id }) => soundForObservers.includes(id));
 
 /** Two successive looks at a system that others use. */
 export interface Looks {
@@ -64,7 +64,7 @@ export interface Judgement {
   readonly failures: readonly Failure[];
   /** Failures that a list tolerates, each with the names of its deviations. They are not among `failures`. */
   readonly known?: readonly (Failure & { readonly deviations: readonly string[] })[];
-  /** How often each property had something to judge, in the order of {@link bystanderProperties}. */
+  /** How often each property had something to judge, in the order of {@link observerProperties}. */
   readonly exercised: readonly number[];
 }
 
@@ -97,13 +97,13 @@ export function judgeLooks(
       judgeOverview(overview.before, overview.after, sayFor(property), profile);
   }
   if (unlisted !== undefined) judgeUnlisted(after.sharedData?.jobs ?? [], unlisted, sayFor(unlistedProperty));
-  return { failures, exercised: bystanderProperties.map(({ id }) => exercised.get(id) ?? 0) };
+  return { failures, exercised: observerProperties.map(({ id }) => exercised.get(id) ?? 0) };
 }
 
 /** Somebody who can look at a system, and once more in place of the latest look. */
-export interface Looker<Sight extends Looks> {
-  look(): Promise<Sight>;
-  lookAgain(): Promise<Sight>;
+export interface Poller<Poll extends Looks> {
+  look(): Promise<Poll>;
+  lookAgain(): Promise<Poll>;
 }
 
 /** What it takes to tell known deviations from violations. */
@@ -132,17 +132,17 @@ async function judgeTolerating(looks: Looks, tolerance: Tolerance | undefined): 
  * Looks and judges. The lists of a working system are read one after the other, so that they may contradict each other for a
  * moment: what fails counts only when a second look, at once, shows it again.
  */
-export async function lookAndJudge<Sight extends Looks>(
-  looker: Looker<Sight>,
+export async function pollAndCheck<Poll extends Looks>(
+  poller: Poller<Poll>,
   tolerance?: Tolerance,
-): Promise<{ readonly sight: Sight; readonly judgement: Judgement }> {
-  const sight = await looker.look();
-  const judgement = await judgeTolerating(sight, tolerance);
-  if (judgement.failures.length === 0) return { sight, judgement };
-  const again = await looker.lookAgain();
+): Promise<{ readonly poll: Poll; readonly judgement: Judgement }> {
+  const poll = await poller.look();
+  const judgement = await judgeTolerating(poll, tolerance);
+  if (judgement.failures.length === 0) return { poll, judgement };
+  const again = await poller.lookAgain();
   const second = await judgeTolerating(again, tolerance);
   const failures = second.failures.filter((failure) => judgement.failures.some((first) => isSame(first, failure)));
-  return { sight: again, judgement: { ...second, failures } };
+  return { poll: again, judgement: { ...second, failures } };
 }
 
 function isSame(one: Failure, other: Failure): boolean {
