@@ -20,13 +20,13 @@ export type {
   Job,
   Pool,
   Progress,
-  Shard,
   StoredBug,
 } from './campaign/options.ts';
+export { wireLawSamples } from './campaign/policy.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
-export { walkOptionsOf } from './campaign/underway.ts';
-export { runJob, wireLawSamples } from './campaign/work.ts';
+export { walkOptionsOf } from './campaign/walkOptions.ts';
+export { runJob } from './campaign/work.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';
@@ -34,20 +34,17 @@ export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
 export { missingPointIn } from './running/checker/pauses.ts';
 export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
 export { branchesOf, probed } from './running/coverage.ts';
-export { type Execution, executeScenario, interruption, type OnStep, runAsync, runSync } from './running/execute.ts';
+export { type Execution, executeScenario, type OnStep, runAsync, runSync } from './running/execute.ts';
 export type {
   Counterexample,
-  Finding,
   Found,
   Harm,
   LastingHarm,
-  Repetition,
   TraceStep,
   WithDefaultTimings,
   Witness,
 } from './running/findings.ts';
 export {
-  findingKey,
   harmLevels,
   startingPoints,
   type Toleration,
@@ -85,6 +82,7 @@ export { settling } from './scenarios/tablets/settling.ts';
 export { walk, walkDrill } from './scenarios/walk.ts';
 export { drawCommand, type WalkOptions } from './scenarios/walking/plan.ts';
 export { drawableSuites, isSharedDataSuite } from './scenarios/walking/suites.ts';
+export { type FailureKind, findingKey, interruption, type Repetition, type Shard } from './search/index.ts';
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './shrinking/arbitrary.ts';
 export { fewerKinds } from './shrinking/candidates/edits/fewerKinds.ts';
 export { shrinking } from './shrinking/candidates/shrink.ts';

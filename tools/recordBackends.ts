@@ -11,9 +11,8 @@ if (folder === undefined) throw new Error('usage: recordBackends.ts FOLDER [SEED
 
 const group = openBackends(`backend:${folder}`);
 const { operations, alike, findings } = await searchBackends({
-  ...{ group, seed: Number(seed), runs: 96, shrink: 0, spent: () => 0, known: knownBackendBugs() },
-  onProgress: (_, round) => {
-    if (round === undefined) return;
+  ...{ group, seed: Number(seed), runs: 96, shrinkExecutions: 0, known: knownBackendBugs() },
+  onRound: (round) => {
     const played = round.played.map(({ sequence, steps }) => ({ sequence, steps }));
     const file = new URL(
       `../extensions/cluster/backend/${group.version.replace(/[^\w.-]/g, '')}.json.gz`,

@@ -1,4 +1,4 @@
-import type { CampaignOptions, CampaignResult, Finding, Progress } from '../../engine/index.ts';
+import type { CampaignOptions, CampaignResult, FailureKind, Progress } from '../../engine/index.ts';
 import { isUnexcused, runCampaign } from '../../engine/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
 import { type ProgressLine, progressText } from '../progress.ts';
@@ -11,7 +11,7 @@ export interface Watching {
   /** Called with what is known whenever a counterexample was found or became shorter, before the campaign goes on. */
   readonly onFinding: (result: CampaignResult) => void;
   /** Called when all scenarios were judged, before each failure that is tried again, and told which one. */
-  readonly onShrinking?: (finding: Finding | undefined) => void;
+  readonly onShrinking?: (finding: FailureKind | undefined) => void;
   /** What judges in place of a campaign. */
   readonly judge?: (options: CampaignOptions) => Promise<CampaignResult>;
 }

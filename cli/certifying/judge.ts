@@ -1,4 +1,4 @@
-import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
+import type { CampaignOptions, CampaignResult, EarlierCase, FailureKind } from '../../engine/index.ts';
 import { findingKey } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { fixedBugs } from '../../fixtures/fixedBugs.ts';
@@ -98,7 +98,7 @@ export async function judge(
       progress,
       sightings,
       onFinding: saving.call,
-      onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
+      onShrinking: (finding: FailureKind | undefined) => recorder?.startShrinking(finding),
       judge: division.run,
       ...judgeOf(target),
     };

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import type { Answer, OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
-import type { Finding, GoalResult } from '../../engine/index.ts';
+import type { FailureKind, GoalResult } from '../../engine/index.ts';
 import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
@@ -29,7 +29,7 @@ export interface Recorder {
   /** Brings what was recorded so far to the disk. */
   flush(): void;
   /** The search has ended, or pauses: from now on this failure is tried again and shortened; none when it is known. */
-  startShrinking(finding: Finding | undefined): void;
+  startShrinking(finding: FailureKind | undefined): void;
   /** A scenario of the search begins, or a fixed one. */
   startScenario(isFixed?: boolean): void;
   /** The run is over. */

@@ -1,4 +1,4 @@
-import { type CampaignResult, type Counterexample, type Finding, findingKey } from '../../engine/index.ts';
+import { type CampaignResult, type Counterexample, type FailureKind, findingKey } from '../../engine/index.ts';
 import { plain, showable } from '../../reports/text.ts';
 import { inert } from '../../reports/wrapping.ts';
 import type { OpenTarget } from '../targets/target.ts';
@@ -16,7 +16,7 @@ const SEEN_LENGTH = 200;
 /** What is done at the moment of a finding, which the end of the run is too late for. */
 export interface Sightings {
   /** A step has shown a failure; its scenario may go on for long. */
-  onFailure(finding: Finding): void;
+  onFailure(finding: FailureKind): void;
   /** A finding counts against the target. Only the first of its property and kind has an effect. */
   onUnexcused(counterexample: Counterexample): void;
   /** The result with the name of the log, and each finding with what was logged when it first showed. */

@@ -1,26 +1,26 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import { isOver, never } from '../running/pacing/timeLimit.ts';
+import { isOver } from '../running/pacing/timeLimit.ts';
 import { minimize } from '../shrinking/minimize.ts';
 import { triedWithDefaultTimings } from '../shrinking/recovery/defaultTimings.ts';
 import { harmRank } from '../shrinking/recovery/measure.ts';
 import { failsOnReference } from '../tolerating/accusations.ts';
-import { nothingGathered } from '../verdict/result.ts';
 import { isUnexcused } from './bail.ts';
-import { judgedOf } from './jobs.ts';
+import type { CampaignContext } from './context.ts';
+import { newContext } from './context.ts';
 import type { CampaignOptions } from './options.ts';
 import { withHarm } from './shrinkFindings.ts';
 import { confirmAfresh } from './stepped.ts';
-import type { Underway } from './underway.ts';
 
 /**
  * Examines the confirmed findings of a stepped target, where a run is too dear to spend on the others: measures their harm, and tries
  * them with default timings. One is examined in any case, and the others while there is time.
  */
-export async function examineConfirmed({ options, judged, gathered, endMs }: Underway): Promise<void> {
+export async function examineConfirmed({ options, policy, judged, gathered, budget }: CampaignContext): Promise<void> {
+  const endMs = budget.hasBailed ? budget.shrinkEndMs : budget.endMs;
   const { adapter } = options;
   const { counterexamples } = gathered;
-  if (adapter.stepping === undefined || gathered.interrupted !== undefined) return;
+  if (!policy.confirmsAfresh || budget.isInterrupted) return;
   const confirmed = [...counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
   for (const [order, [nth, each]] of confirmed.entries())
     if (order === 0 || !isOver(endMs)) counterexamples[nth] = await withHarm(options, each);
@@ -53,15 +53,15 @@ export async function examineFailure(
   found: Found,
 ): Promise<Counterexample> {
   const options = { ...given, suites: [], seed: 0, runs: 0, length: 0, timeLimitMs: undefined, conventions: true };
-  const [judged, gathered] = [judgedOf(options), nothingGathered()];
+  const context = newContext(options);
+  const { judged, gathered } = context;
   const shortest = await minimize(found, {
     ...{ ...given, properties: judged, executions: given.shrinkExecutions, isUntold: true },
     isFalseAlarm: (candidate) => failsOnReference(given, found.failure, candidate),
   });
   gathered.counterexamples.push(shortest);
-  const underway = { options, judged, gathered, endMs: never };
-  await confirmAfresh(underway);
+  await confirmAfresh(context);
   if (gathered.interrupted !== undefined) throw new TargetError('nonsense', gathered.interrupted.message);
-  await examineConfirmed(underway);
+  await examineConfirmed(context);
   return gathered.counterexamples[0] ?? shortest;
 }

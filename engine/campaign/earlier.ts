@@ -1,19 +1,18 @@
 import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import { type Answered, untriedRemarks } from '../running/checker/pauses.ts';
-import { interruption, runAsync, runSync } from '../running/execute.ts';
+import { runOn } from '../running/execute.ts';
 import { askAgain } from '../running/laws.ts';
 import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import { identityOf } from '../scenarios/edits.ts';
+import { interruption } from '../search/budget.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { type Gathered, nothingGathered } from '../verdict/result.ts';
 import { addFound, isNews } from '../verdict/tally.ts';
+import { asDoubted, keep } from './findings.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
 import type { CampaignOptions } from './options.ts';
-import { asDoubted, keep } from './shrinkFindings.ts';
-
-/** Where time passes by itself a scenario takes half a minute. */
-const MOST_IN_REAL_TIME = 10;
+import { policyFor } from './policy.ts';
 
 /** Tries what earlier runs have found, in at most a third of the time, and tells at once what still fails. Such a failure is of run 0. */
 export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaign: Gathered): Promise<Gathered> {
@@ -59,7 +58,7 @@ function scenariosOf(options: CampaignOptions): readonly Scenario[] {
     'scenario' in each && judged.has(each.property) && fits(each.scenario, adapter) ? [each.scenario] : [],
   );
   const distinct = [...new Map(scenarios.map((scenario) => [identityOf(scenario), scenario])).values()];
-  return adapter.capabilities.has('virtualTime') ? distinct : distinct.slice(0, MOST_IN_REAL_TIME);
+  return distinct.slice(0, policyFor(options).mostEarlier);
 }
 
 /** Whether the target can run a stored scenario. */
@@ -88,8 +87,7 @@ async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gat
   const followed = options.triage?.follow(played);
   const judge = followed?.judge ?? judgeOf(options, judgedOf(options));
   const steps: Answered[] = [];
-  if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
-  else await runAsync(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
+  await runOn(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
   for (const remark of untriedRemarks(source ?? 'an earlier counterexample', steps)) options.onUntried?.(remark);
   for (const found of (await followed?.newFailures()) ?? judge.failures.map((failure) => ({ failure, ...played }))) {
     const hasComeAgain = options.earlier?.some(({ property }) => property === found.failure.property) === true;

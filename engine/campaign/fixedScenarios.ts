@@ -1,28 +1,26 @@
-import { type Adapter, UnrestError } from '../../adapters/adapter.ts';
+import type { Adapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import { interruption } from '../running/execute.ts';
-import { type Found, findingKey, isInDoubt } from '../running/findings.ts';
-import { isOver, never } from '../running/pacing/timeLimit.ts';
+import { type Found, isInDoubt } from '../running/findings.ts';
+import { isOver } from '../running/pacing/timeLimit.ts';
 import { Attempt, type Counts, type FixedScenario } from '../scenarios/fixed/attempt.ts';
 import { fixedScenarios } from '../scenarios/fixed/catalog.ts';
 import { FIXED_SOURCE, type Goal, type Obstacle, ObstacleError, type Setup } from '../scenarios/fixed/definition.ts';
-import { afterRun } from '../tolerating/doubts.ts';
+import { findingKey } from '../search/finding.ts';
+import { testAll } from '../search/search.ts';
 import { type GoalResult, outOfTime } from '../verdict/goals.ts';
-import { nothingGathered } from '../verdict/result.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
-import { judgedOf } from './jobs.ts';
+import type { CampaignContext } from './context.ts';
+import { newContext } from './context.ts';
+import { isNew } from './findings.ts';
 import type { CampaignOptions } from './options.ts';
-import { isNew } from './shrinkFindings.ts';
-import { play, type Steer, scenariosEnd, type Underway } from './underway.ts';
+import { noteAbsence, scenarioTester } from './tester.ts';
+import type { ScenarioRun, ScenarioTrial, Steer } from './trial.ts';
 
 /** In real time a scenario can miss its moment, and a failure counts only when it recurs. On either clock an answer can get lost. */
 const ATTEMPTS = 3;
-
-/** In real time one step may take so long, or this share of a longer time limit. */
-const LONGEST_WAIT = { ms: 300_000, share: 1 / 12 };
 
 const lostAnswer: Obstacle = { reason: 'the outcome of a command is unknown' };
 
@@ -30,43 +28,41 @@ const FEWEST_BACKENDS = 3;
 
 /** Runs the fixed scenarios of a campaign apart from its jobs, as a worker of a queue does. */
 export async function tallyFixedScenarios(options: CampaignOptions): Promise<Tally> {
-  const gathered = nothingGathered();
-  await runFixedScenarios({ options, judged: judgedOf(options), gathered, endMs: never });
-  return tallyOf(gathered);
+  const context = newContext(options);
+  await testAll(scenarioTester(context), fixedTrials(context));
+  return tallyOf(context.gathered);
 }
 
 /**
- * Runs the fixed scenarios of the main promises that a campaign is about, and enters what became of their goals.
+ * The fixed scenarios of the main promises that a campaign is about. It enters what became of their goals, also if it is cut short.
  *
  * @param start gives the cluster that they run on.
  */
-export async function runFixedScenarios(
-  underway: Underway,
-  start = async () => underway.options.adapter,
-): Promise<void> {
-  const { options, judged, gathered } = underway;
-  const setup = setupOf(options);
+export async function* fixedTrials(
+  context: CampaignContext,
+  start = async () => context.options.adapter,
+): AsyncGenerator<readonly ScenarioTrial[]> {
+  const { options, judged, gathered, budget } = context;
+  const setup = setupOf(context);
   const promises = judged.filter((each) => isInSuites(each, options.suites)).map(({ id }) => id);
   const isWanted = ({ decides }: Goal): boolean => decides.some((id) => promises.includes(id));
-  const results: GoalResult[] = [];
-  for (const whole of fixedScenarios) {
-    const scenario = { ...whole, goals: whole.goals.filter(isWanted) };
-    const unfit = unfitness(scenario, setup);
-    if (scenario.goals.length === 0 || (scenario.isAdditional && (unfit || isRunningCluster(setup)))) continue;
-    let own = resultsOf(scenario, unfit ?? outOfTime);
-    if (unfit === undefined)
-      gathered.interrupted ??= await interruption(async () => {
-        own = isOver(scenariosEnd(underway)) ? own : await attemptsAt(underway, scenario, await start());
-      });
-    results.push(...own);
+  const scenarios = fixedScenarios
+    .map((whole) => ({ ...whole, goals: whole.goals.filter(isWanted) }))
+    .filter(
+      (each) => each.goals.length > 0 && !(each.isAdditional && (unfitness(each, setup) || isRunningCluster(setup))),
+    );
+  const results = scenarios.map((each) => resultsOf(each, unfitness(each, setup) ?? outOfTime));
+  try {
+    for (const [nth, each] of scenarios.entries())
+      if (unfitness(each, setup) === undefined && !budget.isSearchOver)
+        results[nth] = yield* attemptsAt(context, each, await start());
+  } finally {
+    gathered.goals = results.flat();
   }
-  gathered.goals = results;
 }
 
-function setupOf({ adapter: { capabilities, topology }, profile, timeLimitMs = 0 }: CampaignOptions): Setup {
-  const longestWaitMs = capabilities.has('virtualTime')
-    ? never
-    : Math.max(LONGEST_WAIT.ms, LONGEST_WAIT.share * timeLimitMs);
+function setupOf({ options: { adapter, profile }, policy: { longestWaitMs } }: CampaignContext): Setup {
+  const { capabilities, topology } = adapter;
   return { capabilities, profile, longestWaitMs, ...(topology && { topology }) };
 }
 
@@ -101,18 +97,18 @@ function resultsOf({ name, goals }: FixedScenario, end: Attempt | Obstacle): rea
 }
 
 /** In real time a scenario is repeated while it misses a goal or has a failure in doubt, unless it has proved a failure. */
-async function attemptsAt(
-  underway: Underway,
+function* attemptsAt(
+  context: CampaignContext,
   scenario: FixedScenario,
   adapter: Adapter,
-): Promise<readonly GoalResult[]> {
+): Generator<readonly ScenarioTrial[], readonly GoalResult[]> {
   let results = resultsOf(scenario, outOfTime);
   let doubts: readonly Found[] = [];
-  for (let nth = 0; nth < ATTEMPTS && !isOver(scenariosEnd(underway)); nth += 1) {
-    const { end, failures } = await attemptAt(underway, scenario, adapter, nth > 0);
-    if (end instanceof Attempt) noteAbsence(underway, doubts);
+  for (let nth = 0; nth < ATTEMPTS && !context.budget.isSearchOver; nth += 1) {
+    const { end, failures } = yield* attemptAt(context, scenario, adapter, nth > 0);
+    if (end instanceof Attempt) noteAbsence(context, doubts);
     if (nth === 0 || (end !== outOfTime && results.some(isMissed))) results = resultsOf(scenario, end);
-    if (adapter.capabilities.has('virtualTime') && end !== lostAnswer) break;
+    if (context.policy.repeatsExactly && end !== lostAnswer) break;
     doubts = failures.filter(isInDoubt);
     if (failures.length > doubts.length || (doubts.length === 0 && !results.some(isMissed))) break;
   }
@@ -124,22 +120,19 @@ function isMissed({ reason, unable, isOptional }: GoalResult): boolean {
   return reason !== undefined && unable === undefined && isOptional !== true;
 }
 
-/** A whole attempt was the chance of these failures to recur. */
-function noteAbsence({ gathered }: Underway, doubts: readonly Found[]): void {
-  for (const key of doubts.map(({ failure }) => findingKey(failure))) {
-    const found = gathered.found.get(key);
-    if (found !== undefined && isInDoubt(found)) gathered.found.set(key, afterRun(found, false));
-  }
-}
-
 /** Runs a script once. The commands that it has sent are an ordinary scenario, which can be shrunk and replayed. */
-async function attemptAt(underway: Underway, fixed: FixedScenario, adapter: Adapter, isRetry: boolean) {
-  const { options, gathered } = underway;
+function* attemptAt(
+  context: CampaignContext,
+  fixed: FixedScenario,
+  adapter: Adapter,
+  isRetry: boolean,
+): Generator<readonly ScenarioTrial[], { end: Attempt | Obstacle; failures: readonly Found[] }> {
+  const { options, gathered } = context;
   const topology = adapter.topology ?? fixed.topology;
-  const attempt = new Attempt(setupOf(options), topology, isRetry);
+  const attempt = new Attempt(setupOf(context), topology, isRetry);
   const sent: { commands: Command[]; choices: number[][] } = { commands: [], choices: [] };
-  const scenario: Scenario = { profile: options.profile.name, suite: suiteOf(underway, fixed), topology, ...sent };
-  const endMs = scenariosEnd(underway);
+  const scenario: Scenario = { profile: options.profile.name, suite: suiteOf(context, fixed), topology, ...sent };
+  const endMs = context.budget.searchEndMs;
   let end: Attempt | Obstacle | undefined;
   function* script(): Generator<Command> {
     try {
@@ -155,36 +148,34 @@ async function attemptAt(underway: Underway, fixed: FixedScenario, adapter: Adap
       end = error;
     }
   }
-  const played = { scenario, run: 0, source: FIXED_SOURCE };
-  const newIn = ({ failures }: Judge) => failures.filter((failure) => isNew(options, { failure, ...played }));
-  const follow: Steer = (judge, before, after, _, outcome) => {
-    attempt.enter({ outcome, before, after, counts: countsOf(underway, judge) });
+  const origin = { scenario, run: 0, source: FIXED_SOURCE };
+  const newIn = ({ failures }: Judge) => failures.filter((failure) => isNew(options, { failure, ...origin }));
+  const steer: Steer = (judge, before, after, _, outcome) => {
+    attempt.enter({ outcome, before, after, counts: countsOf(context, judge) });
     // After a failure the script may wait for minutes in vain, and the time is better spent on confirming it.
     const failure =
       attempt.isRealTime && newIn(judge).find(({ property }) => options.triage === undefined && isDecided(property));
     if (failure) end = { reason: `${failure.property} failed before the scenario had ended` };
     return failure ? 'stop' : undefined;
   };
-  const judge = await play(underway, played, endMs, follow, { adapter, isFurther: true, script: script() }).catch(
-    (error: unknown) => {
-      if (!(error instanceof UnrestError)) throw error;
-      end = { reason: error.message };
-    },
-  );
-  const isCutShort = isOver(endMs) || gathered.bailed;
-  end ??= isCutShort ? outOfTime : lostAnswer;
-  return { end, failures: (judge ? newIn(judge) : []).flatMap((each) => gathered.found.get(findingKey(each)) ?? []) };
+  let failures: readonly Found[] = [];
+  const onChecked = ({ judge, error }: ScenarioRun): void => {
+    if (error !== undefined) end = { reason: error.message };
+    else failures = newIn(judge).flatMap((each) => gathered.found.get(findingKey(each)) ?? []);
+  };
+  yield [{ origin, adapter, script: script(), isFurther: true, survivesUnrest: true, steer, onChecked }];
+  return { end: end ?? (isOver(endMs) || context.budget.isSearchOver ? outOfTime : lostAnswer), failures };
 }
 
 function isDecided(property: string): boolean {
   return fixedScenarios.some(({ goals }) => goals.some(({ decides }) => decides.includes(property)));
 }
 
-function suiteOf({ options, judged }: Underway, { goals }: FixedScenario): string {
+function suiteOf({ options, judged }: CampaignContext, { goals }: FixedScenario): string {
   const own = judged.find(({ id }) => goals.some(({ decides }) => decides.includes(id)));
   return options.suites.every(isBaseSuite) && own !== undefined ? own.suite : options.suites.join();
 }
 
-function countsOf({ judged }: Underway, { exercised, skipped }: Judge): Counts {
+function countsOf({ judged }: CampaignContext, { exercised, skipped }: Judge): Counts {
   return { checked: (id) => exercised[judged.findIndex((each) => each.id === id)], skipped: (id) => skipped.get(id) };
 }

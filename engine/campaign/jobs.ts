@@ -29,7 +29,7 @@ export interface Jobs {
   readonly count: number;
   /** How many of them ask about a law. */
   readonly laws: number;
-  at(number: number): Job;
+  at(number: number): Exclude<Job, { do: 'shrink' }>;
 }
 
 /** Cuts a campaign into jobs. The cut does not depend on who does them, so neither does the result. */

@@ -2,8 +2,10 @@ import type * as fc from 'fast-check';
 import type { Adapter, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
 import type { OwnCommand, Scenario } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import type { Counterexample, Finding, Found } from '../running/findings.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
 import type { Excusing } from '../running/laws.ts';
+import type { FailureKind } from '../search/finding.ts';
+import type { Position, Shard } from '../search/jobs.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { OldBug, Tally } from '../verdict/types.ts';
 
@@ -49,7 +51,7 @@ export interface CampaignOptions extends Campaign {
   /** Called before each scenario of the search and each fixed one, but not while shrinking. */
   readonly onScenario?: (isFixed?: boolean) => void;
   /** Where time passes by itself: called at the step that shows a failure, before its scenario has ended and it is checked. */
-  readonly onFailure?: (finding: Finding) => void;
+  readonly onFailure?: (finding: FailureKind) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
   /** With false, the first runs are drawn like all others instead of being chosen by what they exercise, which takes seconds. */
@@ -89,16 +91,8 @@ export interface Pool {
   run(job: Job, endMs: number): Promise<Tally>;
 }
 
-/** One of several parts of a campaign; `index` counts from 1. */
-export interface Shard {
-  readonly index: number;
-  readonly count: number;
-}
-
-/** How far a campaign has come: the tally of all its jobs with numbers below `next`, except those that are `open`. */
-export interface Checkpoint {
-  readonly next: number;
-  readonly open: readonly number[];
+/** How far a campaign has come, with the tally of the jobs that are done. */
+export interface Checkpoint extends Position {
   readonly tally: Tally;
 }
 
@@ -109,7 +103,7 @@ export interface Progress {
   readonly commands: number;
   readonly failures: number;
   /** While shrinking: the failure that is tried again from now on; absent when it is known and left as it is. */
-  readonly finding?: Finding;
+  readonly finding?: FailureKind;
 }
 
 /** What once broke a property. */

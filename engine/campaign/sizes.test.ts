@@ -9,7 +9,7 @@ import { runCampaign } from '../runCampaign.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
 import { coverageFirst } from './steering/coverageFirst.ts';
-import { walkOptionsOf } from './underway.ts';
+import { walkOptionsOf } from './walkOptions.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);

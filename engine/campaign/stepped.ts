@@ -1,19 +1,17 @@
 import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
 import { blocksForGood } from '../running/checker/incidents.ts';
-import { interruption } from '../running/execute.ts';
 import type { Counterexample } from '../running/findings.ts';
-import { findingKey } from '../running/findings.ts';
 import { inLanes } from '../running/pacing/lanes.ts';
 import { isOver } from '../running/pacing/timeLimit.ts';
 import { witness } from '../running/witness.ts';
+import { interruption } from '../search/budget.ts';
+import { findingKey } from '../search/finding.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { type Gathered, nothingGathered } from '../verdict/result.ts';
-import { tallyOf } from '../verdict/tally.ts';
 import { isUnexcused } from './bail.ts';
-import { judgedOf } from './jobs.ts';
+import type { CampaignContext } from './context.ts';
 import type { CampaignOptions, Pool } from './options.ts';
-import type { Underway } from './underway.ts';
-import { work } from './work.ts';
+import { runJob } from './work.ts';
 
 /** So many exceptions stay with a finding: the last ones. */
 const MOST_EXCEPTIONS = 3;
@@ -26,8 +24,7 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): C
   const run: Pool['run'] = async (job, endMs) => {
     // A finding of any job ends all of them.
     const gathered = Object.defineProperty(nothingGathered(), 'bailed', { get: () => campaign.bailed });
-    await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
-    return tallyOf(gathered);
+    return runJob({ ...ofJob, timeLimitMs: undefined }, job, endMs, gathered);
   };
   return { ...options, pool: { size, run: overflowing(run, options.runElsewhere) } };
 }
@@ -49,8 +46,8 @@ function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
  * Runs each finding against a stepped target on a fresh process, so that a faulty reset cannot accuse it. One is confirmed in any case;
  * the others, for which no time is left, stay unconfirmed.
  */
-export async function confirmAfresh(underway: Underway): Promise<void> {
-  const { options, gathered, endMs } = underway;
+export async function confirmAfresh(context: CampaignContext): Promise<void> {
+  const { options, gathered, budget } = context;
   const { adapter } = options;
   const { stepping } = adapter;
   if (adapter.mode === 'sync' || stepping === undefined) return;
@@ -58,9 +55,9 @@ export async function confirmAfresh(underway: Underway): Promise<void> {
   let isAnyConfirmed = false;
   await inLanes(stepping.jobs, accusing, async ([nth, counterexample]) => {
     gathered.counterexamples[nth] = unconfirmed(counterexample, 0);
-    if (isAnyConfirmed && isOver(endMs - stepping.startMs)) return;
+    if (isAnyConfirmed && isOver(budget.hasBailed ? budget.shrinkEndMs : budget.endMs - stepping.startMs)) return;
     const interrupted = await interruption(async () => {
-      const tried = await triedAfresh(underway, adapter, stepping, counterexample);
+      const tried = await triedAfresh(context, adapter, stepping, counterexample);
       gathered.counterexamples[nth] = tried;
       isAnyConfirmed ||= tried.unconfirmed !== true;
     });
@@ -69,7 +66,7 @@ export async function confirmAfresh(underway: Underway): Promise<void> {
 }
 
 async function triedAfresh(
-  { options, judged, gathered }: Underway,
+  { options, judged, gathered }: CampaignContext,
   adapter: AsyncAdapter,
   stepping: Stepping,
   counterexample: Counterexample,

@@ -4,49 +4,50 @@ import { essenceOf } from '../../properties/questions/index.ts';
 import { inScopeOf } from '../../properties/subjects.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
 import type { Follow } from '../running/execute.ts';
-import { interruption } from '../running/execute.ts';
 import { judgeLaw } from '../running/laws.ts';
-import { type EndMs, isOver, never } from '../running/pacing/timeLimit.ts';
-import { yielding } from '../running/pacing/yielding.ts';
+import { type EndMs, never } from '../running/pacing/timeLimit.ts';
+import { testAll, testOnce } from '../search/search.ts';
 import { checked } from '../tolerating/accusations.ts';
 import { releaseOf } from '../tolerating/release.ts';
 import { nothingGathered } from '../verdict/result.ts';
 import { addCoverage, addReach, tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
-import { judgedOf, lawsOf } from './jobs.ts';
+import type { CampaignContext } from './context.ts';
+import { newContext } from './context.ts';
+import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
-import { shrunk } from './shrinkFindings.ts';
+import { shrinkFinding } from './shrinkFindings.ts';
 import { naming } from './steering/circumstances.ts';
 import { coverageFirst } from './steering/coverageFirst.ts';
 import { type Ended, Pausing } from './steering/pauses.ts';
 import { sampleFor } from './steering/sample.ts';
-import { judgeScenario, type Played, play, scenariosEnd, type Underway, walkOptionsOf } from './underway.ts';
+import { scenarioTester } from './tester.ts';
+import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
+import { walkOptionsOf } from './walkOptions.ts';
 
-/** As many questions are asked about a law as scenarios are run, within these bounds: whoever wants a short look gets one. */
-const lawSamples = { fewest: 20, most: 300 };
-
-/** Behind a wire a question costs a thousand times as much as in memory. */
-export const wireLawSamples = 60;
-
-const yieldNowAndThen = yielding();
+/** So many questions are asked about a law once the laws have used up their part of the time. */
+const HURRIED_SAMPLES = 20;
 
 /** Does one job of a campaign apart from all others, as a thread or a worker of a queue does. Doing it again gives the same tally. */
-export async function runJob(options: CampaignOptions, job: Job, endMs: EndMs = never): Promise<Tally> {
-  const gathered = nothingGathered();
-  await work({ options, judged: judgedOf(options), gathered, endMs }, job);
+export async function runJob(
+  options: CampaignOptions,
+  job: Job,
+  endMs: EndMs = never,
+  gathered = nothingGathered(),
+): Promise<Tally> {
+  const context = newContext(options, endMs, gathered);
+  if (job.do === 'shrink') gathered.counterexamples.push(await shrinkFinding(context, job.found, endMs));
+  else if (job.do === 'law') await askAboutLaw(context, job);
+  else await testAll(scenarioTester(context), generatedScenarios(context, job));
   return tallyOf(gathered);
 }
 
-/** Does a job, and adds what it shows to what was gathered. */
-export async function work(underway: Underway, job: Job): Promise<void> {
-  const { options, judged, gathered, endMs } = underway;
-  if (job.do === 'law') await askAbout(underway, job.property, job.isHurried ? lawSamples.fewest : samplesOf(options));
-  else if (job.do === 'shrink')
-    gathered.counterexamples.push(await shrunk(options, judged, gathered, job.found, endMs));
-  else gathered.interrupted ??= await interruption(() => judgeRuns(underway, job));
-}
-
-async function askAbout({ options, gathered, endMs }: Underway, id: string, samples: number): Promise<void> {
+/** Has fast-check ask the questions of a law, and adds what they show. */
+export async function askAboutLaw(
+  { options, policy, gathered, budget: { endMs } }: CampaignContext,
+  { property: id, isHurried }: Extract<Job, { do: 'law' }>,
+): Promise<void> {
+  const samples = isHurried ? HURRIED_SAMPLES : policy.lawSamples;
   const laws = lawsOf(options);
   const law = laws.find((each) => each.id === id);
   if (law === undefined) throw new RangeError(`the campaign has no law ${id}`);
@@ -69,13 +70,12 @@ async function askAbout({ options, gathered, endMs }: Underway, id: string, samp
   options.onProgress?.({ phase: 'laws', done: laws.indexOf(law) + 1, of: laws.length, commands: 0, failures });
 }
 
-function samplesOf({ adapter, runs }: CampaignOptions): number {
-  const { fewest, most } = lawSamples;
-  return adapter.mode === 'sync' ? Math.min(most, Math.max(fewest, runs)) : wireLawSamples;
-}
-
-async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do: 'scenarios' }>): Promise<void> {
-  const { options, judged, gathered } = underway;
+/** The scenarios of a job. Each is chosen by what those before it in the job have exercised. */
+export async function* generatedScenarios(
+  context: CampaignContext,
+  { first, last }: Extract<Job, { do: 'scenarios' }>,
+): AsyncGenerator<readonly ScenarioTrial[]> {
+  const { options, judged, gathered } = context;
   const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
   const named = likely === options.profile.name ? undefined : profileNamed(likely);
@@ -89,7 +89,7 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     sample && ((draw) => sample.choose(draw)),
   );
   const pausing = new Pausing(options);
-  for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
+  for (let run = first; run <= last && !context.budget.isSearchOver; run += 1) {
     const met = new Set<string>();
     const scenario = inScopeOf(options.suites, chooser.scenarioOf(run));
     let reached: Ended['reached'];
@@ -101,21 +101,26 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
         branchesOf(code).filter((probe) => hits.has(probe)),
       );
     });
-    const played = { scenario, run, source: chooser.sourceOf(run) };
-    const judge = await judgeScenario(underway, played, sample && following(met), adapter);
-    chooser.note(judge);
+    const origin = { scenario, run, source: chooser.sourceOf(run) };
+    let incidents: readonly Incident[] = [];
+    const onChecked = ({ judge }: ScenarioRun): void => {
+      chooser.note(judge);
+      incidents = judge.incidents;
+    };
+    yield [{ origin, adapter, follow: sample && following(met), onChecked }];
     addReach(gathered, sample?.reachOf(met));
-    await pausing.after({ ...played, incidents: judge.incidents, reached }, (paused, source) =>
-      incidentsOf(underway, { scenario: paused, run, source }),
+    await pausing.after({ ...origin, incidents, reached }, (paused, source) =>
+      incidentsOf(context, { scenario: paused, run, source }),
     );
-    await yieldNowAndThen();
   }
 }
 
-/** Plays a further scenario of a run, while there is time. */
-async function incidentsOf(underway: Underway, played: Played): Promise<readonly Incident[]> {
-  const endMs = scenariosEnd(underway);
-  return isOver(endMs) ? [] : (await play(underway, played, endMs, () => undefined, { isFurther: true })).incidents;
+/** Runs a further scenario of a run, while there is time. */
+async function incidentsOf(context: CampaignContext, origin: Origin): Promise<readonly Incident[]> {
+  const { isSearchOver, searchEndMs } = context.budget;
+  return isSearchOver
+    ? []
+    : (await testOnce(scenarioTester(context), { origin, isFurther: true }, searchEndMs)).judge.incidents;
 }
 
 function following(met: Set<string>): Follow {

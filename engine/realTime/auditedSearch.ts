@@ -1,8 +1,10 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import { isCorePromise } from '../../properties/incidents.ts';
-import { judgeScenario, nothingIfRestless, scenariosEnd, type Underway, walkOptionsOf } from '../campaign/underway.ts';
+import type { CampaignContext } from '../campaign/context.ts';
+import type { ScenarioTrial } from '../campaign/trial.ts';
+import { walkOptionsOf } from '../campaign/walkOptions.ts';
+import type { RealTimeWorkload } from '../campaign/workload.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
 import { seededFor } from '../scenarios/seeded.ts';
 import { chosenWalk, type RealTimeSource } from '../scenarios/sources.ts';
@@ -20,41 +22,23 @@ const provoking: readonly Capability[] = ['beginLoad', 'stallClones', 'stallPubl
 const source: RealTimeSource = 'walk';
 
 /**
- * The search on a running cluster that is judged by the core promises alone. One scenario runs at a time, since the faults of another
+ * The scenarios for a running cluster that is checked by the core promises alone. One scenario runs at a time, since the faults of another
  * would keep the cluster from healing.
  */
-export class AuditedSearch {
-  /** It has no plan and no crowds to account for. */
-  readonly account = {};
-  readonly #underway: Underway;
-
-  constructor(underway: Underway) {
-    this.#underway = underway;
-  }
-
-  /** Whether more scenarios are wanted, and there is time for them. */
-  get isOpen(): boolean {
-    const { options, gathered } = this.#underway;
-    return gathered.runs < options.runs && !isOver(scenariosEnd(this.#underway));
-  }
-
-  /**
-   * Judges scenarios until their number or their time is reached.
-   * @throws TargetError when the conversation breaks
-   */
-  async run(): Promise<void> {
-    const { options } = this.#underway;
-    const drawing = walkOptionsOf({ ...options, length: Math.min(options.length, WALK_LENGTH) });
-    while (this.isOpen) await judgeWalk(this.#underway, drawing);
-  }
+export function auditedWorkload(context: CampaignContext): RealTimeWorkload {
+  const { options, gathered } = context;
+  const drawing = walkOptionsOf({ ...options, length: Math.min(options.length, WALK_LENGTH) });
+  return {
+    stages: () => [[openingAudits(context)], [walks(context, drawing, options.runs)]],
+    get hasMore() {
+      return gathered.runs < options.runs;
+    },
+  };
 }
 
-/**
- * Begins a campaign that has other properties too with a few scenarios for the core promises, if it is judged by any.
- * @throws TargetError when the conversation breaks
- */
-export async function openWithAudits(whole: Underway): Promise<void> {
-  const { options, gathered } = whole;
+/** A campaign that has other properties too begins with a few scenarios for the core promises, if it is checked by any. */
+export function* openingAudits(whole: CampaignContext): Generator<readonly ScenarioTrial[]> {
+  const { options } = whole;
   const judged = whole.judged.filter(({ check }) => isCorePromise(check));
   const adapter = auditedFromOutside(
     options.adapter,
@@ -62,18 +46,19 @@ export async function openWithAudits(whole: Underway): Promise<void> {
     judged.map(({ id }) => id),
   );
   if (adapter === options.adapter) return;
-  const underway = { ...whole, judged, options: { ...options, adapter } };
-  const usual = walkOptionsOf({ ...underway.options, suites: ['replication'], length: opening.length });
+  const context = { ...whole, judged, options: { ...options, adapter } };
+  const usual = walkOptionsOf({ ...context.options, suites: ['replication'], length: opening.length });
   // A scenario that ends without a table has nothing to audit.
   const kinds = [...usual.capabilities].filter((each) => each !== 'dropTable' && !provoking.includes(each));
   const runs = Math.min(opening.mostRuns, Math.ceil(options.runs / opening.oneIn));
-  while (gathered.runs < runs && !isOver(scenariosEnd(underway)))
-    await judgeWalk(underway, { ...usual, capabilities: new Set(kinds) });
+  yield* walks(context, { ...usual, capabilities: new Set(kinds) }, runs);
 }
 
-async function judgeWalk(underway: Underway, drawing: WalkOptions): Promise<void> {
-  const { options, gathered } = underway;
-  const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, gathered.runs));
-  const scenario = sizedInTurn(drawn, gathered.runs, drawing);
-  await judgeScenario(underway, { scenario, run: gathered.runs + 1, source }).catch(nothingIfRestless);
+function* walks(context: CampaignContext, drawing: WalkOptions, runs: number): Generator<readonly ScenarioTrial[]> {
+  const { options, gathered } = context;
+  while (gathered.runs < runs) {
+    const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, gathered.runs));
+    const scenario = sizedInTurn(drawn, gathered.runs, drawing);
+    yield [{ origin: { scenario, run: gathered.runs + 1, source }, context, survivesUnrest: true }];
+  }
 }

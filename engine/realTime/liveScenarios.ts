@@ -1,26 +1,30 @@
 import { setTimeout } from 'node:timers/promises';
-import { type Adapter, type AsyncAdapter, type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
+import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { baseSuitesOf, demandOn, inScopeOf } from '../../properties/subjects.ts';
-import { runFixedScenarios } from '../campaign/fixedScenarios.ts';
+import type { CampaignContext } from '../campaign/context.ts';
+import { fixedTrials } from '../campaign/fixedScenarios.ts';
 import { jobsOf } from '../campaign/jobs.ts';
 import { Steering } from '../campaign/steering/steering.ts';
-import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from '../campaign/underway.ts';
+import { retryTogether } from '../campaign/tester.ts';
+import type { ScenarioTrial } from '../campaign/trial.ts';
+import { walkOptionsOf } from '../campaign/walkOptions.ts';
+import type { RealTimeWorkload } from '../campaign/workload.ts';
 import type { Follow } from '../running/execute.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
 import type { Random } from '../scenarios/random.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
 import { seededFor } from '../scenarios/seeded.ts';
 import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import type { Batches } from '../search/interfaces.ts';
 import { areSettled } from '../verdict/goals.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult } from '../verdict/types.ts';
+import { openingAudits } from './auditedSearch.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';
 import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
-import { judgeCrowd } from './crowds/judgeCrowd.ts';
 import { deal, WEATHERS_A_DECK } from './crowds/weather.ts';
 import { Plan, type Play } from './plan/plan.ts';
 import { wholeWalks } from './wholeWalks.ts';
@@ -48,13 +52,18 @@ const MOST_COMMANDS = 60;
 /** So many runs are kept for chosen scenarios: only those exercise the rare properties that a certificate needs. */
 const RUNS_KEPT = 100;
 
+type Trials = AsyncGenerator<readonly ScenarioTrial[], void>;
+
+/** Gives a cluster, which it may have to start. */
+type Start = () => Promise<Adapter>;
+
 /**
- * The search on a target whose time passes by itself. The plan comes first. After it a chosen scenario has the cluster to itself, and
+ * The scenarios for a target whose time passes by itself. The plan comes first. After it a chosen scenario has the cluster to itself, and
  * the next one is chosen meanwhile. Between two of them a crowd has its turn. Further clusters get crowds from the start, or
  * share the plan where there are none.
  */
-export class LiveSearch {
-  readonly #underway: Underway;
+export class LiveWorkload implements RealTimeWorkload {
+  readonly #context: CampaignContext;
   readonly #seek: () => Promise<Scenario>;
   readonly #plan: Plan | undefined;
   readonly #backlogs: Episode[];
@@ -63,13 +72,12 @@ export class LiveSearch {
   readonly #firstDraw: number;
   /** How many crowds were drawn for each cluster. */
   readonly #crowds = new Map<number, number>();
-  /** The first of them ends the search. */
-  readonly #errors: unknown[] = [];
+  readonly #spares: readonly Start[];
   #begun = 0;
   #turn = 0;
 
-  constructor(underway: Underway, reference: SyncAdapter) {
-    const { options, judged, gathered } = underway;
+  constructor(context: CampaignContext, reference: SyncAdapter) {
+    const { options, judged, gathered } = context;
     const { topology } = options.adapter;
     const drawing = walkOptionsOf(options);
     const suites = baseSuitesOf(options.suites);
@@ -79,7 +87,8 @@ export class LiveSearch {
       (each) => isChosen(each) && !['main', 'optional'].includes(demandOn(each, options.suites, judged, options.only)),
     );
     const length = canShare(topology) ? Math.min(options.length, MOST_COMMANDS) : options.length;
-    this.#underway = underway;
+    this.#context = context;
+    this.#spares = (options.adapter.mode === 'async' && options.adapter.spares) || [];
     this.#steering = new Steering(reference);
     this.#firstDraw = gathered.runs;
     const seekOn = (where: WalkOptions): Seek =>
@@ -103,14 +112,11 @@ export class LiveSearch {
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
   }
 
-  /** Whether it runs the fixed scenarios itself, on one cluster while another has the plan. */
   get runsFixedScenarios(): boolean {
-    const { adapter } = this.#underway.options;
-    return adapter.mode === 'async' && (adapter.spares ?? []).length > 0;
+    return this.#spares.length > 0;
   }
 
-  /** Whether more scenarios are wanted, and there is time for them. */
-  get isOpen(): boolean {
+  get hasMore(): boolean {
     return this.#runsLeft() > 0;
   }
 
@@ -120,100 +126,90 @@ export class LiveSearch {
     return { ...(situations.length === 0 ? {} : { situations }), ...(reach === undefined ? {} : { reach }) };
   }
 
-  /**
-   * Judges scenarios until their number or their time is reached. It can be called again when there is more time.
-   *
-   * @throws TargetError when the conversation breaks; the scenarios that are under way still end and clean up.
-   */
-  async run(): Promise<void> {
-    const { adapter } = this.#underway.options;
-    const spares = adapter.mode === 'async' ? (adapter.spares ?? []) : [];
-    if (spares.length > 0 && !canShare(adapter.topology))
-      await this.#dividePlan([() => this.#playFixed(async () => adapter).then(() => adapter), ...spares]);
-    await this.#allOf([this.#onFirst(), ...spares.map((start, nth) => this.#onSpare(start, nth + 1))]);
+  *stages(): Generator<readonly Batches<ScenarioTrial>[]> {
+    const { adapter } = this.#context.options;
+    yield [openingAudits(this.#context)];
+    if (this.#spares.length > 0 && !canShare(adapter.topology) && this.hasMore) {
+      const groups = this.#plan?.opening() ?? [];
+      yield [async () => adapter, ...this.#spares].map((start, nth) => this.#shareOfPlan(groups, start, nth));
+    }
+    yield [this.#onFirst(), ...this.#spares.map((start, nth) => this.#onSpare(start, nth + 1))];
   }
 
-  async #playFixed(start: () => Promise<Adapter>): Promise<void> {
-    if (!areSettled(this.#underway.gathered.goals)) await runFixedScenarios(this.#underway, start);
-  }
-
-  async #allOf(works: readonly Promise<void>[]): Promise<void> {
-    await Promise.all(works.map((work) => work.catch((error: unknown) => this.#errors.push(error))));
-    if (this.#errors.length > 0) throw this.#errors[0];
+  async *#fixed(start: Start): Trials {
+    if (!areSettled(this.#context.gathered.goals)) yield* fixedTrials(this.#context, start);
   }
 
   /** Where there are no crowds, each cluster takes the next episode as soon as it is free. */
-  #dividePlan(clusters: readonly (() => Promise<Adapter>)[]): Promise<void> {
-    const groups = this.#plan?.opening() ?? [];
-    const work = async (start: () => Promise<Adapter>): Promise<void> => {
-      const adapter = await start();
-      for (const plays of groups) await this.#play('script', plays, adapter);
-    };
-    return this.#allOf(this.isOpen ? clusters.map(work) : []);
+  async *#shareOfPlan(groups: Iterable<readonly Play[]>, start: Start, nth: number): Trials {
+    if (nth === 0) yield* this.#fixed(start);
+    const adapter = await start();
+    for (const plays of groups) yield* this.#play('script', plays, adapter);
   }
 
-  async #onFirst(): Promise<void> {
-    const { adapter } = this.#underway.options;
-    await this.#playOpenEpisodes();
+  async *#onFirst(): Trials {
+    const { adapter } = this.#context.options;
+    yield* this.#playOpenEpisodes();
     // What has missed its moment gets a second chance at once.
-    await this.#playOpenEpisodes();
-    const sharing = timeShare();
-    let chosen = this.isOpen ? await this.#seek() : undefined;
-    while (chosen !== undefined && this.isOpen) {
+    yield* this.#playOpenEpisodes();
+    const startMs = performance.now();
+    let crowdedMs = 0;
+    let chosen = this.hasMore ? await this.#seek() : undefined;
+    while (chosen !== undefined && this.hasMore) {
       this.#turn += 1;
-      const next = this.#runsLeft() > 1 ? this.#seek() : undefined;
-      [chosen] = await Promise.all([next, this.#play('chosen', [{ scenario: chosen }])]);
-      if (this.#turn % REPLAY_EVERY === 0) await this.#playOpenEpisodes();
-      while (this.#runsToSpare() > 0 && sharing.isBelow(CROWDED_TIME))
-        await sharing.spend(async () => this.#playCrowd(adapter, await this.#drawCrowd(0)));
-      if (this.#turn % BACKLOG_EVERY === 0) await this.#play('backlog', this.#backlogs.splice(0, 1));
+      const next = this.#runsLeft() > 1 ? this.#seek() : Promise.resolve(undefined);
+      chosen = yield* meanwhile(next, this.#play('chosen', [{ scenario: chosen }]));
+      if (this.#turn % REPLAY_EVERY === 0) yield* this.#playOpenEpisodes();
+      while (this.#runsToSpare() > 0 && crowdedMs < CROWDED_TIME * (performance.now() - startMs)) {
+        const fromMs = performance.now();
+        yield* this.#playCrowd(adapter, await this.#drawCrowd(0));
+        crowdedMs += performance.now() - fromMs;
+      }
+      if (this.#turn % BACKLOG_EVERY === 0) yield* this.#play('backlog', this.#backlogs.splice(0, 1));
     }
   }
 
   /** The fixed scenarios, and then nothing but crowds. Each is drawn while the one before runs. */
-  async #onSpare(start: () => Promise<AsyncAdapter>, nth: number): Promise<void> {
-    if (nth === 1) await this.#playFixed(start);
+  async *#onSpare(start: Start, nth: number): Trials {
+    if (nth === 1) yield* this.#fixed(start);
     if (this.#runsToSpare() <= 0) return;
     let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
     while (this.#runsToSpare() > 0) {
-      [crowd] = await Promise.all([this.#drawCrowd(nth), this.#playCrowd(adapter, crowd)]);
+      crowd = yield* meanwhile(this.#drawCrowd(nth), this.#playCrowd(adapter, crowd));
       while (this.#runsToSpare() > 0 && this.#isPlanLate()) await setTimeout(PAUSE_MS);
     }
   }
 
   /** The certificate rests on the plan, so on a busy machine crowds leave the processor to it. */
   #isPlanLate(): boolean {
-    const { timeLimitMs } = this.#underway.options;
+    const { timeLimitMs } = this.#context.options;
     if (timeLimitMs === undefined || this.#plan === undefined) return false;
-    const leftMs = scenariosEnd(this.#underway) - performance.now();
+    const leftMs = this.#context.budget.searchEndMs - performance.now();
     return 1 - this.#plan.progress > leftMs / (timeLimitMs * TIME_FOR_PLAN);
   }
 
-  readonly #isExercised = (id: string): boolean => (this.#underway.gathered.exercised.get(id) ?? 0) > 0;
+  readonly #isExercised = (id: string): boolean => (this.#context.gathered.exercised.get(id) ?? 0) > 0;
 
   #chanceFor(source: RealTimeSource, nth: number): Random {
-    return seededFor(this.#underway.options.seed, source, this.#firstDraw + nth);
+    return seededFor(this.#context.options.seed, source, this.#firstDraw + nth);
   }
 
   #runsLeft(): number {
-    const isEnded =
-      this.#errors.length > 0 ||
-      this.#underway.gathered.interrupted !== undefined ||
-      isOver(scenariosEnd(this.#underway));
-    return isEnded ? 0 : this.#underway.options.runs - Math.max(this.#begun, this.#underway.gathered.runs);
+    const { options, gathered, budget } = this.#context;
+    return budget.isSearchOver ? 0 : options.runs - Math.max(this.#begun, gathered.runs);
   }
 
   #runsToSpare(): number {
-    return canShare(this.#underway.options.adapter.topology) ? this.#runsLeft() - RUNS_KEPT : 0;
+    return canShare(this.#context.options.adapter.topology) ? this.#runsLeft() - RUNS_KEPT : 0;
   }
 
-  async #playOpenEpisodes(): Promise<void> {
-    for (const plays of this.#plan?.pass(this.#isExercised) ?? []) await this.#play('script', plays);
+  async *#playOpenEpisodes(): Trials {
+    for (const plays of this.#plan?.pass(this.#isExercised) ?? []) yield* this.#play('script', plays);
   }
 
   /** @param nth of the cluster that it is for, from 0 */
   async #drawCrowd(nth: number): Promise<readonly Scenario[]> {
-    const { options } = this.#underway;
+    const { options } = this.#context;
     const { adapter } = options;
     const count = this.#crowds.get(nth) ?? 0;
     this.#crowds.set(nth, count + 1);
@@ -236,51 +232,50 @@ export class LiveSearch {
     return drawCrowd(drawing, CROWD_SIZE, this.#steering, chanceFor(count));
   }
 
-  async #playCrowd(adapter: Adapter, scenarios: readonly Scenario[]): Promise<void> {
+  async *#playCrowd(adapter: Adapter, scenarios: readonly Scenario[]): Trials {
     const members = scenarios
       .slice(0, Math.max(0, this.#runsToSpare()))
-      .map((scenario) => this.#begin('batch', { scenario }));
-    await judgeCrowd(this.#underway, members, adapter);
-    saveCheckpoint(this.#underway);
+      .map((scenario) => this.#begin('batch', { scenario }, adapter));
+    const crowd = {};
+    yield members.map((member) => ({ ...member, crowd }));
+    await retryTogether(
+      this.#context,
+      members.map(({ origin }) => origin),
+      adapter,
+    );
+    saveCheckpoint(this.#context);
   }
 
-  /** All begin at once. When one breaks off, the others still end and clean up. */
-  async #play(source: RealTimeSource, plays: readonly Play[], adapter = this.#underway.options.adapter): Promise<void> {
-    const judge = async (play: Play): Promise<void> => {
-      const { follow, ...played } = this.#begin(source, play);
-      await judgeScenario(this.#underway, played, follow, adapter).catch((error: unknown) => {
-        if (!(error instanceof UnrestError)) this.#errors.push(error);
-      });
-      if (this.#errors.length === 0) saveCheckpoint(this.#underway);
-    };
-    await Promise.all(plays.slice(0, Math.max(0, this.#runsLeft())).map(judge));
+  async *#play(source: RealTimeSource, plays: readonly Play[], adapter = this.#context.options.adapter): Trials {
+    const trials = plays.slice(0, Math.max(0, this.#runsLeft())).map((play) => this.#begin(source, play, adapter));
+    if (trials.length === 0) return;
+    yield trials;
+    saveCheckpoint(this.#context);
   }
 
   /** Gives a scenario its number and its sizes, and has the steering learn from it. */
-  #begin(source: RealTimeSource, { scenario, follow }: Play) {
-    this.#begun = Math.max(this.#begun, this.#underway.gathered.runs) + 1;
+  #begin(source: RealTimeSource, { scenario, follow }: Play, adapter: Adapter): ScenarioTrial {
+    this.#begun = Math.max(this.#begun, this.#context.gathered.runs) + 1;
     const steer = this.#steering.follow();
     const both: Follow = (...step) => {
       follow?.(...step);
       steer(...step);
     };
-    const sized = sizedInTurn(scenario, this.#begun - 1, this.#underway.options.adapter);
-    return { scenario: inScopeOf(this.#underway.options.suites, sized), run: this.#begun, source, follow: both };
+    const sized = sizedInTurn(scenario, this.#begun - 1, this.#context.options.adapter);
+    const origin = { scenario: inScopeOf(this.#context.options.suites, sized), run: this.#begun, source };
+    return { origin, adapter, follow: both, survivesUnrest: true };
   }
 }
 
-/** Keeps one kind of work to a share of the time from now on. */
-function timeShare() {
-  const startMs = performance.now();
-  let spentMs = 0;
-  return {
-    isBelow: (share: number): boolean => spentMs < share * (performance.now() - startMs),
-    spend: async (work: () => Promise<void>): Promise<void> => {
-      const fromMs = performance.now();
-      await work();
-      spentMs += performance.now() - fromMs;
-    },
-  };
+/** Hands on trials while other work goes on, and then gives the result of that. */
+async function* meanwhile<T>(work: Promise<T>, trials: Trials): AsyncGenerator<readonly ScenarioTrial[], T> {
+  const ended = Promise.allSettled([work]);
+  try {
+    yield* trials;
+  } finally {
+    await ended;
+  }
+  return work;
 }
 
 /** A snapshot covers the whole cluster, so scenarios on shared data would disturb each other. */
@@ -289,6 +284,6 @@ function canShare(topology: Topology | undefined): boolean {
 }
 
 /** Of the numbered jobs only the laws exist here, and those are done. */
-function saveCheckpoint({ options, gathered }: Underway): void {
+function saveCheckpoint({ options, gathered }: CampaignContext): void {
   options.onCheckpoint?.({ next: jobsOf(options).laws, open: [], tally: tallyOf(gathered) });
 }

@@ -1,7 +1,8 @@
-import { type Adapter, type Crowd, type Observation, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import { type Adapter, type Crowd, type Observation, UnreliableError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
+import { interruption } from '../search/budget.ts';
 import { changesBetween } from './changes/changes.ts';
 import { type Failure, type Judge, newJudge } from './checker/judge.ts';
 import type { TraceStep } from './findings.ts';
@@ -37,6 +38,21 @@ const ELECTION_MS = 15_000;
 export type Runnable = Scenario | (Pick<Scenario, 'topology' | 'choices'> & { readonly script: Iterable<Command> });
 
 const noChoices: readonly number[] = [];
+
+/** Runs a scenario on any adapter. The options after `onStep` are those of `runAsync`. */
+export async function runOn(
+  adapter: Adapter,
+  scenario: Runnable,
+  judge: Judge,
+  onStep?: OnStep,
+  endMs?: EndMs,
+  isForeseen?: boolean,
+  crowd?: Crowd,
+): Promise<void> {
+  return adapter.mode === 'sync'
+    ? runSync(adapter, scenario, judge, onStep)
+    : runAsync(adapter, scenario, judge, onStep, endMs, isForeseen, crowd);
+}
 
 /** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
 export function runSync(
@@ -133,8 +149,7 @@ export async function executeScenario(
   let isReliable = true;
   const interrupted = await interruption(async () => {
     try {
-      if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-      else await runAsync(adapter, scenario, judge, onStep);
+      await runOn(adapter, scenario, judge, onStep);
     } catch (error) {
       isReliable = !(error instanceof UnreliableError);
       throw error;
@@ -143,19 +158,6 @@ export async function executeScenario(
   const exercised = new Map(properties.map((property, nth) => [property.id, judge.exercised[nth] ?? 0]));
   const execution = { failures: isReliable ? judge.failures : [], exercised, executed: trace.length, trace };
   return interrupted === undefined ? execution : { ...execution, interrupted };
-}
-
-/** What a broken conversation says of itself; anything else that is thrown is a defect of the kit and goes on. */
-export async function interruption(
-  run: () => Promise<void>,
-): Promise<{ readonly fault: string; readonly message: string } | undefined> {
-  try {
-    await run();
-    return undefined;
-  } catch (error) {
-    if (error instanceof TargetError) return { fault: error.fault, message: error.message };
-    throw error;
-  }
 }
 
 /** Told of each step of a scenario once it is judged. */

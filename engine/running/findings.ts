@@ -2,22 +2,12 @@ import type { Transcript } from '../../adapters/adapter.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Basis, Facts, Property, Subject } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
+import type { FailureKind, Finding, Repetition } from '../search/finding.ts';
 import type { Failure } from './checker/judge.ts';
 import type { Timeline } from './timeline/types.ts';
 
-/** A failure as it is told apart from others: its property, and in which way that failed. */
-export interface Finding {
-  readonly property: string;
-  readonly kind: string;
-}
-
-/** A failure as a campaign met it. */
-export interface Found {
-  readonly failure: Failure;
-  readonly scenario: Scenario;
-  readonly run: number;
-  /** The name of the source that has made the scenario; absent for a case of an earlier campaign. */
-  readonly source?: string;
+/** A finding of a campaign, before it is shrunk. */
+export interface Found extends Finding<Scenario, Failure> {
   /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
   readonly worst?: Harmful;
   /** The sound system that fails alike in this scenario. */
@@ -31,12 +21,6 @@ export interface Harmful {
   readonly scenario: Scenario;
   readonly run: number;
   readonly harm: Harm;
-}
-
-/** A scenario that was run again to see whether it fails in the same way. */
-export interface Repetition {
-  readonly runs: number;
-  readonly failures: number;
 }
 
 /** What broke, with the shortest scenario that shows it. */
@@ -57,7 +41,7 @@ export interface Counterexample extends Pick<Failure, 'stacks' | 'facts'> {
     | { readonly form: 'law'; readonly calls: readonly { law: string; args: readonly unknown[]; answer: unknown }[] }
     | ({ readonly form: 'scenario' } & Witness);
   /** The other failures that the same evidence shows. */
-  readonly alsoShows?: readonly Finding[];
+  readonly alsoShows?: readonly FailureKind[];
   /** A scenario with the same failure that does more harm than the shortest. */
   readonly worst?: Witness & { readonly harm: Harm };
   /** What is left of it long after the faults have ended. Only a target with a virtual clock can be asked. */
@@ -158,11 +142,6 @@ export interface WithDefaultTimings {
   readonly tries: number;
   /** The one that shows it; absent if none has. */
   readonly scenario?: Scenario;
-}
-
-/** What tells a finding from all others. */
-export function findingKey({ property, kind }: Finding): string {
-  return `${property}: ${kind}`;
 }
 
 /** The scenario in which a failure was met, its run, and its source. */

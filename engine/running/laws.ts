@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { type Adapter, type LawCall, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { LawProperty } from '../../properties/questions/index.ts';
-import { interruption } from './execute.ts';
+import { interruption } from '../search/budget.ts';
 import type { Counterexample } from './findings.ts';
 import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
 

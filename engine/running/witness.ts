@@ -1,8 +1,9 @@
 import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { interruption } from '../search/budget.ts';
 import { changesBetween } from './changes/changes.ts';
 import type { Judge } from './checker/judge.ts';
-import { type Execution, interruption, type OnStep, runAsync, runSync } from './execute.ts';
+import { type Execution, type OnStep, runAsync, runSync } from './execute.ts';
 import type { TraceStep, Witness } from './findings.ts';
 import { PROBED_UP_TO, probesBefore } from './timeline/probes.ts';
 import { type Sample, timelineOf } from './timeline/timeline.ts';

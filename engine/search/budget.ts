@@ -34,15 +34,18 @@ export interface Reserves {
   readonly afterBailMs: number;
 }
 
+const noReserves: Reserves = { shrinkingMs: () => 0, closingMs: () => 0, afterBailMs: 0 };
+
 /** Decides when each phase of a search ends: by the time limit, by `bail`, or because the target has broken off. */
 export class Budget {
   readonly #limits: Limits;
   readonly #reserves: Reserves;
   readonly #end: EarlyEnd;
   #bailEndMs: EndMs | undefined;
+  #error: unknown;
 
   /** @param end where an early end is recorded */
-  constructor(limits: Limits, reserves: Reserves, end: EarlyEnd = {}) {
+  constructor(limits: Limits, reserves = noReserves, end: EarlyEnd = {}) {
     this.#limits = limits;
     this.#reserves = reserves;
     this.#end = end;
@@ -70,7 +73,7 @@ export class Budget {
 
   /** Whether no further case may begin. */
   get isSearchOver(): boolean {
-    return this.isInterrupted || isOver(this.searchEndMs);
+    return this.isInterrupted || this.#error !== undefined || isOver(this.searchEndMs);
   }
 
   get hasBailed(): boolean {
@@ -79,6 +82,11 @@ export class Budget {
 
   get isInterrupted(): boolean {
     return this.#end.interrupted !== undefined;
+  }
+
+  /** The first error of guarded work. Even a defect of the kit ends the work that runs beside it. */
+  get error(): unknown {
+    return this.#error;
   }
 
   /** Ends the search if the user has asked for `bail`. */
@@ -94,7 +102,12 @@ export class Budget {
   /** Does work on the target, unless that has broken off. If it breaks off now, the search ends with what it has. */
   async guard(work: () => Promise<unknown>): Promise<void> {
     if (this.isInterrupted) return;
-    const interrupted = await interruption(work);
+    const interrupted = await interruption(() =>
+      work().catch((error: unknown) => {
+        this.#error ??= error;
+        throw error;
+      }),
+    );
     this.#end.interrupted ??= this.#limits.signal?.aborted ? stopped : interrupted;
   }
 }

@@ -5,11 +5,15 @@ import { type Profile, profileNamed } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
+import type { Origin } from '../campaign/trial.ts';
+import type { Judge } from '../running/checker/judge.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { judgeLaw } from '../running/laws.ts';
+import { never } from '../running/pacing/timeLimit.ts';
 import { OPENING_RUNS } from '../scenarios/sources.ts';
+import { Budget, search } from '../search/index.ts';
 import { minimize } from '../shrinking/minimize.ts';
 
 /** How a planted fault is hunted. */
@@ -61,17 +65,17 @@ export async function runMutant(given: Planting, mutant: Mutant): Promise<Mutant
   const laws = await brokenLaws(options, mutant, adapter);
   const byLaw = laws.map((broken) => broken.property);
   if (laws[0] !== undefined) return resultOf(options, mutant, byLaw, 0, laws[0]);
-  const search = hunt(options, mutant, adapter);
-  if (search.found === undefined) return resultOf(options, mutant, search.by, search.runs, undefined);
-  const counterexample = await minimize(search.found, {
+  const hunted = await hunt(options, mutant, adapter);
+  if (hunted.found === undefined) return resultOf(options, mutant, hunted.by, hunted.runs, undefined);
+  const counterexample = await minimize(hunted.found, {
     adapter,
     profile: options.profile,
-    properties: options.properties.filter((property) => property.id === search.found?.failure.property),
+    properties: options.properties.filter((property) => property.id === hunted.found?.failure.property),
     executions: options.shrinkExecutions,
     isUntold: options.stopsAtShortestKnown === true,
     shortEnough: options.stopsAtShortestKnown === true ? (options.shortestKnown.get(mutant.name) ?? 0) : 0,
   });
-  return resultOf(options, mutant, search.by, search.runs, counterexample);
+  return resultOf(options, mutant, hunted.by, hunted.runs, counterexample);
 }
 
 /** A fault that does not show in the profile that was asked for is planted in the one where it does. */
@@ -97,7 +101,7 @@ interface Hunt {
 }
 
 /** Draws scenarios until an expected property fails. */
-function hunt(options: Planting, mutant: Mutant, adapter: SyncAdapter): Hunt {
+async function hunt(options: Planting, mutant: Mutant, adapter: SyncAdapter): Promise<Hunt> {
   const judged = options.properties.filter((property) => property.form !== 'law');
   const scenarioOf = scenariosFor(
     options,
@@ -105,14 +109,26 @@ function hunt(options: Planting, mutant: Mutant, adapter: SyncAdapter): Hunt {
     judged,
   );
   const expected = judged.filter(({ id }) => mutant.expected.includes(id));
-  for (let run = 1; run <= options.runs; run += 1) {
-    const scenario = scenarioOf(run);
-    const watching = newJudge(expected, options.profile);
-    runSync(adapter, scenario, watching, () => (watching.failures.length > 0 ? 'stop' : undefined));
-    const [failure] = watching.failures;
-    if (failure !== undefined)
-      return { found: { failure, scenario, run }, by: objectors(options, adapter, scenario), runs: run };
-  }
+  const budget = new Budget({ endMs: never, bail: true });
+  let found: Found | undefined;
+  await search<Origin, Judge, Found>({
+    budget,
+    workload: { jobs: { count: options.runs }, job: (nth) => [[{ scenario: scenarioOf(nth + 1), run: nth + 1 }]] },
+    driver: {
+      run: async ({ scenario }) => {
+        const judge = newJudge(expected, options.profile);
+        runSync(adapter, scenario, judge, () => (judge.failures.length > 0 ? 'stop' : undefined));
+        return judge;
+      },
+    },
+    oracle: {
+      check: (origin, { failures: [failure] }) => {
+        found = failure && { failure, ...origin };
+        if (found !== undefined) budget.noteViolation();
+      },
+    },
+  });
+  if (found !== undefined) return { found, by: objectors(options, adapter, found.scenario), runs: found.run };
   const by = new Set<string>();
   for (let run = 1; run <= options.runs; run += 1)
     for (const id of objectors(options, adapter, scenarioOf(run))) by.add(id);

@@ -10,7 +10,7 @@ import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { shrinking } from './candidates/shrink.ts';
 import { simplerTopologies } from './candidates/simpler/simplerTopologies.ts';
 import { shrinkingInSteps } from './candidates/stepped.ts';
-import { Turn } from './candidates/turns.ts';
+import { candidatesOf } from './candidates/turns.ts';
 
 /** One in so many commands is followed by one of the user's own. */
 const OWN_ONE_IN = 8;
@@ -52,12 +52,11 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
   }
 
   override shrink(scenario: Scenario, context?: unknown): Shrinks<Scenario> {
-    return shrinksOf(this.#simpler(context instanceof Turn ? context : new Turn(scenario, this.#strategy)));
+    return shrinksOf(this.#simpler(scenario, context));
   }
 
-  *#simpler(from: Turn): Generator<fc.Value<Scenario>> {
-    for (const turn of from.candidates()) yield new fc.Value(turn.scenario, turn);
-    const { scenario } = from;
+  *#simpler(scenario: Scenario, context: unknown): Generator<fc.Value<Scenario>> {
+    yield* candidatesOf(this.#strategy, scenario, context);
     for (const [place, command] of scenario.commands.entries()) {
       if (command.do !== 'advance' || command.own === undefined || !this.#own?.canShrinkWithoutContext(command.own))
         continue;

@@ -1,13 +1,13 @@
 import { type Adapter, TargetError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Failure } from '../running/checker/judge.ts';
-import { runAsync, runSync } from '../running/execute.ts';
+import { runOn } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { originOf, unshrunk } from '../running/findings.ts';
 import { isOver, never } from '../running/pacing/timeLimit.ts';
-import { yielding } from '../running/pacing/yielding.ts';
 import { witness } from '../running/witness.ts';
 import { cutAfter } from '../scenarios/edits.ts';
+import { shrink, withoutContext } from '../search/shrink.ts';
 import { judgeOf, neededFor } from '../tolerating/knowingJudge.ts';
 import { ScenarioArbitrary } from './arbitrary.ts';
 import { budgetFor } from './budget.ts';
@@ -16,7 +16,7 @@ import type { MinimizeOptions } from './options.ts';
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: Found, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
-  const { scenario, executions } = await shrunk(start, found, narrowed(options, found));
+  const { scenario, executions } = await shrinkScenario(start, found, narrowed(options, found));
   return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
 }
 
@@ -45,7 +45,7 @@ export async function witnessed(scenario: Scenario, found: Found, options: Minim
   };
 }
 
-async function shrunk(
+async function shrinkScenario(
   start: Scenario,
   found: Found,
   options: MinimizeOptions,
@@ -58,41 +58,19 @@ async function shrunk(
     keepsSense: true,
     isDense: adapter.stepping !== undefined,
   });
-  let simpler = arbitrary.shrink(start);
-  const yieldNowAndThen = yielding();
   const { most, isPromising, limitMs } = budgetFor(start, found, options);
   const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
-  let best = start;
-  let executions = 0;
-  while (executions < options.executions && best.commands.length > (options.shortEnough ?? 0) && !isOver(endMs)) {
-    // Several are tried at once, because most do not fail.
-    const values = nextOf(simpler, Math.min(most, options.executions - executions));
-    const candidates = values.map(({ value }) => value);
-    if (candidates.length === 0) break;
-    const tried = candidates.map((candidate) => isPromising(candidate));
-    const failed = await Promise.all(
-      candidates.map((candidate, nth) => tried[nth] === true && failsAgain(candidate, found, options)),
-    );
-    executions += tried.filter(Boolean).length;
-    const better = values[failed.indexOf(true)];
-    if (better !== undefined) {
-      best = better.value;
-      simpler = arbitrary.shrink(best, better.context);
-      options.onBetter?.(best);
-    }
-    await yieldNowAndThen();
-  }
-  return { scenario: best, executions };
-}
-
-function nextOf<T>(values: Iterator<T>, most: number): readonly T[] {
-  const taken: T[] = [];
-  while (taken.length < most) {
-    const next = values.next();
-    if (next.done) break;
-    taken.push(next.value);
-  }
-  return taken;
+  return shrink(withoutContext(start), {
+    ...{ arbitrary, executions: options.executions, atOnce: most },
+    isDone: ({ commands }) => commands.length <= (options.shortEnough ?? 0) || isOver(endMs),
+    attempt: async (candidates) => {
+      const tried = candidates.filter(({ value }) => isPromising(value));
+      const failed = await Promise.all(tried.map(({ value }) => failsAgain(value, found, options)));
+      const better = tried[failed.indexOf(true)];
+      if (better !== undefined) options.onBetter?.(better.value);
+      return { executions: tried.length, better };
+    },
+  });
 }
 
 /** Whether the candidate fails as the original did: the same property in the same way. */
@@ -101,8 +79,7 @@ export async function failsAgain(candidate: Scenario, found: Found, options: Min
   const isSeen = (): boolean => judge.failures.some((failure) => isSame(failure, found.failure));
   const untilSeen = (): 'stop' | undefined => (isSeen() ? 'stop' : undefined);
   try {
-    if (options.adapter.mode === 'sync') runSync(options.adapter, candidate, judge, untilSeen);
-    else await runAsync(options.adapter, candidate, judge, untilSeen, options.endMs);
+    await runOn(options.adapter, candidate, judge, untilSeen, options.endMs);
   } catch (error) {
     if (!(error instanceof TargetError && mayGoOnAfter(error.fault, options.adapter))) throw error;
   }

@@ -1,7 +1,9 @@
 import type { Scenario } from '../../model/scenario.ts';
-import type { Counterexample, Found, Repetition } from '../running/findings.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
 import { isOver, never } from '../running/pacing/timeLimit.ts';
 import { cutAfter } from '../scenarios/edits.ts';
+import type { Repetition } from '../search/finding.ts';
+import { repeat } from '../search/repeat.ts';
 import { failsAgain, minimize } from './minimize.ts';
 import type { MinimizeOptions } from './options.ts';
 
@@ -10,11 +12,6 @@ export const RETRIES = 5;
 
 /** So many runs tell how often a shrunk scenario fails. */
 const RUNS_FOR_RATE = 3;
-
-/** Makes an attempt again and again while another is wanted, and there are retries left. */
-export async function retryWhile(isWanted: () => boolean, attempt: () => Promise<void>): Promise<void> {
-  for (let nth = 0; nth < RETRIES && isWanted(); nth += 1) await attempt();
-}
 
 /**
  * Retries a failure unless it has come again already. Only one that has is shrunk, and then run some more to tell how often it fails.
@@ -28,36 +25,24 @@ export async function minimizeIfRepeated(
   options: MinimizeOptions,
   learn: (counterexample: Counterexample) => void,
 ): Promise<void> {
+  const repeated = (scenario: Scenario, runs: number, untilFailure: boolean): Promise<Repetition> =>
+    repeat(() => failsAgain(scenario, found, options), {
+      runs,
+      untilFailure,
+      isOver: () => isOver(options.endMs ?? never),
+    });
   learn({ repetition: { runs: 0, failures: 0 }, ...unshrunk });
   const met = cutAfter(found.scenario, found.failure.index);
-  const first = found.repetition ?? (await repeated(met, found, options, ({ failures }) => failures === 0));
+  const first = found.repetition ?? (await repeated(met, RETRIES, true));
   learn({ ...unshrunk, repetition: first });
   if (first.failures === 0 || options.executions === 0) return;
   const shrunk = await minimize(found, options);
   learn({ ...shrunk, repetition: first });
   if (shrunk.evidence.form === 'law') return;
-  const last = await repeated(shrunk.evidence.scenario, found, options, ({ runs }) => runs < RUNS_FOR_RATE);
+  const last = await repeated(shrunk.evidence.scenario, RUNS_FOR_RATE, false);
   if (last.runs === 0) return;
   // A scenario that could not be shortened is the one that was run again at first, so all of its runs count.
   learn({ ...shrunk, repetition: shrunk.shrinkExecutions === 0 ? sumOf(first, last) : last });
-}
-
-/** Counts the runs and failures of a scenario while more are wanted, and there is time. */
-async function repeated(
-  scenario: Scenario,
-  found: Found,
-  options: MinimizeOptions,
-  isWanted: (soFar: Repetition) => boolean,
-): Promise<Repetition> {
-  const hasTime = (): boolean => !isOver(options.endMs ?? never);
-  let soFar = { runs: 0, failures: 0 };
-  const attempt = async (): Promise<void> => {
-    const hasFailed = await failsAgain(scenario, found, options);
-    // A run that the end of the time has cut short says nothing.
-    if (hasFailed || hasTime()) soFar = sumOf(soFar, { runs: 1, failures: Number(hasFailed) });
-  };
-  await retryWhile(() => isWanted(soFar) && hasTime(), attempt);
-  return soFar;
 }
 
 function sumOf(one: Repetition, other: Repetition): Repetition {

@@ -1,10 +1,12 @@
+import * as fc from 'fast-check';
 import type { Scenario } from '../../model/scenario.ts';
 import { newJudge } from '../running/checker/judge.ts';
-import { runAsync, runSync } from '../running/execute.ts';
+import { runOn } from '../running/execute.ts';
 import type { Counterexample, Found, Harm } from '../running/findings.ts';
 import { isOver, never } from '../running/pacing/timeLimit.ts';
 import { witness } from '../running/witness.ts';
 import { without } from '../scenarios/edits.ts';
+import { ShrinkableCase, shrink, withoutContext } from '../search/shrink.ts';
 import { judgeOf, neededFor } from '../tolerating/knowingJudge.ts';
 import { placesFrom } from './candidates/candidates.ts';
 import { type Answered, compareHarm, harmOf, notingIn } from './harm.ts';
@@ -33,20 +35,36 @@ export async function withWorst(
 }
 
 async function shortened(drawn: Scenario, harm: Harm, found: Found, options: MinimizeOptions): Promise<Scenario> {
-  let best = drawn;
-  let left = options.executions * SHARE;
-  for (let size = best.commands.length >> 1; size >= 1; size >>= 1) {
+  const { scenario } = await shrink(withoutContext(drawn), {
+    arbitrary: new ShrinkableCase(drawn, (best, after) =>
+      (after instanceof Removal ? after : new Removal(best.commands.length, 0)).next(best),
+    ),
+    executions: Math.ceil(options.executions * SHARE),
+    isDone: () => isOver(options.endMs ?? never),
+    attempt: async ([candidate]) => {
+      const other = await harmIfFailing(candidate.value, found, options);
+      return { executions: 1, better: other !== undefined && compareHarm(other, harm) >= 0 ? candidate : undefined };
+    },
+  });
+  return scenario;
+}
+
+/** The removal of `size` commands before `end`. The next ones move to the front, and then begin again at the back with half the size. */
+class Removal {
+  constructor(
+    readonly size: number,
+    readonly end: number,
+  ) {}
+
+  *next(scenario: Scenario): Generator<fc.Value<Scenario>> {
     for (
-      let end = best.commands.length;
-      end > 0 && left > 0 && !isOver(options.endMs ?? never);
-      end -= size, left -= 1
-    ) {
-      const candidate = without(best, placesFrom(Math.max(0, end - size), end));
-      const other = await harmIfFailing(candidate, found, options);
-      if (other !== undefined && compareHarm(other, harm) >= 0) best = candidate;
-    }
+      let [size, end] = [this.size, this.end - this.size];
+      size >= 1;
+      [size, end] = [size >> 1, scenario.commands.length]
+    )
+      for (; end > 0; end -= size)
+        yield new fc.Value(without(scenario, placesFrom(Math.max(0, end - size), end)), new Removal(size, end));
   }
-  return best;
 }
 
 async function harmIfFailing(
@@ -62,7 +80,6 @@ async function harmIfFailing(
   );
   const steps: Answered[] = [];
   const onStep = notingIn(steps);
-  if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-  else await runAsync(adapter, scenario, judge, onStep, endMs);
+  await runOn(adapter, scenario, judge, onStep, endMs);
   return judge.failures.some((other) => isSame(other, failure)) ? harmOf(scenario, steps) : undefined;
 }

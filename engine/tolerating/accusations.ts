@@ -7,8 +7,10 @@ import { memoized } from '../../model/util/memo.ts';
 import { basisOf, essenceOf, isRelease, Limits, type Property } from '../../properties/questions/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
-import type { Counterexample, Finding, Found } from '../running/findings.ts';
-import { findingKey, unshrunk } from '../running/findings.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import { unshrunk } from '../running/findings.ts';
+import type { FailureKind } from '../search/finding.ts';
+import { findingKey } from '../search/finding.ts';
 import type { Campaign } from './terms.ts';
 
 type Checking = Pick<Campaign, 'profile' | 'properties'> & { readonly adapter: Adapter };
@@ -45,11 +47,11 @@ export function checkedAsMet(options: Checking & Pick<Campaign, 'seed'>, found: 
 }
 
 /** Whether any sound system fails in this way, too. */
-export function failsOnSoundSystem(options: Checking, finding: Finding, scenario: Scenario): boolean {
+export function failsOnSoundSystem(options: Checking, finding: FailureKind, scenario: Scenario): boolean {
   return soundSystemFailing(options, finding, { form: 'scenario', scenario, trace: [] }) !== undefined;
 }
 
-function soundSystemFailing(options: Checking, finding: Finding, evidence: Evidence): string | undefined {
+function soundSystemFailing(options: Checking, finding: FailureKind, evidence: Evidence): string | undefined {
   const property = accuserOf(options, finding);
   if (property === undefined) return undefined;
   const { profile } = options;
@@ -61,7 +63,7 @@ function soundSystemFailing(options: Checking, finding: Finding, evidence: Evide
 }
 
 /** Whether the reference fails in this way, too, so that shrinking must not go there. */
-export function failsOnReference(options: Checking, finding: Finding, scenario: Scenario): boolean {
+export function failsOnReference(options: Checking, finding: FailureKind, scenario: Scenario): boolean {
   const property = accuserOf(options, finding);
   const evidence = { form: 'scenario', scenario, trace: [] } as const;
   return (
@@ -71,7 +73,7 @@ export function failsOnReference(options: Checking, finding: Finding, scenario: 
 }
 
 /** The property, if its word is to be checked. One without a basis is the user's own, and may demand what the reference does not do. */
-function accuserOf({ adapter, properties }: Checking, finding: Finding): Property | undefined {
+function accuserOf({ adapter, properties }: Checking, finding: FailureKind): Property | undefined {
   const property = properties.find(({ id }) => id === finding.property);
   return adapter.isSound === true || property?.basis === undefined ? undefined : property;
 }

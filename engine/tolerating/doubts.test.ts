@@ -6,13 +6,15 @@ import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import { implied, type Property, type Say, type Step } from '../../properties/questions/index.ts';
+import type { CampaignContext } from '../campaign/context.ts';
+import { newContext } from '../campaign/context.ts';
 import type { CampaignOptions } from '../campaign/options.ts';
-import { judgeScenario, type Underway } from '../campaign/underway.ts';
+import { scenarioTester } from '../campaign/tester.ts';
+import type { ScenarioTrial } from '../campaign/trial.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { isInDoubt } from '../running/findings.ts';
-import { never } from '../running/pacing/timeLimit.ts';
+import { testAll } from '../search/search.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
-import { nothingGathered } from '../verdict/result.ts';
 import type { CampaignResult } from '../verdict/types.ts';
 import { unconfirmedIn } from './doubts.ts';
 
@@ -67,9 +69,12 @@ function campaignOn(lie: Lie, more: Partial<CampaignOptions> = {}): CampaignOpti
   return { adapter: lying(lie), profile, suites: ['replication'], properties, ...drawing, ...more };
 }
 
-function underwayOn(lie: Lie): Underway {
-  const options = campaignOn(lie);
-  return { options, judged: options.properties, gathered: nothingGathered(), endMs: never };
+function contextOn(lie: Lie): CampaignContext {
+  return newContext(campaignOn(lie));
+}
+
+function judgeScenario(context: CampaignContext, origin: ScenarioTrial['origin']): Promise<void> {
+  return testAll(scenarioTester(context), [[{ origin }]]);
 }
 
 const twentyTables: Scenario = {
@@ -136,15 +141,15 @@ test('a known deviation is seen, also where another occurrence of its kind is un
 });
 
 test('a repetition plays the whole scenario, because time brings a failure at another step in each run', async () => {
-  const underway = underwayOn((session, command) => (command === (session === 1 ? 1 : 20) ? odd : undefined));
-  await judgeScenario(underway, { scenario: twentyTables, run: 1 });
-  expect([...underway.gathered.found.values()]).toMatchObject([{ repetition: { runs: 1, failures: 1 } }]);
+  const context = contextOn((session, command) => (command === (session === 1 ? 1 : 20) ? odd : undefined));
+  await judgeScenario(context, { scenario: twentyTables, run: 1 });
+  expect([...context.gathered.found.values()]).toMatchObject([{ repetition: { runs: 1, failures: 1 } }]);
 });
 
 test('scenarios that run side by side do not confirm each other', async () => {
-  const underway = underwayOn((session, command) => (session <= 2 && command === 1 ? odd : undefined));
-  await Promise.all([1, 2].map((run) => judgeScenario(underway, { scenario: { ...twentyTables }, run })));
-  expect([...underway.gathered.found.values()].map(isInDoubt)).toEqual([true]);
+  const context = contextOn((session, command) => (session <= 2 && command === 1 ? odd : undefined));
+  await Promise.all([1, 2].map((run) => judgeScenario(context, { scenario: { ...twentyTables }, run })));
+  expect([...context.gathered.found.values()].map(isInDoubt)).toEqual([true]);
 });
 
 test('time is kept to repeat a failure of the last scenario', async () => {
@@ -187,8 +192,8 @@ test.each([
 
 test('a failure is first tried again without the waits in which nothing happened', async () => {
   const commands = [{ do: 'advance', seconds: 30 } as const, ...twentyTables.commands.slice(0, 1)];
-  const underway = underwayOn((session, command) => (command === (session === 1 ? 2 : 1) ? odd : undefined));
-  await judgeScenario(underway, { scenario: { ...twentyTables, commands }, run: 1 });
-  expect([...underway.gathered.found.values()].map(isInDoubt)).toEqual([false]);
-  expect(underway.gathered.commands).toBe(3);
+  const context = contextOn((session, command) => (command === (session === 1 ? 2 : 1) ? odd : undefined));
+  await judgeScenario(context, { scenario: { ...twentyTables, commands }, run: 1 });
+  expect([...context.gathered.found.values()].map(isInDoubt)).toEqual([false]);
+  expect(context.gathered.commands).toBe(3);
 });

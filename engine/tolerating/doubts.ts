@@ -1,5 +1,6 @@
 import { isConclusive } from '../../properties/questions/index.ts';
-import type { Counterexample, Finding, Found } from '../running/findings.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import type { FailureKind } from '../search/finding.ts';
 import type { Campaign } from './terms.ts';
 
 /**
@@ -8,7 +9,7 @@ import type { Campaign } from './terms.ts';
  */
 export function mustComeAgain(
   { adapter, properties }: Pick<Campaign, 'adapter' | 'properties'>,
-  { property: id, kind }: Finding,
+  { property: id, kind }: FailureKind,
 ): boolean {
   const property = properties.find((each) => each.id === id);
   return !adapter.capabilities.has('virtualTime') && property !== undefined && !isConclusive(property, kind);

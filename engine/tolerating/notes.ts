@@ -7,7 +7,7 @@ import {
   type Level,
   type Property,
 } from '../../properties/questions/index.ts';
-import type { Finding } from '../running/findings.ts';
+import type { FailureKind } from '../search/finding.ts';
 import { names } from './deviation.ts';
 import type { Campaign } from './terms.ts';
 
@@ -16,7 +16,7 @@ type Weighing = Pick<Campaign, 'adapter' | 'profile' | 'properties' | 'conventio
 /** What a finding rests on; undefined for a property that does not say. */
 export function basisOfFinding(
   { properties }: Pick<Campaign, 'properties'>,
-  { property, kind }: Finding,
+  { property, kind }: FailureKind,
 ): Basis | undefined {
   return basisOf(properties.find(({ id }) => id === property) ?? {}, kind);
 }
@@ -27,7 +27,7 @@ function bind(campaign: Weighing): boolean {
 }
 
 /** Whether a failure only shows that the target differs from StarRocks, or is a cycle that has not hung. What a list names is judged as the list says. */
-export function isNote(campaign: Weighing, finding: Finding): boolean {
+export function isNote(campaign: Weighing, finding: FailureKind): boolean {
   if (isCycle(finding)) return true;
   if (basisOfFinding(campaign, finding)?.is !== 'convention' || bind(campaign)) return false;
   return !campaign.known?.some((known) => known.property === finding.property && names(known, finding.kind));

@@ -1,7 +1,9 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import { properties as catalog } from '../../properties/catalog.ts';
-import { type Counterexample, type Finding, findingKey } from '../running/findings.ts';
+import type { Counterexample } from '../running/findings.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
+import type { FailureKind } from '../search/finding.ts';
+import { findingKey } from '../search/finding.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import type {
   Deviations,
@@ -69,7 +71,7 @@ function withUnansweredLaws(
 }
 
 /** Judges a campaign again, without the failures that its baseline has too. */
-export function judgedWithBaseline(result: CampaignResult, old: readonly Finding[]): CampaignResult {
+export function judgedWithBaseline(result: CampaignResult, old: readonly FailureKind[]): CampaignResult {
   const keys = new Set(old.map(findingKey));
   const counterexamples = result.counterexamples.map(
     (each): Counterexample =>

@@ -1,5 +1,5 @@
 import type { Counterexample, Found } from '../running/findings.ts';
-import { findingKey } from '../running/findings.ts';
+import { findingKey } from '../search/finding.ts';
 import type { Gathered } from './result.ts';
 import { addFound, isNews, sumOf } from './tally.ts';
 import type { Tally } from './types.ts';

@@ -6,6 +6,7 @@ import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { overlapCoverage } from '../running/overlaps.ts';
+import type { EarlyEnd, Interruption } from '../search/budget.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
@@ -16,14 +17,8 @@ import { type GoalResult, whyUndecided } from './goals.ts';
 import type { CampaignResult, PropertyResult, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
-/** Why a conversation with a target ended early. */
-export interface Interruption {
-  readonly fault: string;
-  readonly message: string;
-}
-
 /** What a campaign has gathered so far. */
-export interface Gathered {
+export interface Gathered extends EarlyEnd {
   readonly exercised: Map<string, number>;
   /** How often each property declined to judge, by the reason. */
   readonly skipped: Map<string, Map<string, number>>;
@@ -43,8 +38,6 @@ export interface Gathered {
   unshown?: readonly RowKind[];
   /** What became of the goals of the fixed scenarios; empty until those have run, and absent for stored work that had none. */
   goals?: readonly GoalResult[];
-  /** A finding has ended the search. */
-  bailed?: true;
   /** Only of a target that is steered job by job. */
   reach?: Reach;
   /** Only of a target that measures it. */

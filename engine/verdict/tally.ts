@@ -1,8 +1,10 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { rowDefinitions, rowKinds } from '../../properties/rowKinds.ts';
 import type { Failure } from '../running/checker/judge.ts';
-import type { Finding, Found } from '../running/findings.ts';
-import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
+import type { Found } from '../running/findings.ts';
+import { isInDoubt, originOf } from '../running/findings.ts';
+import type { FailureKind } from '../search/finding.ts';
+import { findingKey } from '../search/finding.ts';
 import { worseOf } from '../shrinking/harm.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import { type Gathered, nothingGathered } from './result.ts';
@@ -142,6 +144,6 @@ export function byStep(one: Failure, other: Failure): number {
   return one.index - other.index || byKey(one, other);
 }
 
-function byKey(one: Finding, other: Finding): number {
+function byKey(one: FailureKind, other: FailureKind): number {
   return findingKey(one).localeCompare(findingKey(other), 'en', { numeric: true });
 }

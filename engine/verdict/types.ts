@@ -1,9 +1,10 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { RowKind } from '../../properties/rowKinds.ts';
-import type { Counterexample, Finding, Found, LastingHarm } from '../running/findings.ts';
+import type { Counterexample, Found, LastingHarm } from '../running/findings.ts';
 import type { OverlapCoverage } from '../running/overlaps.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
+import type { FailureKind } from '../search/finding.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { GoalResult } from './goals.ts';
 import type { SessionAccount } from './sessionAccount.ts';
@@ -58,7 +59,7 @@ export interface CampaignResult {
 }
 
 /** The failures of one property and kind that a target shares with its baseline. Days are written as `YYYY-MM-DD`. */
-export interface OldBug extends Finding {
+export interface OldBug extends FailureKind {
   readonly firstSeen: string;
   readonly lastSeen: string;
   /** The day since which its fixture passes. */
@@ -75,7 +76,7 @@ export const oldBugStatuses = ['first seen', 'back', 'gone', 'seen', 'not tried'
 export interface OldBugResult extends OldBug {
   readonly status: (typeof oldBugStatuses)[number];
   /** How its fixture fails, if that is another property or kind. */
-  readonly failsAs?: Finding;
+  readonly failsAs?: FailureKind;
 }
 
 export interface PropertyResult {

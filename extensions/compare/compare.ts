@@ -1,6 +1,6 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
-import { isOver } from '../../engine/running/pacing/timeLimit.ts';
-import { yielding } from '../../engine/running/pacing/yielding.ts';
+import { isOver, never } from '../../engine/running/pacing/timeLimit.ts';
+import { search } from '../../engine/search/index.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
 import type { Run } from './examining/examiner.ts';
@@ -39,6 +39,9 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
     throw error;
   }
 }
+
+/** The next fixture of a known bug, or the number of a generated scenario. */
+type Trial = 'fixture' | number;
 
 class Comparison {
   readonly #options: ComparisonOptions;
@@ -102,34 +105,53 @@ class Comparison {
   }
 
   async #search(): Promise<void> {
-    const [options, sides, yieldNowAndThen] = [this.#options, this.#sides, yielding()];
     await this.#prepare();
-    for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#deadlines.alikeMs)) {
-      await this.#replayFixtures(FIXTURES_AT_ONCE);
-      if (this.#replayed > 0 && this.#hasFoundEnough()) return;
-      const run = await sides.run(number, this.#coverage);
-      if (run === undefined) return;
-      if (run === 'incomparable') continue;
-      this.#scenarios += 1;
-      options.onActivity?.('examining');
-      await this.#examine(run);
-      await this.#runExtras(number, run);
-      if (this.#hasFoundEnough()) return;
-      if (this.#findings.counts.freeChoices > 0 && isOver(this.#deadlines.searchMs)) break;
-      await yieldNowAndThen();
-    }
-    await this.#replayFixtures(Number.POSITIVE_INFINITY);
-    await this.#runExtras(Number.POSITIVE_INFINITY);
+    const budget = this.#deadlines.budget(() => ({
+      ...{ scenarios: this.#scenarios + (this.#sides.otherKit?.incomparable ?? 0), replayed: this.#replayed },
+      ...{ symptoms: this.#symptoms().length, freeChoices: this.#findings.counts.freeChoices },
+    }));
+    await search<Trial, Run | undefined, never>({
+      budget,
+      // Each scenario is aimed by the code that those before it have reached, so they make one job.
+      workload: { jobs: { count: 1 }, job: () => this.#trials() },
+      driver: { run: (trial) => this.#run(trial) },
+      oracle: {
+        check: async (trial, run) => {
+          if (run === undefined) return;
+          await this.#examine(run);
+          if (trial !== 'fixture') await this.#runExtras(trial, run);
+          if (this.#announce().length > 0) budget.noteViolation();
+        },
+      },
+    });
+    if (budget.error !== undefined) throw budget.error;
+    if (!this.#hasFoundEnough()) await this.#runExtras(Number.POSITIVE_INFINITY);
   }
 
-  async #replayFixtures(most: number): Promise<void> {
-    const { live } = this.#sides;
-    if (live === undefined) return;
-    const end = Math.min(live.fixtures.due, live.fixtures.done + most);
-    while (live.fixtures.done < end && this.#goesOn()) {
-      const run = await live.replay(this.#coverage);
-      if (run !== undefined) await this.#examine(run);
+  *#trials(): Generator<readonly Trial[]> {
+    const { runs: recorded } = this.#sides;
+    for (const number of runNumbers({ ...this.#options, runs: this.#options.runs ?? recorded }, never)) {
+      if (number > (recorded ?? number)) return;
+      yield* this.#fixtures(FIXTURES_AT_ONCE);
+      yield [number];
+      if (this.#scenarios > 0 && this.#hasFoundEnough()) return;
     }
+    yield* this.#fixtures(Number.POSITIVE_INFINITY);
+  }
+
+  *#fixtures(most: number): Generator<readonly Trial[]> {
+    const fixtures = this.#sides.live?.fixtures ?? { due: 0, done: 0 };
+    const end = Math.min(fixtures.due, fixtures.done + most);
+    while (fixtures.done < end && this.#goesOn()) yield ['fixture'];
+  }
+
+  async #run(trial: Trial): Promise<Run | undefined> {
+    if (trial === 'fixture') return this.#sides.live?.replay(this.#coverage);
+    const run = await this.#sides.run(trial, this.#coverage);
+    if (run === undefined || run === 'incomparable') return undefined;
+    this.#scenarios += 1;
+    this.#options.onActivity?.('examining');
+    return run;
   }
 
   /** In place of the search. */

@@ -3,7 +3,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { withMember } from '../../adapters/documents/editedJson.ts';
-import { type CampaignResult, type Finding, findingKey, type OldBug, type StoredBug } from '../../engine/index.ts';
+import { type CampaignResult, type FailureKind, findingKey, type OldBug, type StoredBug } from '../../engine/index.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import { scratchBeside, writeFileAtomically } from '../../fixtures/files.ts';
@@ -96,7 +96,7 @@ export function expectOldBugFolder(folder: string): void {
 }
 
 /** Long kinds can begin alike, so the name ends with a digest. */
-function nameOf(bug: Finding): string {
+function nameOf(bug: FailureKind): string {
   return `${slug(bug.property)}-${slug(bug.kind)}-${digestOf(findingKey(bug))}`;
 }
 

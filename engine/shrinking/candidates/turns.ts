@@ -1,16 +1,17 @@
+import * as fc from 'fast-check';
 import type { Scenario } from '../../../model/scenario.ts';
 import { type Shrinking, shrinking } from './shrink.ts';
 
 /**
- * A point in the conversation that shrinks a scenario. fast-check sees shrinking as a tree, and campaigns try several candidates at
- * once: both may come back to an earlier point. The conversation is then held anew up to there.
+ * A position in a strategy of shrinking, which is a generator that hears whether each candidate has failed. fast-check may come back to an
+ * earlier position. A generator cannot be copied, so a new one is then given the same answers up to there.
  */
 export class Turn {
   /** The candidate of this turn; at the start, the scenario that fails. */
   readonly scenario: Scenario;
   readonly #strategy: typeof shrinking;
   readonly #before: readonly [turn: Turn, hasFailed: boolean] | undefined;
-  /** The conversation, as long as it stands at this turn. */
+  /** The generator, as long as it stands at this turn. */
   #live: Shrinking | undefined;
 
   constructor(scenario: Scenario, strategy = shrinking, before?: readonly [turn: Turn, hasFailed: boolean]) {
@@ -25,21 +26,31 @@ export class Turn {
   }
 
   #next(hasFailed: boolean): Turn | undefined {
-    const conversation = this.#live ?? this.#heldAnew();
+    const generator = this.#live ?? this.#replayed();
     this.#live = undefined;
-    const { done, value } = conversation.next(hasFailed);
+    const { done, value } = generator.next(hasFailed);
     if (done) return undefined;
     const next = new Turn(value, this.#strategy, [this, hasFailed]);
-    next.#live = conversation;
+    next.#live = generator;
     return next;
   }
 
-  #heldAnew(): Shrinking {
+  #replayed(): Shrinking {
     const answers: boolean[] = [];
     let first: Turn = this;
     for (; first.#before !== undefined; first = first.#before[0]) answers.push(first.#before[1]);
-    const conversation = this.#strategy(first.scenario);
-    for (const answer of answers.reverse()) conversation.next(answer);
-    return conversation;
+    const generator = this.#strategy(first.scenario);
+    for (const answer of answers.reverse()) generator.next(answer);
+    return generator;
   }
+}
+
+/** The candidates of a strategy, as an arbitrary gives them. Without the context of one of them, the strategy begins anew. */
+export function* candidatesOf(
+  strategy: typeof shrinking,
+  scenario: Scenario,
+  context: unknown,
+): Generator<fc.Value<Scenario>> {
+  for (const turn of (context instanceof Turn ? context : new Turn(scenario, strategy)).candidates())
+    yield new fc.Value(turn.scenario, turn);
 }

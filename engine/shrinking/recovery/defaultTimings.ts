@@ -1,9 +1,11 @@
 import type { Adapter, AsyncAdapter } from '../../../adapters/adapter.ts';
 import { wait } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { interruption, runAsync } from '../../running/execute.ts';
-import type { Finding, WithDefaultTimings } from '../../running/findings.ts';
-import { findingKey } from '../../running/findings.ts';
+import { runAsync } from '../../running/execute.ts';
+import type { WithDefaultTimings } from '../../running/findings.ts';
+import { interruption } from '../../search/budget.ts';
+import type { FailureKind } from '../../search/finding.ts';
+import { findingKey } from '../../search/finding.ts';
 import { judgeOf } from '../../tolerating/knowingJudge.ts';
 import type { Campaign } from '../../tolerating/terms.ts';
 import { recoveryMs } from './measure.ts';
@@ -18,7 +20,7 @@ const LONGEST_SECONDS = 1_200;
 const FEWEST_TRIES = 2;
 
 /** A finding, and the scenario that has shown it. */
-export interface Shown extends Finding {
+export interface Shown extends FailureKind {
   readonly scenario: Scenario;
 }
 
@@ -83,7 +85,7 @@ export function withLongerWaits(scenario: Scenario, lastMs: number): readonly Sc
 async function failingIndex(
   adapter: AsyncAdapter,
   judging: Judging,
-  finding: Finding,
+  finding: FailureKind,
   scenario: Scenario,
 ): Promise<number | undefined> {
   const judge = judgeOf({ ...judging, adapter }, judging.properties);

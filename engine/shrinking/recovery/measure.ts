@@ -9,8 +9,10 @@ import { properties } from '../../../properties/catalog.ts';
 import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
 import { basisOf } from '../../../properties/questions/index.ts';
 import { type Failure, type Judge, newJudge } from '../../running/checker/judge.ts';
-import { interruption, runAsync, runSync } from '../../running/execute.ts';
-import { type Counterexample, type Finding, harmLevels, type LastingHarm } from '../../running/findings.ts';
+import { runAsync, runSync } from '../../running/execute.ts';
+import { type Counterexample, harmLevels, type LastingHarm } from '../../running/findings.ts';
+import { interruption } from '../../search/budget.ts';
+import type { FailureKind } from '../../search/finding.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
 import type { Inquiry, Symptom } from './inquiry.ts';
 import { changedAnswers, exitsAtLastStep, restartAfter } from './restarts.ts';
@@ -31,7 +33,7 @@ interface Continued {
   readonly scenario: Scenario;
   readonly waited: number;
   /** An incident or failure that must have stopped by that wait. */
-  readonly incident?: Finding | undefined;
+  readonly incident?: FailureKind | undefined;
 }
 
 /**
@@ -45,7 +47,7 @@ export async function measureHarm(
   adapter: Adapter,
   scenario: Scenario,
   profile: Profile,
-  finding?: Finding,
+  finding?: FailureKind,
 ): Promise<LastingHarm | undefined> {
   if (!adapter.capabilities.has('virtualTime') || !adapter.capabilities.has('advance')) return undefined;
   const check = finding && checkOf(finding);
@@ -63,7 +65,7 @@ async function harmOfFailure(
   adapter: Adapter,
   scenario: Scenario,
   profile: Profile,
-  finding: Finding | undefined,
+  finding: FailureKind | undefined,
 ): Promise<LastingHarm | undefined> {
   const harm = await harmOfRecovery(adapter, scenario, profile, finding);
   const wasAskedAll = inquiryInto(scenario).questions.every((kind) => adapter.capabilities.has(kind));
@@ -113,7 +115,7 @@ async function harmOfRecovery(
   adapter: Adapter,
   scenario: Scenario,
   profile: Profile,
-  incident?: Finding,
+  incident?: FailureKind,
 ): Promise<LastingHarm | undefined> {
   const isCore = incident !== undefined && isCorePromise(checkOf(incident));
   if (isCore || (adapter.stepping !== undefined && scenario.commands.some((command) => command.do === 'unmodelled')))

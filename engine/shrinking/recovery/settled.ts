@@ -5,8 +5,11 @@ import type { Outcome, Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import { failureOf } from '../../running/checker/incidents.ts';
 import { type Judge, newJudge } from '../../running/checker/judge.ts';
-import { interruption, type OnStep, runAsync } from '../../running/execute.ts';
-import { type Finding, findingKey, type LastingHarm } from '../../running/findings.ts';
+import { type OnStep, runAsync } from '../../running/execute.ts';
+import type { LastingHarm } from '../../running/findings.ts';
+import { interruption } from '../../search/budget.ts';
+import type { FailureKind } from '../../search/finding.ts';
+import { findingKey } from '../../search/finding.ts';
 
 /** The harm of a scenario that the reference cannot follow, by what `settle` lists; undefined if the target does not get that far. */
 export async function harmBySettling(
@@ -14,7 +17,7 @@ export async function harmBySettling(
   scenario: Scenario,
   profile: Profile,
   patienceMs: number,
-  incident?: Finding,
+  incident?: FailureKind,
 ): Promise<LastingHarm | undefined> {
   const commands = [...scenario.commands, settle, wait(patienceMs), settle];
   const [judge, trace] = [newJudge(incidentProperties, profile), [] as { outcome: Outcome; nowMs: number }[]];
@@ -32,7 +35,7 @@ export async function harmBySettling(
 }
 
 /** Says so if an incident has come again at this step or later. */
-export function recurrences({ incidents }: Judge, incident: Finding | undefined, from: number): readonly string[] {
+export function recurrences({ incidents }: Judge, incident: FailureKind | undefined, from: number): readonly string[] {
   const late = incidents
     .filter(({ index }) => index >= from)
     .map(failureOf)

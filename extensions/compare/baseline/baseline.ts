@@ -1,9 +1,11 @@
 import type { Adapter } from '../../../adapters/adapter.ts';
+import type { CampaignContext } from '../../../engine/campaign/context.ts';
+import { keep } from '../../../engine/campaign/findings.ts';
 import type { CampaignOptions } from '../../../engine/campaign/options.ts';
-import { keep, withHarm } from '../../../engine/campaign/shrinkFindings.ts';
-import type { Underway } from '../../../engine/campaign/underway.ts';
-import { interruption } from '../../../engine/running/execute.ts';
-import { type Counterexample, findingKey, unshrunk } from '../../../engine/running/findings.ts';
+import { withHarm } from '../../../engine/campaign/shrinkFindings.ts';
+import { findingKey } from '../../../engine/index.ts';
+import type { CampaignBaseline } from '../../../engine/runCampaign.ts';
+import { type Counterexample, unshrunk } from '../../../engine/running/findings.ts';
 import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
 import { witnessed } from '../../../engine/shrinking/minimize.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';
@@ -18,7 +20,7 @@ import { BaselineTriage, type Upheld } from './triage.ts';
 const forOldBugs = { eachMs: { sync: 1_000, async: 60_000 }, share: 1 / 5 };
 
 /** The part of a campaign that holds its failures against an earlier build. */
-export class Baseline {
+export class Baseline implements CampaignBaseline {
   /** Those of the campaign: it replays the stored bugs first, and leaves time for them at its end. */
   readonly options: CampaignOptions;
   readonly #triage: BaselineTriage;
@@ -43,18 +45,15 @@ export class Baseline {
     };
   }
 
-  /**
-   * After the search: exercises what is still vacuous, updates the old bugs, and adds the counterexamples of the new failures.
-   * @param tried gets their keys, since they must not be shrunk without the baseline
-   */
-  async conclude(underway: Underway, tried: Set<string>): Promise<void> {
-    const { gathered } = underway;
-    gathered.interrupted ??= await interruption(() => exerciseVacuous(underway));
-    if (!gathered.bailed) gathered.interrupted ??= await interruption(async () => this.#tracker?.update());
+  /** Exercises what is still vacuous, updates the old bugs, and adds the new failures. Those must not be shrunk without the baseline. */
+  async conclude(context: CampaignContext): Promise<void> {
+    const { gathered, budget, shrunk } = context;
+    await budget.guard(() => exerciseVacuous(context));
+    if (!budget.hasBailed) await budget.guard(async () => this.#tracker?.update());
     for (const [key, upheld] of this.#triage.upheld) {
       if (!this.#counts(key, upheld)) continue;
       keep(this.options, gathered, upheld.found);
-      tried.add(key);
+      shrunk.add(key);
       gathered.counterexamples.push(await this.#told(upheld));
     }
   }

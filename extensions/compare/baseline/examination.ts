@@ -1,6 +1,7 @@
 import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { findingKey } from '../../../engine/index.ts';
 import type { Failure } from '../../../engine/running/checker/judge.ts';
-import { type Found, findingKey } from '../../../engine/running/findings.ts';
+import type { Found } from '../../../engine/running/findings.ts';
 import { cutAfter, without } from '../../../engine/scenarios/edits.ts';
 import { mayGoOnAfter } from '../../../engine/shrinking/minimize.ts';
 import { failsOnReference, failsOnSoundSystem } from '../../../engine/tolerating/accusations.ts';

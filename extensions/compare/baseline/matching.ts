@@ -1,18 +1,18 @@
+import type { FailureKind } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
 import type { Failure } from '../../../engine/running/checker/judge.ts';
-import type { Finding } from '../../../engine/running/findings.ts';
 import { hasCounterpart } from '../examining/counterparts.ts';
 import { isAmong } from '../examining/promises.ts';
 import type { Both } from '../types.ts';
 import type { Failed, Occurrence } from './replay.ts';
 
 /** The first failure of that property and kind in a run. */
-export function firstOf(finding: Finding, failed: Failed): Failure | undefined {
+export function firstOf(finding: FailureKind, failed: Failed): Failure | undefined {
   return occurrencesOf(finding, failed)[0]?.failure;
 }
 
 /** Whether the baseline fails in that way too, on any subject. */
-export function isShared(finding: Finding, runs: Both<Failed>): boolean {
+export function isShared(finding: FailureKind, runs: Both<Failed>): boolean {
   return firstOf(finding, runs.base) !== undefined || isRenamed(finding, runs);
 }
 
@@ -22,7 +22,7 @@ export function isShared(finding: Finding, runs: Both<Failed>): boolean {
  * @param stepsLater by so many steps the baseline may be behind.
  */
 export function unmatched(
-  finding: Finding,
+  finding: FailureKind,
   runs: Both<Failed>,
   stepsLater = Number.POSITIVE_INFINITY,
 ): Failure | undefined {
@@ -38,11 +38,11 @@ export function unmatched(
   return undefined;
 }
 
-function occurrencesOf({ property, kind }: Finding, { occurrences }: Failed): Occurrence[] {
+function occurrencesOf({ property, kind }: FailureKind, { occurrences }: Failed): Occurrence[] {
   return occurrences.filter(({ failure }) => failure.property === property && failure.kind === kind);
 }
 
-function isRenamed(finding: Finding, { base, target }: Both<Failed>): boolean {
+function isRenamed(finding: FailureKind, { base, target }: Both<Failed>): boolean {
   const incident = target.incidents.find((each) => !each.isHarmless && isAmong([failureOf(each)], finding));
   return incident !== undefined && hasCounterpart(incident, target.incidents, base.incidents);
 }

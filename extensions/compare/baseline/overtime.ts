@@ -1,7 +1,10 @@
-import { play, type Underway, walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import type { CampaignContext } from '../../../engine/campaign/context.ts';
+import { scenarioTester } from '../../../engine/campaign/tester.ts';
+import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { endAfter, isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
 import { scriptCount, scriptedEpisode } from '../../../engine/scenarios/scripts/goals/episodes.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { testOnce } from '../../../engine/search/search.ts';
 
 /** No script begins later than this share of the time limit after the search. */
 const OVERTIME_SHARE = 1 / 10;
@@ -12,8 +15,8 @@ const OVERTIME_SHARE = 1 / 10;
  *
  * @throws TargetError when a build breaks off
  */
-export async function exerciseVacuous(underway: Underway): Promise<void> {
-  const { options, judged, gathered } = underway;
+export async function exerciseVacuous(context: CampaignContext): Promise<void> {
+  const { options, judged, gathered } = context;
   const { adapter, timeLimitMs = 0 } = options;
   if (adapter.stepping === undefined || adapter.topology?.sharedData !== undefined) return;
   const endMs = endAfter(OVERTIME_SHARE * timeLimitMs);
@@ -24,11 +27,10 @@ export async function exerciseVacuous(underway: Underway): Promise<void> {
     const episode = scriptedEpisode(nth, walkOptionsOf(options), seededFor(options.seed, 'script', nth));
     const situations = episode?.stages.flatMap((stage) => stage.situations) ?? [];
     if (episode !== undefined && situations.some(({ judgedBy }) => judgedBy.some(isVacuous)))
-      await play(
-        underway,
-        { scenario: episode.scenario, run: gathered.runs + 1, source: 'script' },
+      await testOnce(
+        scenarioTester(context),
+        { origin: { scenario: episode.scenario, run: gathered.runs + 1, source: 'script' } },
         never,
-        () => undefined,
       );
   }
 }

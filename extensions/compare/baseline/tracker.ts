@@ -2,7 +2,9 @@ import type { LawCall } from '../../../adapters/adapter.ts';
 import { fits } from '../../../engine/campaign/earlier.ts';
 import { lawsOf } from '../../../engine/campaign/jobs.ts';
 import type { CampaignOptions, StoredBug } from '../../../engine/campaign/options.ts';
-import { type Finding, type Found, findingKey, type LastingHarm } from '../../../engine/running/findings.ts';
+import type { FailureKind } from '../../../engine/index.ts';
+import { findingKey } from '../../../engine/index.ts';
+import type { Found, LastingHarm } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
 import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { cutAfter, identityOf } from '../../../engine/scenarios/edits.ts';
@@ -24,7 +26,7 @@ const OTHER_SCHEDULES = 10;
 type Entries = readonly [StoredBug, ...StoredBug[]];
 
 /** How a fixture has fared: its failure, if it has one. */
-type Outcome = Finding | 'passes' | 'not tried';
+type Outcome = FailureKind | 'passes' | 'not tried';
 
 /** Brings the old bugs of earlier runs up to date with what one campaign has shown. */
 export class Tracker {
@@ -166,7 +168,7 @@ export class Tracker {
     const { scenario } = evidence;
     if (!target.properties.some(({ id }) => id === bug.property) || !fits(scenario, target.adapter)) return 'not tried';
     const others = bug.goneSince === undefined && target.hasSchedulesFor(scenario) ? OTHER_SCHEDULES : 0;
-    let otherFailure: Finding | undefined;
+    let otherFailure: FailureKind | undefined;
     for (const schedule of [undefined, ...schedulesFor(0, others)]) {
       const run = await replayOn(target, scenario, schedule);
       if (firstOf(bug, run) !== undefined) return bug;
@@ -177,7 +179,7 @@ export class Tracker {
   }
 
   /** A fixture ends with the failure that it was made for. */
-  #nearestFailure(bug: Finding, { occurrences }: Failed): Finding | undefined {
+  #nearestFailure(bug: FailureKind, { occurrences }: Failed): FailureKind | undefined {
     const failures = occurrences.map(({ failure }) => failure).filter((failure) => !isNote(this.#options, failure));
     return failures.findLast(({ property }) => property === bug.property) ?? failures.at(-1);
   }

@@ -1,7 +1,8 @@
 import { type Adapter, type LawCall, TargetError } from '../../../adapters/adapter.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import type { CampaignOptions, Triage } from '../../../engine/campaign/options.ts';
-import { type Counterexample, type Found, findingKey, unshrunk } from '../../../engine/running/findings.ts';
+import { findingKey } from '../../../engine/index.ts';
+import { type Counterexample, type Found, unshrunk } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
 import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';

@@ -1,4 +1,4 @@
-import { findingKey } from '../../../engine/running/findings.ts';
+import { findingKey } from '../../../engine/index.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';
 import { modelledPartOf, type Recovery } from '../recovery/recovery.ts';

@@ -1,5 +1,5 @@
+import { findingKey } from '../../../engine/index.ts';
 import { failureOf, type StepIncident } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { isPaused } from '../traces/divergence.ts';

@@ -1,5 +1,5 @@
+import { findingKey } from '../../../engine/index.ts';
 import { blocksForGood, failureOf, type StepIncident } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';

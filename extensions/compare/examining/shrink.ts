@@ -1,7 +1,8 @@
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
 import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
-import { yielding } from '../../../engine/running/pacing/yielding.ts';
+import { ShrinkableCase, shrink, withoutContext } from '../../../engine/search/index.ts';
 import type { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
+import { candidatesOf } from '../../../engine/shrinking/candidates/turns.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 
 /** How scenarios are shrunk, and what that may cost. */
@@ -29,21 +30,24 @@ export async function shrunk<T extends Showing>(
   show: (candidate: Scenario) => Promise<T | undefined>,
   budget: Budget,
 ): Promise<T> {
-  const yieldNowAndThen = yielding();
   let best = start;
-  let candidates = budget.strategy(start.scenario);
-  let next = candidates.next();
-  const hasTime = (): boolean => !isOver(budget.endMs) && budget.isHurried?.() !== true;
-  for (let left = budget.executions; !next.done && left > 0 && hasTime(); left -= 1) {
-    const { length } = next.value.commands;
-    const shown =
-      length > 0 && usesOnly(next.value, start.scenario) ? await show(next.value).catch(skipIfRefused) : undefined;
-    best = shown ?? best;
-    if (shown !== undefined && shown.scenario.commands.length < length - 1)
-      candidates = budget.strategy(shown.scenario);
-    next = candidates.next(shown !== undefined);
-    await yieldNowAndThen();
-  }
+  await shrink(withoutContext(start.scenario), {
+    arbitrary: new ShrinkableCase(start.scenario, (scenario, context) =>
+      candidatesOf(budget.strategy, scenario, context),
+    ),
+    executions: budget.executions,
+    isDone: () => isOver(budget.endMs) || budget.isHurried?.() === true,
+    attempt: async ([candidate]) => {
+      const { length } = candidate.value.commands;
+      const shown =
+        length > 0 && usesOnly(candidate.value, start.scenario)
+          ? await show(candidate.value).catch(skipIfRefused)
+          : undefined;
+      best = shown ?? best;
+      const wasCut = best.scenario.commands.length < length - 1;
+      return { executions: 1, better: shown && (wasCut ? withoutContext(shown.scenario) : candidate) };
+    },
+  });
   return best;
 }
 

@@ -1,4 +1,4 @@
-import { findingKey } from '../../../engine/running/findings.ts';
+import { findingKey } from '../../../engine/index.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import { failsOnSoundSystem } from '../../../engine/tolerating/accusations.ts';
 import type { Scenario } from '../../../model/scenario.ts';

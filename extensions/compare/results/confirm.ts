@@ -1,6 +1,6 @@
 import { type Stack, TargetError } from '../../../adapters/adapter.ts';
+import { findingKey } from '../../../engine/index.ts';
 import { blocksForGood, failureOf } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Sides } from '../bases.ts';
 import { isAmong } from '../examining/promises.ts';

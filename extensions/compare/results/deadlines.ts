@@ -1,4 +1,5 @@
 import { endAfter, isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
+import { Budget } from '../../../engine/search/index.ts';
 import type { ComparisonOptions, Symptom } from '../types.ts';
 
 /** The ends of the time limit that are kept for the last scenario: to shrink and check its differences, to check them, or just to run it. */
@@ -18,7 +19,7 @@ export class Enough extends Error {}
 export class Deadlines {
   readonly searchMs: number;
   /** Builds that have never differed are searched until then, since they are unlikely to need the reserve. */
-  readonly alikeMs: number;
+  readonly #alikeMs: number;
   readonly shrinkingMs: number;
   /** How long the first finding may be shrunk in any case. */
   readonly leastShrinkingMs: number;
@@ -34,11 +35,27 @@ export class Deadlines {
     this.#lastMs = endMs - msOf(reserves.alike);
     this.searchMs = endMs - msOf(reserves.search);
     // With shared data, one scenario can outlast the whole reserve.
-    this.alikeMs = target.topology?.sharedData === undefined ? this.#lastMs : this.searchMs;
+    this.#alikeMs = target.topology?.sharedData === undefined ? this.#lastMs : this.searchMs;
     this.shrinkingMs = endMs - msOf(reserves.shrinking);
     this.leastShrinkingMs = msOf(reserves.search) - msOf(reserves.shrinking);
     this.confirmationMs = confirm === false ? 0 : (target.stepping?.startMs ?? 0);
     this.#bails = bail === true;
+  }
+
+  /** The budget of the search loop. However late it is, one scenario runs, unless a fixture has shown a change. */
+  budget(counts: () => Readonly<Record<'scenarios' | 'replayed' | 'symptoms' | 'freeChoices', number>>): Budget {
+    const searchEndMs = (): number => {
+      const { scenarios, replayed, symptoms, freeChoices } = counts();
+      if (scenarios === 0 && (replayed === 0 || symptoms === 0)) return never;
+      if (symptoms > 0) return this.searchMs - this.confirmationMs;
+      return freeChoices > 0 ? this.searchMs : this.#alikeMs;
+    };
+    return new Budget({
+      bail: this.#bails,
+      get endMs() {
+        return searchEndMs();
+      },
+    });
   }
 
   /** Whether no further scenario is begun, given what stands. */

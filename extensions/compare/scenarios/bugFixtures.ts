@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { fits } from '../../../engine/campaign/earlier.ts';
+import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import { checkOf } from '../../../properties/incidents.ts';
 import { isAmong } from '../examining/promises.ts';
 import { skipIfRefused } from '../examining/shrink.ts';

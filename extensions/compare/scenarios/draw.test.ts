@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ChangedMethod } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
-import { walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { isDerivable, patternOf, subjectsToCompare } from '../../../model/grammar/grammar.ts';
 import { derives } from '../../../model/grammar/patterns.ts';
 import { profiles } from '../../../model/profile.ts';

@@ -7,7 +7,7 @@ import {
   TargetError,
 } from '../../../adapters/adapter.ts';
 import { sampleFor } from '../../../engine/campaign/steering/sample.ts';
-import { walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { cutAfter, withUnequalTablets } from '../../../engine/scenarios/edits.ts';

@@ -1,6 +1,7 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import { lawsOf } from '../../../engine/campaign/jobs.ts';
-import { type Counterexample, findingKey } from '../../../engine/running/findings.ts';
+import { findingKey } from '../../../engine/index.ts';
+import type { Counterexample } from '../../../engine/running/findings.ts';
 import { judgeLaw } from '../../../engine/running/laws.ts';
 import { tolerate } from '../../../engine/tolerating/tolerate.ts';
 import { essenceOf, type LawProperty } from '../../../properties/questions/index.ts';

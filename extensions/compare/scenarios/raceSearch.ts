@@ -1,6 +1,6 @@
 import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
+import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { requestScenarios } from '../../../engine/scenarios/pauses/firstActor.ts';
 import { effortOf, Races } from '../../../engine/scenarios/pauses/races.ts';

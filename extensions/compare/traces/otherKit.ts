@@ -1,5 +1,5 @@
+import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
-import { findingKey } from '../../../engine/running/findings.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { Both, CanonicalRow, RecordedBase, RecordedRun } from '../types.ts';
 import { BACKENDS_REVISION } from '../types.ts';

@@ -1,5 +1,5 @@
 import { allowsHandover, carriesOut, metadataForms } from '../../../adapters/adapter.ts';
-import { walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import { coverageFirst } from '../../../engine/campaign/steering/coverageFirst.ts';
-import { walkOptionsOf } from '../../../engine/campaign/underway.ts';
+import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { campaignDefaults, EQUAL_RUNS, scenarioList } from '../../../engine/scenarios/defaults.ts';
 import { profiles } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';

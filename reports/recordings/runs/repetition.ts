@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Failure } from '../../../engine/index.ts';
-import { type Finding, findingKey, type Repetition } from '../../../engine/index.ts';
+import { type FailureKind, findingKey, type Repetition } from '../../../engine/index.ts';
 import type { RecordedRun } from '../../../fixtures/runs/read.ts';
 import type { Command } from '../../../model/scenario.ts';
 
@@ -16,7 +16,7 @@ export interface JudgedRun {
  * How often a failure has shown again, in the runs that began after the first one with it had ended. Those count that show it, and
  * those that were its chance: they began with the same commands, and the property had something to judge.
  */
-export function repetitionOf(finding: Finding, judged: readonly JudgedRun[]): Repetition {
+export function repetitionOf(finding: FailureKind, judged: readonly JudgedRun[]): Repetition {
   const shownBy = ({ failures }: JudgedRun): Failure | undefined =>
     failures.find((each) => findingKey(each) === findingKey(finding) && each.isKnown !== true);
   const [first] = judged.filter(shownBy).sort((one, other) => one.run.span[1] - other.run.span[1]);

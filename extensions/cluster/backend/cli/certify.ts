@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { TargetError } from '../../../../adapters/adapter.ts';
 import type { ReportingOptions } from '../../../../cli/certifying/publish.ts';
 import { type Context, print } from '../../../../cli/context.ts';
 import { UsageError } from '../../../../cli/errors.ts';
@@ -14,7 +15,7 @@ import { backendProperties } from '../properties/index.ts';
 import { backendFiles, backendJobReport, findingText, propertyHeads, propertyRows } from '../reports/files.ts';
 import { type BackendReport, backendReport } from '../reports/report.ts';
 import { presentBugs } from '../search/known.ts';
-import { type BackendResult, searchBackends } from '../search/search.ts';
+import { type BackendResult, backendResultOf, searchBackends } from '../search/search.ts';
 import { openBackends } from './open.ts';
 
 /** The options of `certify` that mean something for backends. */
@@ -83,10 +84,12 @@ async function search(options: BackendOptions, { stderr }: Context): Promise<Bac
         group,
         known: options.deviations === 'none' ? [] : await presentBugs(group, knownBackendBugs()),
       },
-      spent: () => (performance.now() - startMs) / (time * (1 - CLOSING_SHARE)),
+      shrinkExecutions: options.shrink,
+      timeLimitMs: time * (1 - CLOSING_SHARE) - (performance.now() - startMs),
       onProgress: (soFar) =>
-        progress.show(`operations: ${soFar.operations}, findings: ${write(soFar, false).told.length}`),
+        progress.show(`operations: ${soFar.steps}, findings: ${write(backendResultOf(soFar), false).told.length}`),
     });
+    if (result.runs === 0 && result.interrupted) throw new TargetError('unable', result.interrupted.message);
     return write(result, true);
   } finally {
     progress.clear();

@@ -45,6 +45,7 @@ export interface BackendReport {
 const labels = {
   violation: 'Violation',
   untried: 'Not run again',
+  old: 'old',
   unconfirmed: 'Did not come again',
   known: 'Known bug',
   note: 'Note',

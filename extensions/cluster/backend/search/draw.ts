@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import { sample } from '../../../../properties/fastCheck.ts';
 import {
   type BackendTask,
   backendNumbers,
@@ -244,8 +243,7 @@ function sequenceAround(shared: readonly Operation[]): fc.Arbitrary<Sequence> {
   });
 }
 
-/** The sequences of one round of a search, which run side by side. */
-export function drawRound(seed: number, round: number, size: number): readonly Sequence[] {
-  const all = events.chain((shared) => fc.array(sequenceAround(shared), { minLength: size, maxLength: size }));
-  return sample(all, { seed, skipped: round, numRuns: 1, unbiased: true }).flat();
+/** So many sequences with the same kills and sweeps, which can therefore run side by side. */
+export function rounds(size: number): fc.Arbitrary<readonly Sequence[]> {
+  return events.chain((shared) => fc.array(sequenceAround(shared), { minLength: size, maxLength: size }));
 }

@@ -3,7 +3,6 @@ import { type BackendEdit, backendEdits, EditedSession } from '../adapters/mutan
 import { simulatedGroup } from '../adapters/simulated.ts';
 import { keyKinds, type Sequence } from '../model/operations.ts';
 import { backendProperties } from '../properties/index.ts';
-import { drawRound } from './draw.ts';
 import { isCaseOf } from './known.ts';
 import { type BackendSearch, searchBackends, standingOf } from './search.ts';
 import { lengthOf } from './shrink.ts';
@@ -18,7 +17,7 @@ const trash = {
 
 function search(edit: BackendEdit, options: Partial<BackendSearch> = {}) {
   const group = simulatedGroup((table) => new EditedSession(table, edit));
-  return searchBackends({ group, seed: 1, runs: 16, spent: () => 0, shrink: 0, known: [trash], ...options });
+  return searchBackends({ group, seed: 1, runs: 16, shrinkExecutions: 0, known: [trash], ...options });
 }
 
 async function violationsOf(edit: BackendEdit, options?: Partial<BackendSearch>) {
@@ -48,7 +47,9 @@ test.each([
   ['drop-of-nothing-crashes', 1],
 ])('%s shrinks to at most %i operations', async (name, length) => {
   for (const edit of mutants.filter((each) => each.name === name))
-    expect(Math.min(...(await violationsOf(edit, { shrink: 1_000 })).map(lengthOf))).toBeLessThanOrEqual(length);
+    expect(Math.min(...(await violationsOf(edit, { shrinkExecutions: 1_000 })).map(lengthOf))).toBeLessThanOrEqual(
+      length,
+    );
   expect.hasAssertions();
 });
 
@@ -85,9 +86,10 @@ test('a known bug excuses only its own tasks on one backend, with its sort of ke
   ]);
 });
 
-test('the seed and the round decide the sequences', () => {
-  expect(drawRound(1, 2, 2)).toEqual(drawRound(1, 2, 2));
-  expect(drawRound(1, 2, 2)).not.toEqual(drawRound(1, 3, 2));
+test('the seed decides the sequences', async () => {
+  const withSeed = (seed: number) => search({ name: 'sound', story: '' }, { seed, runs: 2 });
+  expect(await withSeed(1)).toEqual(await withSeed(1));
+  expect(await withSeed(1)).not.toEqual(await withSeed(2));
 });
 
 test('with bail, a failure ends its round', async () => {

@@ -1,6 +1,9 @@
+import type * as fc from 'fast-check';
+import { type Repetition, ShrinkableCase, shrink, withoutContext } from '../../../../engine/search/index.ts';
 import { grouped } from '../../../../model/util/lists.ts';
 import { backendNumbers, isShared, type Operation, type Sequence } from '../model/operations.ts';
 import type { Exchange, Step } from '../model/steps.ts';
+import type { Played } from './round.ts';
 import { isAlike, runRound, type Sighting, type Stage, sightingsIn } from './round.ts';
 
 /** So many copies of a sequence run side by side, since each meets a kill or a race at another moment. */
@@ -9,12 +12,6 @@ export const COPIES = 16;
 const MOST_AT_ONCE = 96;
 /** A failure that comes this often needs one run of each candidate. */
 const RELIABLE = 0.7;
-
-/** How often a failure has come again. */
-export interface Repetition {
-  readonly runs: number;
-  readonly failures: number;
-}
 
 /** At least {@link COPIES} sequences: these, as often as that takes. */
 export function copiesOf(sequences: readonly Sequence[]): readonly Sequence[] {
@@ -32,85 +29,78 @@ export async function repeat(stage: Stage, sighting: Sighting): Promise<Repetiti
 
 type Removal = readonly Operation[];
 
-/** Makes the sequence of a failure short. Candidates run side by side, and the removals that have worked are then tried together. */
-export class Shrinker {
-  best: Sighting;
-  executions = 0;
-  readonly #stage: Stage;
-  readonly #most: number;
-  /** A failure that seldom comes needs several copies of each candidate. */
-  readonly #copies: number;
+/** A way to a shorter case: groups of sequences that each need the backends to themselves, or removals that can be tried side by side. */
+type Candidate = Sighting & { readonly removals?: readonly Removal[]; readonly pass: number };
 
-  /** @param most it begins no round after so many candidates */
-  constructor(stage: Stage, sighting: Sighting, { runs, failures }: Repetition, most: number) {
-    this.best = sighting;
-    this.#stage = stage;
-    this.#most = failures === 0 ? 0 : most;
-    this.#copies = failures >= runs * RELIABLE ? 1 : Math.min(COPIES, Math.ceil((2 * runs) / failures));
+/**
+ * Makes the sequence of a failure short.
+ * @param most it begins no round after so many candidates
+ */
+export async function shrinkSequences(stage: Stage, found: Sighting, { runs, failures }: Repetition, most: number) {
+  // A failure that seldom occurs needs several copies of each candidate.
+  const copies = failures >= runs * RELIABLE ? 1 : Math.min(COPIES, Math.ceil((2 * runs) / failures));
+  const start: Candidate = { ...found, pass: -1 };
+  let [best, left] = [found, most];
+  const { executions } = await shrink(withoutContext(start), {
+    arbitrary: new ShrinkableCase(start, candidatesAfter),
+    executions: failures === 0 ? 0 : most,
+    isDone: stage.isOver,
+    attempt: async ([{ value }]) => {
+      const { again, executions } = await (value.removals
+        ? tryTogether(stage, value, copies, left)
+        : tryAlone(stage, value));
+      [best, left] = [again ?? best, left - executions];
+      return { executions, better: again && withoutContext({ ...again, pass: value.pass }) };
+    },
+  });
+  return { best, executions };
+}
+
+/** Each pass once, beginning after the one that has worked last. */
+function* candidatesAfter(best: Candidate): Generator<fc.Value<Candidate>> {
+  const {
+    sequences: [first, ...others],
+    steps,
+  } = best;
+  if (first === undefined || others.length > 0) {
+    for (const sequences of halvesOf(best.sequences)) yield withoutContext({ ...best, sequences });
+    return;
   }
-
-  /** Shrinks until no removal works, or the time is over. */
-  async run(): Promise<void> {
-    for (let before: Sighting | undefined; before !== this.best && this.#goesOn; ) {
-      before = this.best;
-      if (before.sequences.length > 1) await this.#tryInTurn(halvesOf(before.sequences));
-      else for (const pass of passes) await this.#shorten(pass);
-    }
+  // The same object may stand in a sequence twice.
+  const sequence = { ...first, operations: first.operations.map((each) => ({ ...each })) };
+  for (const pass of passes.map((_, nth) => (best.pass + 1 + nth) % passes.length)) {
+    const removals = passes[pass]?.(sequence.operations, steps).filter(({ length }) => length > 0) ?? [];
+    if (steps.length > 0) yield withoutContext({ ...best, pass, sequences: [sequence], removals });
+    else for (const each of removals) yield withoutContext({ ...best, pass, sequences: [without(sequence, each)] });
   }
+}
 
-  get #goesOn(): boolean {
-    return this.executions < this.#most && !this.#stage.isOver();
-  }
+/** A crash does not tell which sequence has caused it, so each candidate has the backends to itself. */
+async function tryAlone(stage: Stage, candidate: Candidate) {
+  const { sequences } = candidate;
+  const again = sightingsIn(await runRound(stage, copiesOf(sequences))).find((each) => isAlike(each, candidate));
+  return { again: again && { ...again, sequences }, executions: 1 };
+}
 
-  async #shorten(pass: Pass): Promise<void> {
-    const {
-      sequences: [first],
-      steps,
-    } = this.best;
-    if (first === undefined) return;
-    // The same object may stand in a sequence twice.
-    const sequence = { ...first, operations: first.operations.map((each) => ({ ...each })) };
-    const removals = pass(sequence.operations, steps).filter(({ length }) => length > 0);
-    if (steps.length === 0) return this.#tryInTurn(removals.map((each) => [without(sequence, each)]));
-    const working: Removal[] = [];
-    for (const some of chunksOf(removals, MOST_AT_ONCE / this.#copies))
-      working.push(...(await this.#tryTogether(sequence, some)));
-    await this.#tryTogether(
-      sequence,
-      working.slice(1).map((_, nth) => working.slice(0, nth + 2).flat()),
+/** Tries each removal, and then those that have worked together. */
+async function tryTogether(stage: Stage, candidate: Candidate, copies: number, most: number) {
+  const outcome: { again?: Sighting; executions: number } = { executions: 0 };
+  const working = async (removals: readonly Removal[]): Promise<readonly Removal[]> => {
+    if (outcome.executions >= most || stage.isOver()) return [];
+    const shorter = removals.flatMap((each) => candidate.sequences.map((sequence) => without(sequence, each)));
+    outcome.executions += shorter.length;
+    const { played } = await runRound(stage, Array.from({ length: copies }, () => shorter).flat());
+    const failuresOf = ({ sightings }: Played) => sightings.filter((each) => isAlike(each, candidate)).slice(0, 1);
+    for (const again of played.flatMap(failuresOf))
+      if (lengthOf(again) < lengthOf(outcome.again ?? candidate)) outcome.again = again;
+    return removals.filter((_, nth) =>
+      played.some((each) => each.sequence === shorter[nth] && failuresOf(each).length > 0),
     );
-  }
-
-  async #tryTogether(sequence: Sequence, removals: readonly Removal[]): Promise<readonly Removal[]> {
-    if (!this.#goesOn) return [];
-    const candidates = new Map(removals.map((each) => [without(sequence, each), each]));
-    this.executions += candidates.size;
-    const { played } = await runRound(
-      this.#stage,
-      Array.from({ length: this.#copies }, () => [...candidates.keys()]).flat(),
-    );
-    const working = new Set<Removal | undefined>();
-    for (const each of played) {
-      const again = each.sightings.find((sighting) => isAlike(sighting, this.best));
-      if (again !== undefined) working.add(candidates.get(each.sequence));
-      if (again !== undefined && lengthOf(again) < lengthOf(this.best)) this.best = again;
-    }
-    return removals.filter((each) => working.has(each));
-  }
-
-  /** A crash does not tell which sequence has caused it, so each candidate has the backends to itself. */
-  async #tryInTurn(candidates: readonly (readonly Sequence[])[]): Promise<void> {
-    for (const sequences of candidates) {
-      if (!this.#goesOn) return;
-      this.executions += 1;
-      const again = sightingsIn(await runRound(this.#stage, copiesOf(sequences))).find((each) =>
-        isAlike(each, this.best),
-      );
-      if (again === undefined) continue;
-      this.best = { ...again, sequences };
-      return;
-    }
-  }
+  };
+  const single: Removal[] = [];
+  for (const some of chunksOf(candidate.removals ?? [], MOST_AT_ONCE / copies)) single.push(...(await working(some)));
+  await working(single.slice(1).map((_, nth) => single.slice(0, nth + 2).flat()));
+  return outcome;
 }
 
 /** How many operations show a failure. */

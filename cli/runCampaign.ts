@@ -1,0 +1,12 @@
+import { type CampaignOptions, type CampaignResult, runCampaign as run } from '../engine/index.ts';
+
+/**
+ * Checks a target: the fixed scenarios of its main promises, its pure decisions, then random scenarios until their number or the time is
+ * reached; then each failure is shrunk. A property that fails keeps its first failure of each kind, and the others go on being checked.
+ */
+export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+  const { baseline } = options;
+  if (baseline === undefined) return run(options);
+  const { Baseline } = await import('../extensions/compare/baseline/baseline.ts');
+  return run(options, (fitted, endMs) => new Baseline(fitted, baseline, endMs));
+}

@@ -1,0 +1,53 @@
+import { UnrestError } from '../../adapters/adapter.ts';
+import { isOver } from '../running/pacing/timeLimit.ts';
+import { harmOf } from '../shrinking/harm.ts';
+import { addExercised, addFound, addSkipped, addUnjudged } from '../verdict/tally.ts';
+import type { CampaignContext } from './context.ts';
+import { asChecked, keep } from './findings.ts';
+import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
+
+/**
+ * Adds what a run has shown to the campaign.
+ * @throws TargetError after that, if the target has broken off during the run
+ */
+export async function checkRun(context: CampaignContext, trial: ScenarioTrial, run: ScenarioRun): Promise<void> {
+  const { error, newFailures } = run;
+  count(context, trial, run);
+  if (newFailures === undefined) keepFailures(context, trial.origin, run);
+  else if (error === undefined) for (const found of await newFailures()) keep(context.options, context.gathered, found);
+  if (error !== undefined && !(error instanceof UnrestError && trial.survivesUnrest)) throw error;
+  trial.onChecked?.(run);
+}
+
+function count(
+  { policy, judged, gathered }: CampaignContext,
+  { origin, isFurther }: ScenarioTrial,
+  { judge, steps }: ScenarioRun,
+): void {
+  gathered.runs += isFurther ? 0 : 1;
+  gathered.commands += policy.repeatsExactly && !policy.confirmsAfresh ? origin.scenario.commands.length : steps.length;
+  for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
+  for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
+  addUnjudged(gathered, judge.unjudged);
+  for (const goal of judge.overlaps ?? []) gathered.overlaps.add(goal);
+}
+
+function keepFailures(
+  { options, policy, gathered, budget }: CampaignContext,
+  origin: Origin,
+  { judge, steps, weigh }: ScenarioRun,
+): void {
+  const { scenario, run } = origin;
+  // Only what is shrunk gets a worst case.
+  const harm =
+    policy.repeatsExactly && judge.failures.some(({ isKnown }) => isKnown !== true)
+      ? harmOf(scenario, steps)
+      : undefined;
+  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
+  for (const failure of judge.failures) {
+    const met = { failure, ...origin, ...worst };
+    const found = weigh(failure.isKnown === true || isOver(budget.plannedSearchEndMs) ? met : asChecked(options, met));
+    keep(options, gathered, found);
+    addFound(gathered, found);
+  }
+}

@@ -1,0 +1,57 @@
+import type { Found } from '../running/findings.ts';
+import { isInDoubt, unshrunk } from '../running/findings.ts';
+import { findingKey } from '../search/finding.ts';
+import { checkedAsMet } from '../tolerating/accusations.ts';
+import { afterRun, mustComeAgain } from '../tolerating/doubts.ts';
+import { joined } from '../tolerating/occurrences.ts';
+import { tolerateFound } from '../tolerating/tolerate.ts';
+import type { Gathered } from '../verdict/result.ts';
+import { addFound, isNews } from '../verdict/tally.ts';
+import type { CampaignOptions } from './options.ts';
+
+/** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
+export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
+  if (!isNews(gathered, found)) return;
+  addFound(gathered, found);
+  options.onCounterexample?.(unshrunk(found, options.properties));
+}
+
+/** A failure that was met just now, with the sound system that fails alike, if it would count against the target. */
+export function asChecked(options: CampaignOptions, found: Found): Found {
+  return isNew(options, found) ? checkedAsMet(options, found) : found;
+}
+
+/** Whether a failure counts against the target, or will when it comes again. The others are not tried again. */
+export function isNew(options: CampaignOptions, found: Found): boolean {
+  const rule = tolerateFound(options, found)?.rule;
+  return rule === undefined || rule === 'unconfirmed';
+}
+
+/** A failure that was met just now, in doubt if it must come again to count. */
+export function asDoubted(options: CampaignOptions, found: Found): Found {
+  const isDoubted = isNew(options, found) && mustComeAgain(options, found.failure);
+  return isDoubted ? { ...found, repetition: { runs: 0, failures: 0 } } : found;
+}
+
+/** A failure that a scenario has met, as it stands beside what the campaign has met before. */
+export type Weigh = (met: Found) => Found;
+
+/**
+ * For scenarios that begin now: they confirm what is in doubt by now, if they show that too. Those that run side by side do not confirm
+ * each other, because one bad moment can mislead them all.
+ */
+export function weighing(options: CampaignOptions, gathered: Gathered): Weigh {
+  const inDoubt = new Set([...gathered.found].filter(([, found]) => isInDoubt(found)).map(([key]) => key));
+  return (met) => {
+    const found = asDoubted(options, met);
+    const key = findingKey(found.failure);
+    const first = inDoubt.has(key) && isInDoubt(found) ? gathered.found.get(key) : undefined;
+    if (first === undefined || !isInDoubt(first)) return found;
+    return afterRun({ ...first, failure: joined(first.failure, found.failure) }, true);
+  };
+}
+
+/** Whether a failure is to be run again and shortened. */
+export function isWorthShrinking(options: CampaignOptions, found: Found): boolean {
+  return tolerateFound(options, found) === undefined;
+}

@@ -1,0 +1,88 @@
+import type { Counterexample, Found } from '../running/findings.ts';
+import { isInDoubt } from '../running/findings.ts';
+import type { EndMs } from '../running/pacing/timeLimit.ts';
+import type { FailureKind } from '../search/finding.ts';
+import { findingKey } from '../search/finding.ts';
+import { putInOrder } from '../verdict/tally.ts';
+import type { Tally } from '../verdict/types.ts';
+import type { CampaignContext } from './context.ts';
+import { isWorthShrinking, keep } from './findings.ts';
+import { shrinkFinding, withoutShrinking } from './shrinkFindings.ts';
+import { retryUnconfirmed } from './tester.ts';
+
+/** Hands the findings of a campaign to the search loop for shrinking, and keeps their counterexamples in the same order on any number of threads. */
+export class ShrinkQueue {
+  readonly #context: CampaignContext;
+  /** The counterexample of each finding, and the other failures that another thread has met on the way. */
+  readonly #outcomes = new Map<Found, Pick<Tally, 'counterexamples' | 'found'>>();
+
+  constructor(context: CampaignContext) {
+    this.#context = context;
+  }
+
+  /** Shrinking meets further failures, which are retried and shrunk in their turn. */
+  async *rounds(): AsyncGenerator<readonly Found[]> {
+    const { gathered, budget } = this.#context;
+    let known: ReadonlySet<string>;
+    do {
+      await budget.guard(() => retryUnconfirmed(this.#context));
+      known = new Set(gathered.found.keys());
+      putInOrder(gathered);
+      this.#outcomes.clear();
+      for (let round = this.#waiting(); round.length > 0; round = this.#waiting()) yield* this.#round(round);
+    } while ([...gathered.found].some(([key, found]) => !known.has(key) && isInDoubt(found)));
+  }
+
+  /** Shrinks a finding here, or in a thread of the pool. */
+  async shrink(found: Found, endMs: EndMs): Promise<void> {
+    const { options, budget } = this.#context;
+    const { property, kind } = found.failure;
+    this.#reportProgress(found, { property, kind });
+    if (options.pool !== undefined && !budget.isInterrupted)
+      this.#note(found, await options.pool.run({ do: 'shrink', found }, endMs));
+    else this.#note(found, { counterexamples: [await shrinkFinding(this.#context, found, endMs)], found: [] });
+  }
+
+  #waiting(): readonly Found[] {
+    const { gathered, shrunk } = this.#context;
+    return [...gathered.found.values()].filter(
+      (found) => !this.#outcomes.has(found) && !shrunk.has(findingKey(found.failure)),
+    );
+  }
+
+  async *#round(all: readonly Found[]): AsyncGenerator<readonly Found[]> {
+    const { options, gathered, shrunk } = this.#context;
+    const worthy = all.filter((found) => isWorthShrinking(options, found));
+    for (const found of worthy) shrunk.add(findingKey(found.failure));
+    for (const found of all.filter((each) => !worthy.includes(each))) {
+      this.#reportProgress(found);
+      this.#note(found, { counterexamples: [await withoutShrinking(this.#context, found)], found: [] });
+    }
+    yield worthy;
+    for (const { counterexamples, found } of all.flatMap((each) => this.#outcomes.get(each) ?? [])) {
+      for (const counterexample of counterexamples) putInPlace(gathered.counterexamples, counterexample);
+      for (const other of found) keep(options, gathered, other);
+    }
+  }
+
+  #note(found: Found, outcome: Pick<Tally, 'counterexamples' | 'found'>): void {
+    this.#outcomes.set(found, outcome);
+    for (const counterexample of outcome.counterexamples) this.#context.options.onCounterexample?.(counterexample);
+  }
+
+  #reportProgress({ failure }: Found, finding?: FailureKind): void {
+    const { found, commands } = this.#context.gathered;
+    const counts = {
+      done: [...found.keys()].indexOf(findingKey(failure)),
+      of: found.size,
+      commands,
+      failures: found.size,
+    };
+    this.#context.options.onProgress?.({ phase: 'shrinking', ...counts, ...(finding && { finding }) });
+  }
+}
+
+function putInPlace(counterexamples: Counterexample[], next: Counterexample): void {
+  const nth = counterexamples.findIndex((each) => findingKey(each) === findingKey(next));
+  counterexamples[nth < 0 ? counterexamples.length : nth] = next;
+}

@@ -1,0 +1,78 @@
+import type { CaseFailure, CaseTarget, RunOptions } from '../../../../engine/search/index.ts';
+import type { BackendGroup } from '../adapters/session.ts';
+import type { Sequence } from '../model/operations.ts';
+import { backendProperties } from '../properties/index.ts';
+import { rounds } from './draw.ts';
+import { isCaseOf, type KnownBackendBug } from './known.ts';
+import { DIFFERENCE, type Round, runRound, type Sighting, sightingsIn } from './round.ts';
+import { copiesOf, lengthOf, repeat, shrinkSequences } from './shrink.ts';
+
+/** So many tablets share each kill and sweep, which take seconds. */
+const ROUND_SIZE = 96;
+
+/** The backends that are searched. */
+export interface BackendSetup {
+  readonly group: BackendGroup;
+  readonly known: readonly KnownBackendBug[];
+  /** A failure ends its round at once. */
+  readonly bail?: boolean | undefined;
+  /** Called after each round of generated sequences. */
+  readonly onRound?: (round: Round) => void;
+}
+
+/** One sequence, or all that may have caused a crash. */
+export type BackendCase = readonly Sequence[];
+
+/** A failure of backends, as the search loop keeps it. */
+export type BackendCaseFailure = Sighting & CaseFailure;
+
+/** What has come of a case. */
+export type BackendRun = Round & { readonly exercised?: ReadonlyMap<string, number> };
+
+/** Backends as a target of the search loop. */
+export function backendTarget({
+  group,
+  known,
+  bail,
+  onRound,
+}: BackendSetup): CaseTarget<BackendCase, BackendRun, BackendCaseFailure> {
+  const knownAs = (sighting: Sighting) => known.find((bug) => isCaseOf(sighting, bug))?.title;
+  const run = async (sequences: BackendCase, { isOver }: RunOptions): Promise<BackendRun> => {
+    const exercised = new Map<string, number>();
+    const ending = bail && { isEnough: (failure: Sighting) => knownAs(failure) === undefined };
+    return { ...(await runRound({ group, exercised, isOver, ...ending }, sequences)), exercised };
+  };
+  return {
+    properties: backendProperties,
+    arbitrary: rounds(1),
+    sizeOf: (sequences) => lengthOf({ sequences }),
+    run: (sequences, options) => run(copiesOf(sequences), options),
+    check: (_, round) => ({
+      failures: sightingsIn(round).map((each) => ({
+        ...each,
+        ...{ known: knownAs(each), mustRecur: each.mayBeTiming, isNote: each.property === DIFFERENCE },
+      })),
+      exercised: Object.fromEntries(round.exercised ?? []),
+      steps: round.played.reduce((sum, { steps }) => sum + steps.length, 0),
+      counts: { alike: round.played.reduce((sum, { alike }) => sum + alike, 0) },
+    }),
+    cut: (_, { sequences }) => sequences,
+    batch: {
+      size: ROUND_SIZE,
+      arbitrary: (count) => rounds(count).map((all) => all.map((each) => [each])),
+      run: async (cases, options) => {
+        const round = await run(cases.flat(), options);
+        onRound?.(round);
+        // What belongs to the whole round, such as a crash, goes with its first sequence.
+        return round.played.map((each, nth) => ({ ...(nth === 0 && round), played: [each] }));
+      },
+      repeat: ({ failure }, { isOver }) => repeat({ group, isOver }, failure),
+      shrink: async (finding, { isOver, executions: most }) => {
+        const repetition = finding.repetition ?? (await repeat({ group, isOver }, finding.failure));
+        const { best, executions } = await shrinkSequences({ group, isOver }, finding.failure, repetition, most);
+        const failure = { ...finding.failure, ...best };
+        return { ...finding, failure, scenario: best.sequences, repetition, shrinkExecutions: executions };
+      },
+    },
+  };
+}
