@@ -48,6 +48,7 @@ export type { Config } from './cli/config.ts';
 export { executeFixture } from './cli/executeFixture.ts';
 export { compareBuilds, recordBase, replay } from './cli/library.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
+export { runCampaign } from './cli/runCampaign.ts';
 export {
   type AsyncModelCommands,
   asyncModelCommands,
@@ -64,7 +65,6 @@ export {
   type OldBugResult,
   type Progress,
   type PropertyResult,
-  runCampaign,
   ScenarioArbitrary,
   type ScenarioOptions,
   type StoredBug,

@@ -70,6 +70,7 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
       ...found,
       failure: failureWithout(found.failure, redact),
     })),
+    ...(tally.old && { old: tally.old.map((counterexample) => counterexampleWithout(counterexample, redact)) }),
     counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
     ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
   };

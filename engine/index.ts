@@ -109,6 +109,7 @@ export { joined } from './tolerating/occurrences.ts';
 export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
 export { accuses, byList, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
+export { resultBesideBaseline } from './verdict/baseline.ts';
 export { judgedWithList } from './verdict/deviations.ts';
 export type { GoalResult } from './verdict/goals.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';

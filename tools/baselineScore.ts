@@ -2,9 +2,11 @@
  * Plants each mutant into the model of StarRocks' main branch, and counts those that the list of main reports, and those that the unchanged
  * model reports as a baseline: `npx tsx tools/baselineScore.ts [SCENARIOS]`. Both get its laws, its stored case, and so many drawn scenarios.
  */
+
 import { memoryAdapter } from '../adapters/memory.ts';
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
-import { type CampaignOptions, campaignDefaults, coverageFirst, isTolerated, runCampaign } from '../engine/index.ts';
+import { runCampaign } from '../cli/runCampaign.ts';
+import { type CampaignOptions, campaignDefaults, coverageFirst, isTolerated } from '../engine/index.ts';
 import { corpus } from '../fixtures/corpus.ts';
 import { deviationsOf } from '../fixtures/deviations/habits/catalog.ts';
 import { profiles } from '../model/profile.ts';

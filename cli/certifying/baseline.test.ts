@@ -46,10 +46,23 @@ test('an old bug is stored, goes with its fix, and is new when it returns after 
   expect([last.code, last.out]).toEqual([1, expect.stringMatching(/FAIL.*DU-1.*\nworse than the baseline/s)]);
 });
 
+test('shards beside a baseline merge into its verdict, but not with the shards of another', {
+  tags: 'long',
+}, async () => {
+  for (const [name, baseline] of Object.entries({ same: FAULTY, sound: 'memory' }))
+    for (const part of ['1', '2'])
+      await certify('--target', FAULTY, '--baseline', baseline, '--shard', `${part}/2`, '--out', at(name, part));
+  const merge = (...parts: string[]) => tabletproof(['merge', ...parts.map((each) => at(each)), '--out', at('merged')]);
+  expect(await merge('same')).toMatchObject({ code: 0, out: expect.stringContaining('no worse than the baseline') });
+  expect(readFileSync(at('merged/report.md'), 'utf8')).toMatch(/counterexamples\/DU-1/);
+  expect(await merge('sound')).toMatchObject({ code: 1, out: expect.stringContaining('\nworse than the baseline') });
+  expect(await merge('same/1', 'sound/2')).toMatchObject({ code: 64, err: expect.stringContaining('baseline memory') });
+});
+
 test.each([
   [['--old-bugs', at('old')], 'needs --baseline'],
   [['--baseline', 'memory', '--old-bugs', at('report/old')], 'outside the report'],
-  [['--baseline', 'memory', '--shard', '1/2'], 'with --shard'],
+  [['--baseline', 'memory', '--shard', '1/2', '--old-bugs', at('old')], 'with --shard'],
   [['--baseline', 'frontend:fe?clock=real'], 'does not repeat its runs'],
   [['--baseline', ''], 'unknown target'],
 ])('wrong options %# are refused', async (words, message) => {

@@ -41,11 +41,13 @@ export function withBaseline(command: Command): Command {
  * @throws DataError, OutputError when the folder is damaged, or cannot be written.
  */
 export function givenOldBugs(
-  { baseline, oldBugs, out }: Options,
+  { baseline, oldBugs, out, shard }: Options,
   warn: (text: string) => void,
 ): readonly StoredBug[] | undefined {
   if (oldBugs === undefined) return undefined;
   if (baseline === undefined) throw new UsageError('--old-bugs needs --baseline');
+  if (shard !== undefined)
+    throw new UsageError('--old-bugs cannot be used with --shard: only one run at a time can update the folder');
   if (oldBugs.trim() === '' || (resolve(oldBugs) + sep).startsWith(resolve(out) + sep))
     throw new UsageError('--old-bugs must name a folder outside the report, which each run replaces');
   expectOldBugFolder(oldBugs);
@@ -55,7 +57,7 @@ export function givenOldBugs(
 /**
  * Starts the target and its baseline. Closing the one closes both.
  *
- * @throws UsageError when the runs of either do not repeat, or the options divide the campaign.
+ * @throws UsageError when the runs of either do not repeat, or the options ask for threads or a checkpoint.
  */
 export async function openWithBaseline(
   name: string,
@@ -102,8 +104,8 @@ function joined(target: OpenTarget, baseline: OpenBuild, { name }: TargetSpec): 
   };
 }
 
-function expectUndivided({ shard, resume, jobs = 1, writeDeviations }: Options): void {
-  const given = { '--shard': shard, '--resume': resume, '--jobs': jobs > 1, '--write-deviations': writeDeviations };
+function expectUndivided({ resume, jobs = 1, writeDeviations }: Options): void {
+  const given = { '--resume': resume, '--jobs': jobs > 1, '--write-deviations': writeDeviations };
   const [option] = Object.entries(given).find(([, value]) => value) ?? [];
   if (option !== undefined) throw new UsageError(`--baseline cannot be used with ${option}`);
 }

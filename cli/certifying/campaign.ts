@@ -1,7 +1,8 @@
 import type { CampaignOptions, CampaignResult, FailureKind, Progress } from '../../engine/index.ts';
-import { isUnexcused, runCampaign } from '../../engine/index.ts';
+import { isUnexcused } from '../../engine/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
 import { type ProgressLine, progressText } from '../progress.ts';
+import { runCampaign } from '../runCampaign.ts';
 import type { Sightings } from './sightings.ts';
 
 /** What happens while a campaign runs. */

@@ -10,6 +10,14 @@ export function defineMerge(command: Command, context: Context): void {
     .argument('<report...>', 'the reports of all shards, or a folder that holds them')
     .action(async (paths: readonly string[], options: VerdictOptions) => {
       const { manifest, tallies } = readShards(paths);
-      context.exitWith(await giveVerdict(manifest, mergeShards(tallies), options, context));
+      context.exitWith(
+        await giveVerdict(
+          manifest,
+          mergeShards(tallies),
+          options,
+          context,
+          tallies.flatMap(({ old = [] }) => old),
+        ),
+      );
     });
 }

@@ -18,12 +18,12 @@ import {
   type Checkpoint,
   nothingGathered,
   OPENING_RUNS,
-  runCampaign,
   type Shard,
   tallyOf,
 } from '../../engine/index.ts';
 import type { Terms } from '../../fixtures/parts/format.ts';
 import { profileNamed } from '../../model/profile.ts';
+import { runCampaign } from '../runCampaign.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
 import { shardValue, writeShard } from './shards.ts';
@@ -55,7 +55,7 @@ const undivided: Division = { isPart: false, run: runCampaign, finish: (code) =>
 
 /** @throws UsageError when the options ask for something that the target does not allow. */
 export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Options, io: Io): Division {
-  if (target.baseline !== undefined) return undivided;
+  if (target.baseline !== undefined) return options.shard ? divided(spec, target, 1, options, io) : undivided;
   if (options.shard !== undefined) expectDivisible('--shard', target);
   const threads = threadsFor(spec, target, options, io);
   if (target.recording === undefined) return divided(spec, target, threads, options, io);
@@ -133,8 +133,14 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
         others,
       );
       const { setAside = [], interrupted } = result;
-      const counterexamples = [...result.counterexamples, ...setAside];
-      tally = { ...tally, counterexamples, ...(interrupted === undefined ? {} : { interrupted }) };
+      const old = result.counterexamples.filter(({ toleratedBy }) => toleratedBy?.rule === 'baseline');
+      const counterexamples = [...result.counterexamples, ...setAside].filter((each) => !old.includes(each));
+      tally = {
+        ...tally,
+        counterexamples,
+        ...(old.length > 0 && { old }),
+        ...(interrupted === undefined ? {} : { interrupted }),
+      };
       return result;
     },
     finish: (code) => {

@@ -46,6 +46,7 @@ export function manifestOf(
   const { profile, suite: suites, seed, runs, length, shrink, only, custom = [] } = options;
   return {
     ...judgedWith(name, target),
+    ...(target.baseline && { baseline: target.redact(target.baseline.target) }),
     profile: profile.name,
     suites,
     seed,
@@ -97,6 +98,7 @@ function knownIn({ terms, causes, capabilities }: Manifest): CampaignOptions['kn
 const compared = [
   'kit',
   'target',
+  'baseline',
   'profile',
   'suites',
   'only',

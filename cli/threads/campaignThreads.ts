@@ -1,5 +1,6 @@
-import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../engine/index.ts';
+import { type CampaignOptions, type CampaignResult, type Pool } from '../../engine/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
+import { runCampaign } from '../runCampaign.ts';
 import { allowedCores, pinTo } from './affinity.ts';
 import { type CampaignOrder, running } from './jobs.ts';
 import { type OtherFrontends, otherFrontends } from './otherFrontends.ts';

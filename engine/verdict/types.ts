@@ -143,6 +143,8 @@ export interface Tally {
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */
   readonly found: readonly Found[];
+  /** Only of a finished shard: the failures that its baseline has too. */
+  readonly old?: readonly Counterexample[];
   readonly counterexamples: readonly Counterexample[];
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** Only of a target that is steered. */

@@ -14,7 +14,8 @@ import type { Context } from '../../cli/context.ts';
 import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
 import { campaignOf } from '../../cli/sharding/manifest.ts';
 import { expectCausesNoted } from '../../cli/sharding/terms.ts';
-import { type Gathered, resultOf } from '../../engine/index.ts';
+import { type Gathered, resultBesideBaseline, resultOf } from '../../engine/index.ts';
+import type { Counterexample } from '../../engine/running/findings.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -31,6 +32,7 @@ export function withVerdict(command: Command): Command {
  * Writes the report of what others have gathered, and prints the certificate as `certify` does. The terms are those under
  * which the work was done, unless the options name others.
  *
+ * @param old the failures that the baseline has too, if there is one.
  * @returns the exit code.
  */
 export async function giveVerdict(
@@ -38,10 +40,11 @@ export async function giveVerdict(
   gathered: Gathered,
   options: VerdictOptions,
   context: Context,
+  old: readonly Counterexample[] = [],
 ): Promise<number> {
   expectReportFolder(options.out);
   expectWritable(options);
-  const { terms } = manifest;
+  const { terms, baseline } = manifest;
   // A first list is drafted from a run that knows nothing.
   const list = givenDeviations(options) ?? (options.writeDeviations === undefined ? terms?.deviations : undefined);
   const deviations = list && listFor(manifest.title, list);
@@ -52,7 +55,10 @@ export async function giveVerdict(
     context.now?.() ?? new Date(),
   );
   const conventions = options.conventions ?? terms?.conventions;
-  const result = resultOf({ ...campaign, conventions, known: knowledge.known }, gathered);
+  const result =
+    baseline === undefined
+      ? resultOf({ ...campaign, conventions, known: knowledge.known }, gathered)
+      : resultBesideBaseline({ ...campaign, conventions }, gathered, old, () => ({ baseline: { target: baseline } }));
   expectCausesNoted(manifest, result.counterexamples, knowledge.known);
   writeFound(result, options, context);
   const named = { target: manifest.target, profile: manifest.profile, customProperties: options.customProperties };

@@ -79,41 +79,44 @@ const facts = mapOf(either(words, flag));
 const circumstances = listOf(facts, undefined, 1);
 const subject = named('subject', open<Subject>({ ...subjectMembers, tablets: tabletsOfSubject }));
 const repetition = open<Repetition>({ runs: natural, failures: natural });
-const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated' | 'toleratedBy'>>({
-  ...finding,
-  ...incidentDetails,
-  clauses: texts,
-  message: words,
-  subject: optional(subject),
-  evidence,
-  foundCommands: natural,
-  foundRun: natural,
-  foundSource: optional(words),
-  shrinkExecutions: natural,
-  circumstances: optional(circumstances),
-  soundSystem: optional(words),
-  repetition: optional(repetition),
-  unconfirmed: optional(exactly(true)),
-  harm: optional(
-    open<LastingHarm>({
-      level: oneOf(harmLevels),
-      waitedSeconds: natural,
-      startedFrom: optional(oneOf(startingPoints)),
-      symptoms: texts,
-      hasUnavoidable: optional(exactly(true)),
-    }),
-  ),
-  withDefaultTimings: optional(open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario) })),
-  transcript: optional(
-    open<Transcript>({
-      version: words,
-      configuration: texts,
-      statements: listOf(listOf(open<Sent>({ sql: words, error: optional(words) }))),
-    }),
-  ),
-  alsoShows: optional(listOf(open(finding))),
-  worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
-});
+const counterexample = named(
+  'counterexample',
+  open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated' | 'toleratedBy'>>({
+    ...finding,
+    ...incidentDetails,
+    clauses: texts,
+    message: words,
+    subject: optional(subject),
+    evidence,
+    foundCommands: natural,
+    foundRun: natural,
+    foundSource: optional(words),
+    shrinkExecutions: natural,
+    circumstances: optional(circumstances),
+    soundSystem: optional(words),
+    repetition: optional(repetition),
+    unconfirmed: optional(exactly(true)),
+    harm: optional(
+      open<LastingHarm>({
+        level: oneOf(harmLevels),
+        waitedSeconds: natural,
+        startedFrom: optional(oneOf(startingPoints)),
+        symptoms: texts,
+        hasUnavoidable: optional(exactly(true)),
+      }),
+    ),
+    withDefaultTimings: optional(open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario) })),
+    transcript: optional(
+      open<Transcript>({
+        version: words,
+        configuration: texts,
+        statements: listOf(listOf(open<Sent>({ sql: words, error: optional(words) }))),
+      }),
+    ),
+    alsoShows: optional(listOf(open(finding))),
+    worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
+  }),
+);
 const found = open<Found>({
   failure: open({
     ...finding,
@@ -169,6 +172,7 @@ const manifest = named(
     length: between(1, 100_000),
     shrink: natural,
     only: optional(texts),
+    baseline: optional(words),
     customIds: optional(texts),
     terms: optional(terms),
     causes: optional(open({ release: optional(profile) })),
@@ -184,6 +188,7 @@ const tally = named(
     unanswered: mapOf(words),
     found: listOf(found),
     counterexamples: listOf(counterexample),
+    old: optional(listOf(counterexample)),
     skipped: optional(mapOf(mapOf(natural))),
     goals: optional(goals),
     overlaps: optional(texts),

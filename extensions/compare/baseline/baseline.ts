@@ -3,14 +3,13 @@ import type { CampaignContext } from '../../../engine/campaign/context.ts';
 import { keep } from '../../../engine/campaign/findings.ts';
 import type { CampaignOptions } from '../../../engine/campaign/options.ts';
 import { withHarm } from '../../../engine/campaign/shrinkFindings.ts';
-import { findingKey } from '../../../engine/index.ts';
+import { resultBesideBaseline } from '../../../engine/index.ts';
 import type { CampaignBaseline } from '../../../engine/runCampaign.ts';
 import { type Counterexample, unshrunk } from '../../../engine/running/findings.ts';
 import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
 import { witnessed } from '../../../engine/shrinking/minimize.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';
-import { judgedWithBaseline } from '../../../engine/verdict/deviations.ts';
-import { type Gathered, resultOf } from '../../../engine/verdict/result.ts';
+import { type Gathered } from '../../../engine/verdict/result.ts';
 import type { CampaignResult } from '../../../engine/verdict/types.ts';
 import { exerciseVacuous } from './overtime.ts';
 import { Tracker } from './tracker.ts';
@@ -27,11 +26,11 @@ export class Baseline implements CampaignBaseline {
   readonly #tracker: Tracker | undefined;
   readonly #remarks: string[] = [];
 
-  /** @throws RangeError if the options divide the campaign, or have a list of known deviations */
+  /** @throws RangeError if the options have threads, a checkpoint or a list of known deviations */
   constructor(given: CampaignOptions, baseline: Adapter, endMs: EndMs) {
     const { adapter, oldBugs, earlier = [], timeLimitMs = 0, reportMs } = given;
-    if ((given.pool ?? given.runElsewhere ?? given.shard ?? given.resumed ?? given.known) !== undefined)
-      throw new RangeError('a campaign with a baseline takes none of pool, runElsewhere, shard, resumed and known');
+    if ((given.pool ?? given.runElsewhere ?? given.resumed ?? given.known) !== undefined)
+      throw new RangeError('a campaign with a baseline takes none of pool, runElsewhere, resumed and known');
     this.#triage = new BaselineTriage(given, baseline, endMs);
     this.#tracker = oldBugs && new Tracker(given, this.#triage);
     const stored = (oldBugs ?? []).map(({ property, evidence }) => ({ property, ...evidence }));
@@ -58,17 +57,14 @@ export class Baseline implements CampaignBaseline {
     }
   }
 
-  /** The result of the campaign, with the old failures as tolerated ones. A kind that is both old and new is reported as new. */
+  /** The result of the campaign, with the old failures as tolerated ones. */
   resultOf(gathered: Gathered): CampaignResult {
     const { today = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length) } = this.options;
-    const own = new Set(gathered.counterexamples.map(findingKey));
-    const old = this.#old().filter((each) => !own.has(findingKey(each)));
-    const result = resultOf(this.options, { ...gathered, counterexamples: [...gathered.counterexamples, ...old] });
-    const reported = old.filter(({ soundSystem }) => soundSystem === undefined);
-    const oldBugs = this.#tracker?.results(reported, today);
-    const baseline = { target: this.#triage.pair.base.adapter.target, ...(oldBugs && { oldBugs }) };
-    const remarks = this.#remarks.length > 0 && { remarks: this.#remarks };
-    return judgedWithBaseline({ ...result, baseline, ...remarks }, reported);
+    return resultBesideBaseline(this.options, gathered, this.#old(), (reported) => {
+      const oldBugs = this.#tracker?.results(reported, today);
+      const baseline = { target: this.#triage.pair.base.adapter.target, ...(oldBugs && { oldBugs }) };
+      return { baseline, ...(this.#remarks.length > 0 && { remarks: this.#remarks }) };
+    });
   }
 
   #old(): readonly Counterexample[] {

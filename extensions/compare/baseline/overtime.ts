@@ -19,6 +19,8 @@ export async function exerciseVacuous(context: CampaignContext): Promise<void> {
   const { options, judged, gathered } = context;
   const { adapter, timeLimitMs = 0 } = options;
   if (adapter.stepping === undefined || adapter.topology?.sharedData !== undefined) return;
+  // What one shard has not exercised may be the work of another.
+  if ((options.shard?.count ?? 1) > 1) return;
   const endMs = endAfter(OVERTIME_SHARE * timeLimitMs);
   const isOpen = (): boolean => gathered.runs < options.runs && !gathered.bailed && !isOver(endMs);
   const isVacuous = (id: string): boolean =>
