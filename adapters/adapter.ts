@@ -72,7 +72,7 @@ export interface AsyncSession {
  * Stands for scenarios that share a running cluster and all that befalls it. They hold the same commands of `clusterKinds` in the same
  * order, and each of those is carried out once, when all have come to it. All are opened at once.
  */
-export type Crowd = object;
+export type Batch = object;
 
 /**
  * What a real system offers that runs on a virtual clock. Unlike a model it takes some of that time for a command, learns of faults by
@@ -159,20 +159,20 @@ interface Described {
 
 export interface SyncAdapter extends Described {
   readonly mode: 'sync';
-  open(topology: Topology, commands?: readonly Command[], crowd?: Crowd): SyncSession;
+  open(topology: Topology, commands?: readonly Command[], batch?: Batch): SyncSession;
   law(call: LawCall): unknown;
 }
 
 export interface AsyncAdapter extends Described {
   readonly mode: 'async';
-  /** Scenarios of a crowd may hold commands about the whole cluster. Elsewhere a crowd keeps to its tables. */
+  /** Scenarios of a batch may hold commands about the whole cluster. Elsewhere a batch keeps to its tables. */
   readonly sharesFaults?: boolean;
-  /** Faults that it cannot keep to the tablets of one scenario, so that no member of a crowd has them. */
+  /** Faults that it cannot keep to the tablets of one scenario, so that no member of a batch has them. */
   readonly unsharedKinds?: readonly Command['do'][];
   /** Each starts one more system like this one, or gives the one that it has started. They end with this one. */
   readonly spares?: readonly (() => Promise<AsyncAdapter>)[];
   /** @param commands those that will be applied, where they are known: a target may spare what they do not need */
-  open(topology: Topology, commands?: readonly Command[], crowd?: Crowd): Promise<AsyncSession>;
+  open(topology: Topology, commands?: readonly Command[], batch?: Batch): Promise<AsyncSession>;
   law(call: LawCall): Promise<unknown>;
   close(): Promise<void>;
 }

@@ -12,14 +12,14 @@ import { confirmAfresh, withSteppedJobs } from './campaign/stepped.ts';
 import { scenarioTester } from './campaign/tester.ts';
 import type { RealTimeWorkload } from './campaign/workload.ts';
 import { campaignWorkload, receive } from './campaign/workload.ts';
-import { auditedWorkload } from './realTime/auditedSearch.ts';
-import { LiveWorkload } from './realTime/liveScenarios.ts';
+import { auditedWorkload } from './realTime/auditedWorkload.ts';
+import { LiveWorkload } from './realTime/liveWorkload.ts';
 import type { Found } from './running/findings.ts';
-import type { EndMs } from './running/pacing/timeLimit.ts';
-import { endAfter } from './running/pacing/timeLimit.ts';
+import type { EndMs } from './search/pacing/timeLimit.ts';
+import { endAfter } from './search/pacing/timeLimit.ts';
 import { search } from './search/search.ts';
-import type { Gathered } from './verdict/result.ts';
-import { nothingGathered, resultOf } from './verdict/result.ts';
+import type { Totals } from './verdict/result.ts';
+import { emptyTotals, resultOf } from './verdict/result.ts';
 import type { CampaignResult } from './verdict/types.ts';
 
 /** Holds the failures of a campaign against an earlier build. */
@@ -28,7 +28,7 @@ export interface CampaignBaseline {
   readonly options: CampaignOptions;
   /** Called when no more scenarios are generated. */
   conclude(context: CampaignContext): Promise<void>;
-  resultOf(gathered: Gathered): CampaignResult;
+  resultOf(totals: Totals): CampaignResult;
 }
 
 /**
@@ -41,14 +41,14 @@ export async function runCampaign(
 ): Promise<CampaignResult> {
   if (given.baseline !== undefined && baselineOf === undefined)
     throw new RangeError('nothing replays failures on the baseline');
-  const [gathered, endMs] = [nothingGathered(), endAfter(given.timeLimitMs)];
+  const [totals, endMs] = [emptyTotals(), endAfter(given.timeLimitMs)];
   const fitted = watchingFindings(fittedToTarget(given), () => context.budget.noteViolation());
   const baseline = baselineOf?.(fitted, endMs);
-  const context: CampaignContext = newContext(withSteppedJobs(baseline?.options ?? fitted, gathered), endMs, gathered);
+  const context: CampaignContext = newContext(withSteppedJobs(baseline?.options ?? fitted, totals), endMs, totals);
   if (given.resumed !== undefined) receive(context, given.resumed.tally);
   // A campaign of no runs only asks about laws and replays earlier cases, by which no main promise can pass.
-  if (given.runs > 0) gathered.goals ??= [];
-  const earlier = await tryEarlier(context.options, endMs, gathered);
+  if (given.runs > 0) totals.goals ??= [];
+  const earlier = await tryEarlier(context.options, endMs, totals);
   const realTime = realTimeWorkload(context);
   const [tester, queue] = [scenarioTester(context), new ShrinkQueue(context)];
   await search({
@@ -64,13 +64,13 @@ export async function runCampaign(
     oracle: {
       ...tester.oracle,
       async *toShrink() {
-        addEarlier(gathered, earlier);
+        addEarlier(totals, earlier);
         await baseline?.conclude(context);
         yield* queue.rounds();
       },
     },
   });
-  return baseline?.resultOf(gathered) ?? resultOf(context.options, gathered, realTime?.account);
+  return baseline?.resultOf(totals) ?? resultOf(context.options, totals, realTime?.account);
 }
 
 function realTimeWorkload(context: CampaignContext): RealTimeWorkload | undefined {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 const root = join(import.meta.dirname, '..');
 
 /** The core in the order in which data flows, and what drives it. */
-const core = ['scenarios', 'running', 'search', 'tolerating', 'shrinking', 'verdict', 'campaign'];
+const core = ['scenarios', 'search', 'running', 'tolerating', 'shrinking', 'verdict', 'campaign'];
 const order = [...core, 'realTime', 'runCampaign.ts', 'selfCheck', 'index.ts'];
 
 const frontendOrder = [

@@ -121,9 +121,9 @@ function builtIn(target: string): string {
 }
 
 const status: Action<OutputOptions> = async (store, { format }, context) => {
-  const { manifest, gathered, isFinished, waiting } = await resultsOf(store);
-  const { runs, commands } = gathered;
-  const findings = gathered.counterexamples.map(({ property, kind, message }) => ({ property, kind, message }));
+  const { manifest, totals, isFinished, waiting } = await resultsOf(store);
+  const { runs, commands } = totals;
+  const findings = totals.counterexamples.map(({ property, kind, message }) => ({ property, kind, message }));
   const workers = await busyWorkers(store);
   const counts = { runs, of: manifest.runs, commands, workers, shrinking: waiting.length };
   print(context, format, { name: store.name, finished: isFinished, ...counts, findings }, () =>
@@ -136,19 +136,19 @@ const status: Action<OutputOptions> = async (store, { format }, context) => {
 };
 
 const report: Action<VerdictOptions> = async (store, options, context) => {
-  const { manifest, gathered, isFinished } = await resultsOf(store);
-  const message = `the campaign is not finished: ${gathered.runs} of ${manifest.runs} runs are done`;
-  if (!isFinished) gathered.interrupted ??= { fault: 'unfinished', message };
-  context.exitWith(await giveVerdict(manifest, gathered, options, context));
+  const { manifest, totals, isFinished } = await resultsOf(store);
+  const message = `the campaign is not finished: ${totals.runs} of ${manifest.runs} runs are done`;
+  if (!isFinished) totals.interrupted ??= { fault: 'unfinished', message };
+  context.exitWith(await giveVerdict(manifest, totals, options, context));
 };
 
 /** What has not been shrunk yet is shown as it was met. */
 async function resultsOf(store: CampaignStore) {
   const manifest = await store.manifest();
   const campaign = campaignOf(manifest);
-  const { done, gathered, waiting } = await store.standing();
-  gathered.counterexamples.push(...waiting.map((found) => unshrunk(found, campaign.properties)));
-  return { manifest, gathered, waiting, isFinished: done >= jobsOf(campaign).count && waiting.length === 0 };
+  const { done, totals, waiting } = await store.standing();
+  totals.counterexamples.push(...waiting.map((found) => unshrunk(found, campaign.properties)));
+  return { manifest, totals, waiting, isFinished: done >= jobsOf(campaign).count && waiting.length === 0 };
 }
 
 const remove: Action<object> = async (store, _options, { stdout }) => {

@@ -86,7 +86,7 @@ test.runIf(isWhole)(
     });
     return onRelease((server, url) => {
       const faults = ['--allow-destructive', '--faults', faultsOf(server, ['failWrites', 'stallPublish'])];
-      // The plan and a few scenarios more. The rest of the time would go to crowds, which compute for minutes.
+      // The plan and a few scenarios more. The rest of the time would go to batches, which compute for minutes.
       return expectCertified(server, [
         ...documented('containers:./output', { '--target': url }),
         ...faults,

@@ -16,7 +16,7 @@ import {
   type CampaignOptions,
   type CampaignResult,
   type Checkpoint,
-  nothingGathered,
+  emptyTotals,
   OPENING_RUNS,
   type Shard,
   tallyOf,
@@ -118,7 +118,7 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
   const owner = { manifest: { ...order.manifest, terms }, shard };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
-  let tally = resumed?.tally ?? tallyOf(nothingGathered());
+  let tally = resumed?.tally ?? tallyOf(emptyTotals());
   const onCheckpoint = (checkpoint: Checkpoint): void => {
     tally = checkpoint.tally;
     save(checkpoint);

@@ -1,8 +1,8 @@
 import {
+  emptyTotals,
   interruption,
   type Job,
   type KnownDeviation,
-  nothingGathered,
   runJob,
   type Tally,
   tallyOf,
@@ -59,7 +59,7 @@ async function work(order: JobOrder): Promise<Tally> {
   const interrupted = await interruption(async () => {
     opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, wishes);
   });
-  if (opened === undefined) return tallyOf({ ...nothingGathered(), interrupted });
+  if (opened === undefined) return tallyOf({ ...emptyTotals(), interrupted });
   custom ??= await customPropertiesFor(manifest, order);
   return runJob(
     { ...campaignOn(opened.adapter, manifest, custom), known },

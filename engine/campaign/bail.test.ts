@@ -8,7 +8,7 @@ import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
-import { nothingGathered, resultOf } from '../verdict/result.ts';
+import { emptyTotals, resultOf } from '../verdict/result.ts';
 import type { CampaignOptions } from './options.ts';
 
 const profile = profiles['documented-3.4'];
@@ -67,9 +67,9 @@ test('in real time the scenario ends at the failure, and shrinking after half a 
 });
 
 test('a search that was cut short never conforms, and refutes no known deviation', () => {
-  const gathered = { ...nothingGathered(), runs: 5, exercised: new Map([['WQ-14', 1]]) };
-  expect(resultOf(campaign, gathered).verdict).toBe('conforms');
-  const cut = resultOf(campaign, { ...gathered, bailed: true });
+  const totals = { ...emptyTotals(), runs: 5, exercised: new Map([['WQ-14', 1]]) };
+  expect(resultOf(campaign, totals).verdict).toBe('conforms');
+  const cut = resultOf(campaign, { ...totals, bailed: true });
   expect(cut.verdict).toBe('unknown');
   const deviations = [{ property: 'WQ-14', kinds: ['quorum changed'], reason: 'so it is' }];
   const today = { today: '2026-01-01', capabilities: faulty.capabilities, complete: true };

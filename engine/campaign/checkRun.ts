@@ -1,5 +1,5 @@
 import { UnrestError } from '../../adapters/adapter.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
+import { isOver } from '../search/pacing/timeLimit.ts';
 import { harmOf } from '../shrinking/harm.ts';
 import { addExercised, addFound, addSkipped, addUnjudged } from '../verdict/tally.ts';
 import type { CampaignContext } from './context.ts';
@@ -14,26 +14,26 @@ export async function checkRun(context: CampaignContext, trial: ScenarioTrial, r
   const { error, newFailures } = run;
   count(context, trial, run);
   if (newFailures === undefined) keepFailures(context, trial.origin, run);
-  else if (error === undefined) for (const found of await newFailures()) keep(context.options, context.gathered, found);
+  else if (error === undefined) for (const found of await newFailures()) keep(context.options, context.totals, found);
   if (error !== undefined && !(error instanceof UnrestError && trial.survivesUnrest)) throw error;
   trial.onChecked?.(run);
 }
 
 function count(
-  { policy, judged, gathered }: CampaignContext,
+  { policy, judged, totals }: CampaignContext,
   { origin, isFurther }: ScenarioTrial,
   { judge, steps }: ScenarioRun,
 ): void {
-  gathered.runs += isFurther ? 0 : 1;
-  gathered.commands += policy.repeatsExactly && !policy.confirmsAfresh ? origin.scenario.commands.length : steps.length;
-  for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
-  for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
-  addUnjudged(gathered, judge.unjudged);
-  for (const goal of judge.overlaps ?? []) gathered.overlaps.add(goal);
+  totals.runs += isFurther ? 0 : 1;
+  totals.commands += policy.repeatsExactly && !policy.confirmsAfresh ? origin.scenario.commands.length : steps.length;
+  for (const [nth, { id }] of judged.entries()) addExercised(totals, id, judge.exercised[nth] ?? 0);
+  for (const [id, reasons] of judge.skipped) addSkipped(totals, id, reasons);
+  addUnjudged(totals, judge.unjudged);
+  for (const goal of judge.overlaps ?? []) totals.overlaps.add(goal);
 }
 
 function keepFailures(
-  { options, policy, gathered, budget }: CampaignContext,
+  { options, policy, totals, budget }: CampaignContext,
   origin: Origin,
   { judge, steps, weigh }: ScenarioRun,
 ): void {
@@ -47,7 +47,7 @@ function keepFailures(
   for (const failure of judge.failures) {
     const met = { failure, ...origin, ...worst };
     const found = weigh(failure.isKnown === true || isOver(budget.plannedSearchEndMs) ? met : asChecked(options, met));
-    keep(options, gathered, found);
-    addFound(gathered, found);
+    keep(options, totals, found);
+    addFound(totals, found);
   }
 }

@@ -1,6 +1,6 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
+import { isOver } from '../search/pacing/timeLimit.ts';
 import { minimize } from '../shrinking/minimize.ts';
 import { triedWithDefaultTimings } from '../shrinking/recovery/defaultTimings.ts';
 import { harmRank } from '../shrinking/recovery/measure.ts';
@@ -9,17 +9,17 @@ import { isUnexcused } from './bail.ts';
 import type { CampaignContext } from './context.ts';
 import { newContext } from './context.ts';
 import type { CampaignOptions } from './options.ts';
-import { withHarm } from './shrinkFindings.ts';
+import { withHarm } from './shrinkFinding.ts';
 import { confirmAfresh } from './stepped.ts';
 
 /**
  * Examines the confirmed findings of a stepped target, where a run is too dear to spend on the others: measures their harm, and tries
  * them with default timings. One is examined in any case, and the others while there is time.
  */
-export async function examineConfirmed({ options, policy, judged, gathered, budget }: CampaignContext): Promise<void> {
+export async function examineConfirmed({ options, policy, judged, totals, budget }: CampaignContext): Promise<void> {
   const endMs = budget.hasBailed ? budget.shrinkEndMs : budget.endMs;
   const { adapter } = options;
-  const { counterexamples } = gathered;
+  const { counterexamples } = totals;
   if (!policy.confirmsAfresh || budget.isInterrupted) return;
   const confirmed = [...counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
   for (const [order, [nth, each]] of confirmed.entries())
@@ -54,14 +54,14 @@ export async function examineFailure(
 ): Promise<Counterexample> {
   const options = { ...given, suites: [], seed: 0, runs: 0, length: 0, timeLimitMs: undefined, conventions: true };
   const context = newContext(options);
-  const { judged, gathered } = context;
+  const { judged, totals } = context;
   const shortest = await minimize(found, {
     ...{ ...given, properties: judged, executions: given.shrinkExecutions, isUntold: true },
     isFalseAlarm: (candidate) => failsOnReference(given, found.failure, candidate),
   });
-  gathered.counterexamples.push(shortest);
+  totals.counterexamples.push(shortest);
   await confirmAfresh(context);
-  if (gathered.interrupted !== undefined) throw new TargetError('nonsense', gathered.interrupted.message);
+  if (totals.interrupted !== undefined) throw new TargetError('nonsense', totals.interrupted.message);
   await examineConfirmed(context);
-  return gathered.counterexamples[0] ?? shortest;
+  return totals.counterexamples[0] ?? shortest;
 }

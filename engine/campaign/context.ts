@@ -1,11 +1,11 @@
 import type { Property } from '../../properties/questions/index.ts';
 import type { Found } from '../running/findings.ts';
-import { type EndMs, never } from '../running/pacing/timeLimit.ts';
 import { Budget, type Reserves } from '../search/budget.ts';
 import { findingKey } from '../search/finding.ts';
+import { type EndMs, never } from '../search/pacing/timeLimit.ts';
 import { isNote } from '../tolerating/notes.ts';
-import type { Gathered } from '../verdict/result.ts';
-import { nothingGathered } from '../verdict/result.ts';
+import type { Totals } from '../verdict/result.ts';
+import { emptyTotals } from '../verdict/result.ts';
 import { isNew, isWorthShrinking } from './findings.ts';
 import { judgedOf } from './jobs.ts';
 import type { CampaignOptions } from './options.ts';
@@ -18,32 +18,26 @@ export interface CampaignContext {
   readonly policy: Policy;
   /** The properties by which scenarios are checked. */
   readonly judged: readonly Property[];
-  readonly gathered: Gathered;
+  readonly totals: Totals;
   readonly budget: Budget;
   /** The keys of the findings that are shrunk already. */
   readonly shrunk: Set<string>;
 }
 
 /** The context of a campaign or a job that begins now. */
-export function newContext(
-  options: CampaignOptions,
-  endMs: EndMs = never,
-  gathered = nothingGathered(),
-): CampaignContext {
-  const parts = { options, policy: policyFor(options), judged: judgedOf(options), gathered, shrunk: new Set<string>() };
-  return { ...parts, budget: new Budget({ endMs, bail: options.bail }, reservesFor(parts), gathered) };
+export function newContext(options: CampaignOptions, endMs: EndMs = never, totals = emptyTotals()): CampaignContext {
+  const parts = { options, policy: policyFor(options), judged: judgedOf(options), totals, shrunk: new Set<string>() };
+  return { ...parts, budget: new Budget({ endMs, bail: options.bail }, reservesFor(parts), totals) };
 }
 
-function reservesFor({ options, policy, gathered, shrunk }: Omit<CampaignContext, 'budget'>): Reserves {
+function reservesFor({ options, policy, totals, shrunk }: Omit<CampaignContext, 'budget'>): Reserves {
   // Beside a baseline, a failure is shrunk as soon as it is met.
   const isWaiting = (found: Found): boolean =>
     options.triage === undefined && isWorthShrinking(options, found) && !shrunk.has(findingKey(found.failure));
   return {
-    shrinkingMs: () => ([...gathered.found.values()].some(isWaiting) ? policy.shrinkingMs : policy.lastRetriesMs),
+    shrinkingMs: () => ([...totals.found.values()].some(isWaiting) ? policy.shrinkingMs : policy.lastRetriesMs),
     closingMs: () => {
-      const { length } = [...gathered.found.values()].filter(
-        (found) => !policy.confirmsAfresh || isNew(options, found),
-      );
+      const { length } = [...totals.found.values()].filter((found) => !policy.confirmsAfresh || isNew(options, found));
       return (options.reportMs?.(length) ?? 0) + (length > 0 ? policy.confirmingMs : 0);
     },
     afterBailMs: policy.afterBailMs,
@@ -51,7 +45,7 @@ function reservesFor({ options, policy, gathered, shrunk }: Omit<CampaignContext
 }
 
 /** Says how many scenarios have been judged. */
-export function reportProgress({ options, gathered: { runs, commands, found } }: CampaignContext): void {
+export function reportProgress({ options, totals: { runs, commands, found } }: CampaignContext): void {
   const of = Math.max(runs, Math.ceil(options.runs / (options.shard?.count ?? 1)));
   const failures = [...found.values()].filter(({ failure }) => !isNote(options, failure)).length;
   options.onProgress?.({ phase: 'scenarios', done: runs, of, commands, failures });

@@ -3,20 +3,20 @@ import type { Scenario, Topology } from '../../model/scenario.ts';
 import { type Answered, untriedRemarks } from '../running/checker/pauses.ts';
 import { runOn } from '../running/execute.ts';
 import { askAgain } from '../running/laws.ts';
-import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import { identityOf } from '../scenarios/edits.ts';
 import { interruption } from '../search/budget.ts';
+import { type EndMs, fairEnd, isOver } from '../search/pacing/timeLimit.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
-import { type Gathered, nothingGathered } from '../verdict/result.ts';
+import { emptyTotals, type Totals } from '../verdict/result.ts';
 import { addFound, isNews } from '../verdict/tally.ts';
-import { asDoubted, keep } from './findings.ts';
+import { asUnconfirmed, keep } from './findings.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
 import type { CampaignOptions } from './options.ts';
 import { policyFor } from './policy.ts';
 
 /** Tries what earlier runs have found, in at most a third of the time, and tells at once what still fails. Such a failure is of run 0. */
-export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaign: Gathered): Promise<Gathered> {
-  const again = nothingGathered();
+export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaign: Totals): Promise<Totals> {
+  const again = emptyTotals();
   const untilMs = fairEnd(endMs, 3);
   again.interrupted = await interruption(async () => {
     for (const each of options.earlier ?? [])
@@ -28,18 +28,18 @@ export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaig
 }
 
 /** Adds the earlier failures that the campaign has not met by itself. So a run that is repeated writes the same report. */
-export function addEarlier(gathered: Gathered, again: Gathered): void {
-  for (const found of again.found.values()) if (isNews(gathered, found)) addFound(gathered, found);
-  const broken = new Set(gathered.counterexamples.map(({ property }) => property));
-  gathered.counterexamples.push(...again.counterexamples.filter(({ property }) => !broken.has(property)));
-  gathered.interrupted ??= again.interrupted;
+export function addEarlier(totals: Totals, again: Totals): void {
+  for (const found of again.found.values()) if (isNews(totals, found)) addFound(totals, found);
+  const broken = new Set(totals.counterexamples.map(({ property }) => property));
+  totals.counterexamples.push(...again.counterexamples.filter(({ property }) => !broken.has(property)));
+  totals.interrupted ??= again.interrupted;
 }
 
 async function tryLaw(
   options: CampaignOptions,
   id: string,
   calls: readonly LawCall[],
-  { counterexamples }: Gathered,
+  { counterexamples }: Totals,
 ): Promise<void> {
   const law = lawsOf(options).find((each) => each.id === id);
   if (law === undefined || counterexamples.some(({ property }) => property === id)) return;
@@ -78,7 +78,7 @@ export function fits({ commands, topology }: Scenario, adapter: Adapter): boolea
   );
 }
 
-async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gathered, untilMs: EndMs): Promise<void> {
+async function runAgain(options: CampaignOptions, scenario: Scenario, again: Totals, untilMs: EndMs): Promise<void> {
   const { adapter } = options;
   const [source] = (options.earlier ?? []).flatMap((each) =>
     'scenario' in each && each.scenario === scenario ? (each.source ?? []) : [],
@@ -91,6 +91,6 @@ async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gat
   for (const remark of untriedRemarks(source ?? 'an earlier counterexample', steps)) options.onUntried?.(remark);
   for (const found of (await followed?.newFailures()) ?? judge.failures.map((failure) => ({ failure, ...played }))) {
     const hasComeAgain = options.earlier?.some(({ property }) => property === found.failure.property) === true;
-    keep(options, again, hasComeAgain ? found : asDoubted(options, found));
+    keep(options, again, hasComeAgain ? found : asUnconfirmed(options, found));
   }
 }

@@ -1,18 +1,18 @@
 import type { Found } from '../running/findings.ts';
-import { isInDoubt, unshrunk } from '../running/findings.ts';
+import { isUnconfirmed, unshrunk } from '../running/findings.ts';
 import { findingKey } from '../search/finding.ts';
 import { checkedAsMet } from '../tolerating/accusations.ts';
 import { afterRun, mustComeAgain } from '../tolerating/doubts.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import { tolerateFound } from '../tolerating/tolerate.ts';
-import type { Gathered } from '../verdict/result.ts';
+import type { Totals } from '../verdict/result.ts';
 import { addFound, isNews } from '../verdict/tally.ts';
 import type { CampaignOptions } from './options.ts';
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
-export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
-  if (!isNews(gathered, found)) return;
-  addFound(gathered, found);
+export function keep(options: CampaignOptions, totals: Totals, found: Found): void {
+  if (!isNews(totals, found)) return;
+  addFound(totals, found);
   options.onCounterexample?.(unshrunk(found, options.properties));
 }
 
@@ -28,9 +28,9 @@ export function isNew(options: CampaignOptions, found: Found): boolean {
 }
 
 /** A failure that was met just now, in doubt if it must come again to count. */
-export function asDoubted(options: CampaignOptions, found: Found): Found {
-  const isDoubted = isNew(options, found) && mustComeAgain(options, found.failure);
-  return isDoubted ? { ...found, repetition: { runs: 0, failures: 0 } } : found;
+export function asUnconfirmed(options: CampaignOptions, found: Found): Found {
+  const mustRecur = isNew(options, found) && mustComeAgain(options, found.failure);
+  return mustRecur ? { ...found, repetition: { runs: 0, failures: 0 } } : found;
 }
 
 /** A failure that a scenario has met, as it stands beside what the campaign has met before. */
@@ -40,13 +40,13 @@ export type Weigh = (met: Found) => Found;
  * For scenarios that begin now: they confirm what is in doubt by now, if they show that too. Those that run side by side do not confirm
  * each other, because one bad moment can mislead them all.
  */
-export function weighing(options: CampaignOptions, gathered: Gathered): Weigh {
-  const inDoubt = new Set([...gathered.found].filter(([, found]) => isInDoubt(found)).map(([key]) => key));
+export function weighing(options: CampaignOptions, totals: Totals): Weigh {
+  const unconfirmed = new Set([...totals.found].filter(([, found]) => isUnconfirmed(found)).map(([key]) => key));
   return (met) => {
-    const found = asDoubted(options, met);
+    const found = asUnconfirmed(options, met);
     const key = findingKey(found.failure);
-    const first = inDoubt.has(key) && isInDoubt(found) ? gathered.found.get(key) : undefined;
-    if (first === undefined || !isInDoubt(first)) return found;
+    const first = unconfirmed.has(key) && isUnconfirmed(found) ? totals.found.get(key) : undefined;
+    if (first === undefined || !isUnconfirmed(first)) return found;
     return afterRun({ ...first, failure: joined(first.failure, found.failure) }, true);
   };
 }

@@ -2,12 +2,12 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import { type Found, isInDoubt } from '../running/findings.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
+import { type Found, isUnconfirmed } from '../running/findings.ts';
 import { Attempt, type Counts, type FixedScenario } from '../scenarios/fixed/attempt.ts';
 import { fixedScenarios } from '../scenarios/fixed/catalog.ts';
 import { FIXED_SOURCE, type Goal, type Obstacle, ObstacleError, type Setup } from '../scenarios/fixed/definition.ts';
 import { findingKey } from '../search/finding.ts';
+import { isOver } from '../search/pacing/timeLimit.ts';
 import { testAll } from '../search/search.ts';
 import { type GoalResult, outOfTime } from '../verdict/goals.ts';
 import { tallyOf } from '../verdict/tally.ts';
@@ -30,7 +30,7 @@ const FEWEST_BACKENDS = 3;
 export async function tallyFixedScenarios(options: CampaignOptions): Promise<Tally> {
   const context = newContext(options);
   await testAll(scenarioTester(context), fixedTrials(context));
-  return tallyOf(context.gathered);
+  return tallyOf(context.totals);
 }
 
 /**
@@ -42,7 +42,7 @@ export async function* fixedTrials(
   context: CampaignContext,
   start = async () => context.options.adapter,
 ): AsyncGenerator<readonly ScenarioTrial[]> {
-  const { options, judged, gathered, budget } = context;
+  const { options, judged, totals, budget } = context;
   const setup = setupOf(context);
   const promises = judged.filter((each) => isInSuites(each, options.suites)).map(({ id }) => id);
   const isWanted = ({ decides }: Goal): boolean => decides.some((id) => promises.includes(id));
@@ -57,7 +57,7 @@ export async function* fixedTrials(
       if (unfitness(each, setup) === undefined && !budget.isSearchOver)
         results[nth] = yield* attemptsAt(context, each, await start());
   } finally {
-    gathered.goals = results.flat();
+    totals.goals = results.flat();
   }
 }
 
@@ -103,14 +103,14 @@ function* attemptsAt(
   adapter: Adapter,
 ): Generator<readonly ScenarioTrial[], readonly GoalResult[]> {
   let results = resultsOf(scenario, outOfTime);
-  let doubts: readonly Found[] = [];
+  let unconfirmed: readonly Found[] = [];
   for (let nth = 0; nth < ATTEMPTS && !context.budget.isSearchOver; nth += 1) {
     const { end, failures } = yield* attemptAt(context, scenario, adapter, nth > 0);
-    if (end instanceof Attempt) noteAbsence(context, doubts);
+    if (end instanceof Attempt) noteAbsence(context, unconfirmed);
     if (nth === 0 || (end !== outOfTime && results.some(isMissed))) results = resultsOf(scenario, end);
     if (context.policy.repeatsExactly && end !== lostAnswer) break;
-    doubts = failures.filter(isInDoubt);
-    if (failures.length > doubts.length || (doubts.length === 0 && !results.some(isMissed))) break;
+    unconfirmed = failures.filter(isUnconfirmed);
+    if (failures.length > unconfirmed.length || (unconfirmed.length === 0 && !results.some(isMissed))) break;
   }
   return results;
 }
@@ -127,7 +127,7 @@ function* attemptAt(
   adapter: Adapter,
   isRetry: boolean,
 ): Generator<readonly ScenarioTrial[], { end: Attempt | Obstacle; failures: readonly Found[] }> {
-  const { options, gathered } = context;
+  const { options, totals } = context;
   const topology = adapter.topology ?? fixed.topology;
   const attempt = new Attempt(setupOf(context), topology, isRetry);
   const sent: { commands: Command[]; choices: number[][] } = { commands: [], choices: [] };
@@ -161,7 +161,7 @@ function* attemptAt(
   let failures: readonly Found[] = [];
   const onChecked = ({ judge, error }: ScenarioRun): void => {
     if (error !== undefined) end = { reason: error.message };
-    else failures = newIn(judge).flatMap((each) => gathered.found.get(findingKey(each)) ?? []);
+    else failures = newIn(judge).flatMap((each) => totals.found.get(findingKey(each)) ?? []);
   };
   yield [{ origin, adapter, script: script(), isFurther: true, survivesUnrest: true, steer, onChecked }];
   return { end: end ?? (isOver(endMs) || context.budget.isSearchOver ? outOfTime : lostAnswer), failures };

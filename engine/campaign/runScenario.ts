@@ -3,10 +3,10 @@ import type { Judge } from '../running/checker/judge.ts';
 import type { OnStep } from '../running/execute.ts';
 import { runOn } from '../running/execute.ts';
 import type { Found } from '../running/findings.ts';
-import { isInDoubt } from '../running/findings.ts';
-import type { EndMs } from '../running/pacing/timeLimit.ts';
+import { isUnconfirmed } from '../running/findings.ts';
 import { idleMsOf } from '../running/wallClock/idleWaits.ts';
 import { findingKey } from '../search/finding.ts';
+import type { EndMs } from '../search/pacing/timeLimit.ts';
 import { type Answered, notingIn } from '../shrinking/harm.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { addShown } from '../verdict/tally.ts';
@@ -20,17 +20,17 @@ import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
  * @throws UnreliableError if nothing of the run can be trusted. Any other `TargetError` is part of the run.
  */
 export async function runScenario(context: CampaignContext, trial: ScenarioTrial, endMs: EndMs): Promise<ScenarioRun> {
-  const { options, policy, judged, gathered } = context;
-  const { origin, adapter = options.adapter, crowd, script, follow, steer } = trial;
+  const { options, policy, judged, totals } = context;
+  const { origin, adapter = options.adapter, batch, script, follow, steer } = trial;
   options.onScenario?.(script !== undefined);
   const triaged = options.triage?.follow(origin);
   const judge = triaged?.judge ?? judgeOf(options, judged);
   const [steps, idleMs]: [Answered[], number[]] = [[], []];
-  const run = { judge, steps, idleMs, weigh: weighing(options, gathered), newFailures: triaged?.newFailures };
+  const run = { judge, steps, idleMs, weigh: weighing(options, totals), newFailures: triaged?.newFailures };
   const note = notingIn(steps);
   const watch = policy.repeatsExactly ? undefined : watching(context, judge, origin, run.weigh);
   const onStep: OnStep = (command, outcome, before, after) => {
-    if (policy.mayLackRows) addShown(gathered, after);
+    if (policy.mayLackRows) addShown(totals, after);
     if (!policy.repeatsExactly) idleMs.push(idleMsOf(command, before, after));
     follow?.(judge, before, after, command);
     const wish = steer?.(judge, before, after, command, outcome);
@@ -38,7 +38,7 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
     return watch?.() ?? wish;
   };
   try {
-    await runOn(adapter, script ? { ...origin.scenario, script } : origin.scenario, judge, onStep, endMs, true, crowd);
+    await runOn(adapter, script ? { ...origin.scenario, script } : origin.scenario, judge, onStep, endMs, true, batch);
     return run;
   } catch (error) {
     if (error instanceof TargetError && !(error instanceof UnreliableError)) return { ...run, error };
@@ -47,9 +47,9 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
 }
 
 /** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends at one that counts. */
-function watching({ options, gathered }: CampaignContext, judge: Judge, origin: Origin, weigh: Weigh) {
+function watching({ options, totals }: CampaignContext, judge: Judge, origin: Origin, weigh: Weigh) {
   const told = new Set<string>();
-  const counts = (found: Found): boolean => !isInDoubt(weigh(found)) && isNew(options, asChecked(options, found));
+  const counts = (found: Found): boolean => !isUnconfirmed(weigh(found)) && isNew(options, asChecked(options, found));
   return (): 'stop' | undefined => {
     const fresh = judge.failures
       .map((failure) => ({ failure, ...origin }))
@@ -59,6 +59,6 @@ function watching({ options, gathered }: CampaignContext, judge: Judge, origin: 
       options.onFailure?.(failure);
     }
     if (options.bail !== true) return undefined;
-    return gathered.bailed || fresh.some(counts) ? 'stop' : undefined;
+    return totals.bailed || fresh.some(counts) ? 'stop' : undefined;
   };
 }

@@ -1,13 +1,13 @@
 import type { Counterexample, Found } from '../running/findings.ts';
-import { isInDoubt } from '../running/findings.ts';
-import type { EndMs } from '../running/pacing/timeLimit.ts';
+import { isUnconfirmed } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
 import { findingKey } from '../search/finding.ts';
+import type { EndMs } from '../search/pacing/timeLimit.ts';
 import { putInOrder } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import type { CampaignContext } from './context.ts';
 import { isWorthShrinking, keep } from './findings.ts';
-import { shrinkFinding, withoutShrinking } from './shrinkFindings.ts';
+import { shrinkFinding, withoutShrinking } from './shrinkFinding.ts';
 import { retryUnconfirmed } from './tester.ts';
 
 /** Hands the findings of a campaign to the search loop for shrinking, and keeps their counterexamples in the same order on any number of threads. */
@@ -22,15 +22,15 @@ export class ShrinkQueue {
 
   /** Shrinking meets further failures, which are retried and shrunk in their turn. */
   async *rounds(): AsyncGenerator<readonly Found[]> {
-    const { gathered, budget } = this.#context;
+    const { totals, budget } = this.#context;
     let known: ReadonlySet<string>;
     do {
       await budget.guard(() => retryUnconfirmed(this.#context));
-      known = new Set(gathered.found.keys());
-      putInOrder(gathered);
+      known = new Set(totals.found.keys());
+      putInOrder(totals);
       this.#outcomes.clear();
       for (let round = this.#waiting(); round.length > 0; round = this.#waiting()) yield* this.#round(round);
-    } while ([...gathered.found].some(([key, found]) => !known.has(key) && isInDoubt(found)));
+    } while ([...totals.found].some(([key, found]) => !known.has(key) && isUnconfirmed(found)));
   }
 
   /** Shrinks a finding here, or in a thread of the pool. */
@@ -44,14 +44,14 @@ export class ShrinkQueue {
   }
 
   #waiting(): readonly Found[] {
-    const { gathered, shrunk } = this.#context;
-    return [...gathered.found.values()].filter(
+    const { totals, shrunk } = this.#context;
+    return [...totals.found.values()].filter(
       (found) => !this.#outcomes.has(found) && !shrunk.has(findingKey(found.failure)),
     );
   }
 
   async *#round(all: readonly Found[]): AsyncGenerator<readonly Found[]> {
-    const { options, gathered, shrunk } = this.#context;
+    const { options, totals, shrunk } = this.#context;
     const worthy = all.filter((found) => isWorthShrinking(options, found));
     for (const found of worthy) shrunk.add(findingKey(found.failure));
     for (const found of all.filter((each) => !worthy.includes(each))) {
@@ -60,8 +60,8 @@ export class ShrinkQueue {
     }
     yield worthy;
     for (const { counterexamples, found } of all.flatMap((each) => this.#outcomes.get(each) ?? [])) {
-      for (const counterexample of counterexamples) putInPlace(gathered.counterexamples, counterexample);
-      for (const other of found) keep(options, gathered, other);
+      for (const counterexample of counterexamples) putInPlace(totals.counterexamples, counterexample);
+      for (const other of found) keep(options, totals, other);
     }
   }
 
@@ -71,7 +71,7 @@ export class ShrinkQueue {
   }
 
   #reportProgress({ failure }: Found, finding?: FailureKind): void {
-    const { found, commands } = this.#context.gathered;
+    const { found, commands } = this.#context.totals;
     const counts = {
       done: [...found.keys()].indexOf(findingKey(failure)),
       of: found.size,

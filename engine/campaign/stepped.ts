@@ -1,13 +1,13 @@
 import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
 import { blocksForGood } from '../running/checker/incidents.ts';
 import type { Counterexample } from '../running/findings.ts';
-import { inLanes } from '../running/pacing/lanes.ts';
-import { isOver } from '../running/pacing/timeLimit.ts';
 import { witness } from '../running/witness.ts';
 import { interruption } from '../search/budget.ts';
 import { findingKey } from '../search/finding.ts';
+import { inLanes } from '../search/pacing/lanes.ts';
+import { isOver } from '../search/pacing/timeLimit.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
-import { type Gathered, nothingGathered } from '../verdict/result.ts';
+import { emptyTotals, type Totals } from '../verdict/result.ts';
 import { isUnexcused } from './bail.ts';
 import type { CampaignContext } from './context.ts';
 import type { CampaignOptions, Pool } from './options.ts';
@@ -17,14 +17,14 @@ import { runJob } from './work.ts';
 const MOST_EXCEPTIONS = 3;
 
 /** The same campaign, whose jobs run side by side if the target is stepped. */
-export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
+export function withSteppedJobs(options: CampaignOptions, campaign: Totals): CampaignOptions {
   const size = options.adapter.stepping?.jobs;
   if (size === undefined || options.pool !== undefined) return options;
   const { onProgress: _, reportMs: __, ...ofJob } = options;
   const run: Pool['run'] = async (job, endMs) => {
     // A finding of any job ends all of them.
-    const gathered = Object.defineProperty(nothingGathered(), 'bailed', { get: () => campaign.bailed });
-    return runJob({ ...ofJob, timeLimitMs: undefined }, job, endMs, gathered);
+    const totals = Object.defineProperty(emptyTotals(), 'bailed', { get: () => campaign.bailed });
+    return runJob({ ...ofJob, timeLimitMs: undefined }, job, endMs, totals);
   };
   return { ...options, pool: { size, run: overflowing(run, options.runElsewhere) } };
 }
@@ -47,26 +47,26 @@ function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
  * the others, for which no time is left, stay unconfirmed.
  */
 export async function confirmAfresh(context: CampaignContext): Promise<void> {
-  const { options, gathered, budget } = context;
+  const { options, totals, budget } = context;
   const { adapter } = options;
   const { stepping } = adapter;
   if (adapter.mode === 'sync' || stepping === undefined) return;
-  const accusing = [...gathered.counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
+  const accusing = [...totals.counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
   let isAnyConfirmed = false;
   await inLanes(stepping.jobs, accusing, async ([nth, counterexample]) => {
-    gathered.counterexamples[nth] = unconfirmed(counterexample, 0);
+    totals.counterexamples[nth] = unconfirmed(counterexample, 0);
     if (isAnyConfirmed && isOver(budget.hasBailed ? budget.shrinkEndMs : budget.endMs - stepping.startMs)) return;
     const interrupted = await interruption(async () => {
       const tried = await triedAfresh(context, adapter, stepping, counterexample);
-      gathered.counterexamples[nth] = tried;
+      totals.counterexamples[nth] = tried;
       isAnyConfirmed ||= tried.unconfirmed !== true;
     });
-    gathered.interrupted ??= interrupted;
+    totals.interrupted ??= interrupted;
   });
 }
 
 async function triedAfresh(
-  { options, judged, gathered }: CampaignContext,
+  { options, judged, totals }: CampaignContext,
   adapter: AsyncAdapter,
   stepping: Stepping,
   counterexample: Counterexample,
@@ -90,7 +90,7 @@ async function triedAfresh(
     return { ...counterexample, ...told, evidence: { form: 'scenario', ...seen }, ...logged };
   }
   const message = `'${key}' does not show on a fresh process, so the reset between scenarios cannot be trusted`;
-  gathered.interrupted ??= interrupted ?? { fault: 'nonsense', message };
+  totals.interrupted ??= interrupted ?? { fault: 'nonsense', message };
   return unconfirmed(counterexample, 1);
 }
 

@@ -2,11 +2,11 @@
 import type { Adapter } from '../../adapters/adapter.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Found } from '../running/findings.ts';
-import { isInDoubt, originOf } from '../running/findings.ts';
-import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
+import { isUnconfirmed, originOf } from '../running/findings.ts';
 import { withoutIdleWaits } from '../running/wallClock/idleWaits.ts';
 import { findingKey } from '../search/finding.ts';
 import type { Tester } from '../search/interfaces.ts';
+import { endAfter, isOver } from '../search/pacing/timeLimit.ts';
 import { allEnded, testOnce } from '../search/search.ts';
 import { isSame } from '../shrinking/minimize.ts';
 import { RETRIES } from '../shrinking/repetition.ts';
@@ -21,7 +21,7 @@ import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
 const SHARE_FOR_RETRIES = 1 / 6;
 
 /** Where a scenario is run again. */
-type Retry = Pick<ScenarioTrial, 'origin' | 'adapter' | 'crowd'>;
+type Retry = Pick<ScenarioTrial, 'origin' | 'adapter' | 'batch'>;
 
 /** The part of the search loop that tests one scenario. */
 export function scenarioTester(context: CampaignContext): Tester<ScenarioTrial, ScenarioRun> {
@@ -38,9 +38,9 @@ export function scenarioTester(context: CampaignContext): Tester<ScenarioTrial, 
 
 /** A script chooses its commands anew, and those that share a cluster are retried together. So their workloads retry those. */
 async function retry(context: CampaignContext, trial: ScenarioTrial, { idleMs, error }: ScenarioRun): Promise<void> {
-  const { origin, adapter = context.options.adapter, script, crowd } = trial;
+  const { origin, adapter = context.options.adapter, script, batch } = trial;
   const last = Math.max(...awaitingRetry(context, origin).map(({ failure }) => failure.index));
-  if (last < 0 || script || crowd || error || context.budget.hasBailed) return;
+  if (last < 0 || script || batch || error || context.budget.hasBailed) return;
   // A quick retry without the idle waits can confirm a failure. But it does not count against one, which may need them.
   const scenario = withoutIdleWaits(origin.scenario, idleMs, last);
   if (scenario !== undefined) await testAgain(context, { origin: { ...origin, scenario }, adapter });
@@ -52,7 +52,7 @@ async function retry(context: CampaignContext, trial: ScenarioTrial, { idleMs, e
  * @throws TargetError when the target breaks off
  */
 export async function retryUnconfirmed(context: CampaignContext): Promise<void> {
-  const unconfirmed = [...context.gathered.found.values()].filter(isInDoubt);
+  const unconfirmed = [...context.totals.found.values()].filter(isUnconfirmed);
   for (const found of unconfirmed.sort((one, other) => retriesOf(one) - retriesOf(other)))
     await retryWhileUnconfirmed(context, { origin: originOf(found) });
 }
@@ -67,10 +67,10 @@ export async function retryTogether(
   adapter: Adapter,
 ): Promise<void> {
   if (context.budget.hasBailed || isOver(context.budget.shrinkEndMs)) return;
-  const crowd = {};
+  const batch = {};
   const open = origins.filter((origin) => awaitingRetry(context, origin).length > 0);
   await allEnded(
-    open.flatMap((origin) => Array.from({ length: RETRIES }, () => retryOnce(context, { origin, adapter, crowd }))),
+    open.flatMap((origin) => Array.from({ length: RETRIES }, () => retryOnce(context, { origin, adapter, batch }))),
   );
 }
 
@@ -96,15 +96,15 @@ async function retryOnce(context: CampaignContext, retry: Retry): Promise<void> 
     error === undefined && (judge.exercised[context.judged.findIndex(({ id }) => id === property)] ?? 0) > 0;
   noteAbsence(
     context,
-    awaited.filter(({ failure }) => steps.length > failure.index && (retry.crowd || wasChecked(failure.property))),
+    awaited.filter(({ failure }) => steps.length > failure.index && (retry.batch || wasChecked(failure.property))),
   );
 }
 
 /** Notes that these failures had a chance to recur, unless they have taken it. */
-export function noteAbsence({ gathered }: CampaignContext, awaited: readonly Found[]): void {
+export function noteAbsence({ totals }: CampaignContext, awaited: readonly Found[]): void {
   for (const key of awaited.map(({ failure }) => findingKey(failure))) {
-    const found = gathered.found.get(key);
-    if (found !== undefined && isInDoubt(found)) gathered.found.set(key, afterRun(found, false));
+    const found = totals.found.get(key);
+    if (found !== undefined && isUnconfirmed(found)) totals.found.set(key, afterRun(found, false));
   }
 }
 
@@ -112,9 +112,9 @@ function testAgain(context: CampaignContext, trial: ScenarioTrial): Promise<Scen
   return testOnce(scenarioTester(context), { ...trial, survivesUnrest: true }, context.budget.shrinkEndMs);
 }
 
-function awaitingRetry({ gathered }: CampaignContext, { scenario }: Origin): readonly Found[] {
-  return [...gathered.found.values()].filter(
-    (found) => found.scenario === scenario && isInDoubt(found) && retriesOf(found) < RETRIES,
+function awaitingRetry({ totals }: CampaignContext, { scenario }: Origin): readonly Found[] {
+  return [...totals.found.values()].filter(
+    (found) => found.scenario === scenario && isUnconfirmed(found) && retriesOf(found) < RETRIES,
   );
 }
 

@@ -1,4 +1,4 @@
-import type { Adapter, Crowd, TargetError } from '../../adapters/adapter.ts';
+import type { Adapter, Batch, TargetError } from '../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Follow } from '../running/execute.ts';
@@ -19,7 +19,7 @@ export interface ScenarioTrial {
   /** The cluster that it runs on; the target when absent. */
   readonly adapter?: Adapter;
   /** Those with which it shares that cluster. */
-  readonly crowd?: Crowd;
+  readonly batch?: Batch;
   /** In place of the campaign's own, where it is checked by other properties. */
   readonly context?: CampaignContext;
   /** Chooses the commands while they run, and adds each to the scenario. */

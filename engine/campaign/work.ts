@@ -5,18 +5,18 @@ import { inScopeOf } from '../../properties/subjects.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
 import type { Follow } from '../running/execute.ts';
 import { judgeLaw } from '../running/laws.ts';
-import { type EndMs, never } from '../running/pacing/timeLimit.ts';
+import { type EndMs, never } from '../search/pacing/timeLimit.ts';
 import { testAll, testOnce } from '../search/search.ts';
 import { checked } from '../tolerating/accusations.ts';
 import { releaseOf } from '../tolerating/release.ts';
-import { nothingGathered } from '../verdict/result.ts';
+import { emptyTotals } from '../verdict/result.ts';
 import { addCoverage, addReach, tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import type { CampaignContext } from './context.ts';
 import { newContext } from './context.ts';
 import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
-import { shrinkFinding } from './shrinkFindings.ts';
+import { shrinkFinding } from './shrinkFinding.ts';
 import { naming } from './steering/circumstances.ts';
 import { coverageFirst } from './steering/coverageFirst.ts';
 import { type Ended, Pausing } from './steering/pauses.ts';
@@ -33,18 +33,18 @@ export async function runJob(
   options: CampaignOptions,
   job: Job,
   endMs: EndMs = never,
-  gathered = nothingGathered(),
+  totals = emptyTotals(),
 ): Promise<Tally> {
-  const context = newContext(options, endMs, gathered);
-  if (job.do === 'shrink') gathered.counterexamples.push(await shrinkFinding(context, job.found, endMs));
+  const context = newContext(options, endMs, totals);
+  if (job.do === 'shrink') totals.counterexamples.push(await shrinkFinding(context, job.found, endMs));
   else if (job.do === 'law') await askAboutLaw(context, job);
   else await testAll(scenarioTester(context), generatedScenarios(context, job));
-  return tallyOf(gathered);
+  return tallyOf(totals);
 }
 
 /** Has fast-check ask the questions of a law, and adds what they show. */
 export async function askAboutLaw(
-  { options, policy, gathered, budget: { endMs } }: CampaignContext,
+  { options, policy, totals, budget: { endMs } }: CampaignContext,
   { property: id, isHurried }: Extract<Job, { do: 'law' }>,
 ): Promise<void> {
   const samples = isHurried ? HURRIED_SAMPLES : policy.lawSamples;
@@ -52,7 +52,7 @@ export async function askAboutLaw(
   const law = laws.find((each) => each.id === id);
   if (law === undefined) throw new RangeError(`the campaign has no law ${id}`);
   const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samples, endMs, options.triage);
-  gathered.exercised.set(id, result.exercised);
+  totals.exercised.set(id, result.exercised);
   const results = [result];
   const mayBeBroken = result.counterexample !== undefined || options.triage !== undefined;
   for (const essence of mayBeBroken ? essenceOf(law) : [])
@@ -61,12 +61,12 @@ export async function askAboutLaw(
     );
   for (const broken of results.flatMap(({ counterexample }) => counterexample ?? [])) {
     const counterexample = checked(options, broken);
-    gathered.counterexamples.push(counterexample);
+    totals.counterexamples.push(counterexample);
     options.onCounterexample?.(counterexample);
   }
-  gathered.interrupted ??= result.interrupted;
-  if (result.unanswered !== undefined) gathered.unanswered.set(id, result.unanswered);
-  const failures = gathered.counterexamples.length;
+  totals.interrupted ??= result.interrupted;
+  if (result.unanswered !== undefined) totals.unanswered.set(id, result.unanswered);
+  const failures = totals.counterexamples.length;
   options.onProgress?.({ phase: 'laws', done: laws.indexOf(law) + 1, of: laws.length, commands: 0, failures });
 }
 
@@ -75,7 +75,7 @@ export async function* generatedScenarios(
   context: CampaignContext,
   { first, last }: Extract<Job, { do: 'scenarios' }>,
 ): AsyncGenerator<readonly ScenarioTrial[]> {
-  const { options, judged, gathered } = context;
+  const { options, judged, totals } = context;
   const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
   const named = likely === options.profile.name ? undefined : profileNamed(likely);
@@ -96,7 +96,7 @@ export async function* generatedScenarios(
     const adapter = probed(pausing.adapter, (hits, code) => {
       reached = { hits, code };
       addCoverage(
-        gathered,
+        totals,
         branchesOf(code).length,
         branchesOf(code).filter((probe) => hits.has(probe)),
       );
@@ -108,7 +108,7 @@ export async function* generatedScenarios(
       incidents = judge.incidents;
     };
     yield [{ origin, adapter, follow: sample && following(met), onChecked }];
-    addReach(gathered, sample?.reachOf(met));
+    addReach(totals, sample?.reachOf(met));
     await pausing.after({ ...origin, incidents, reached }, (paused, source) =>
       incidentsOf(context, { scenario: paused, run, source }),
     );

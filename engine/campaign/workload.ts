@@ -1,7 +1,7 @@
-import type { EndMs } from '../running/pacing/timeLimit.ts';
-import { fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import type { AdaptiveWorkload, Workload } from '../search/interfaces.ts';
 import type { Position } from '../search/jobs.ts';
+import type { EndMs } from '../search/pacing/timeLimit.ts';
+import { fairEnd, isOver } from '../search/pacing/timeLimit.ts';
 import { areSettled } from '../verdict/goals.ts';
 import { addTally, tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult, Tally } from '../verdict/types.ts';
@@ -29,16 +29,15 @@ export function campaignWorkload(
   context: CampaignContext,
   realTime: RealTimeWorkload | undefined,
 ): Workload<ScenarioTrial> {
-  const { options, gathered, budget } = context;
+  const { options, totals, budget } = context;
   const { pool, shard, resumed } = options;
   const jobs = jobsOf(options);
   const apart = pool?.keepsOneForLaws === true;
-  const onPosition = ({ next, open }: Position): void =>
-    options.onCheckpoint?.({ next, open, tally: tallyOf(gathered) });
+  const onPosition = ({ next, open }: Position): void => options.onCheckpoint?.({ next, open, tally: tallyOf(totals) });
   let lawsEndMs: EndMs | undefined;
   return {
     async *fixed() {
-      if (options.runs === 0 || realTime?.runsFixedScenarios || areSettled(gathered.goals)) return;
+      if (options.runs === 0 || realTime?.runsFixedScenarios || areSettled(totals.goals)) return;
       yield* fixedTrials(context);
       onPosition(resumed ?? { next: 0, open: [] });
     },
@@ -59,9 +58,9 @@ export function campaignWorkload(
 
 /** Adds what was gathered elsewhere, and tells of it as if it had happened here. */
 export function receive(context: CampaignContext, tally: Tally): void {
-  const { options, gathered } = context;
+  const { options, totals } = context;
   for (const broken of tally.counterexamples) options.onCounterexample?.(broken);
-  for (const found of tally.found) keep(options, gathered, found);
-  addTally(gathered, tally);
+  for (const found of tally.found) keep(options, totals, found);
+  addTally(totals, tally);
   reportProgress(context);
 }

@@ -7,7 +7,7 @@ import type { Command } from '../../model/scenario.ts';
 import type { CampaignOptions, Checkpoint } from '../campaign/options.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { mergeShards } from '../verdict/merging.ts';
-import { nothingGathered } from '../verdict/result.ts';
+import { emptyTotals } from '../verdict/result.ts';
 import { tallyOf } from '../verdict/tally.ts';
 
 const profile = profiles['documented-3.4'];
@@ -74,7 +74,7 @@ test('merged shards have the branches that any of them has reached', async () =>
 });
 
 test('the branches of a shard of an earlier version count too', () => {
-  const empty = tallyOf(nothingGathered());
+  const empty = tallyOf(emptyTotals());
   const earlier = { ...empty, coverage: { branches: 9, corpus: [{ probes: [1, 2] }, { probes: [2, 5] }] } };
   const { coverage } = mergeShards([earlier, { ...empty, coverage: { branches: 9, reached: [5, 7] } }]);
   expect(coverage).toEqual({ branches: 9, reached: new Set([1, 2, 5, 7]) });

@@ -1,12 +1,12 @@
-import { type Adapter, type Crowd, type Observation, UnreliableError } from '../../adapters/adapter.ts';
+import { type Adapter, type Batch, type Observation, UnreliableError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { interruption } from '../search/budget.ts';
+import { type EndMs, isOver, never } from '../search/pacing/timeLimit.ts';
 import { changesBetween } from './changes/changes.ts';
 import { type Failure, type Judge, newJudge } from './checker/judge.ts';
 import type { TraceStep } from './findings.ts';
-import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
 import { inspected, stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
 import { crashesOn } from './wallClock/crashes.ts';
 import { withTasksInHand } from './wallClock/inHand.ts';
@@ -47,11 +47,11 @@ export async function runOn(
   onStep?: OnStep,
   endMs?: EndMs,
   isForeseen?: boolean,
-  crowd?: Crowd,
+  batch?: Batch,
 ): Promise<void> {
   return adapter.mode === 'sync'
     ? runSync(adapter, scenario, judge, onStep)
-    : runAsync(adapter, scenario, judge, onStep, endMs, isForeseen, crowd);
+    : runAsync(adapter, scenario, judge, onStep, endMs, isForeseen, batch);
 }
 
 /** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
@@ -79,7 +79,7 @@ export function runSync(
  *
  * @param endMs when the scenario is broken off: the command that is under way then is the last one.
  * @param isForeseen whether the target may work ahead of the judge. Not where `onStep` stops the run.
- * @param crowd those with which it shares the cluster.
+ * @param batch those with which it shares the cluster.
  */
 export async function runAsync(
   adapter: Extract<Adapter, { mode: 'async' }>,
@@ -88,10 +88,10 @@ export async function runAsync(
   onStep?: OnStep,
   endMs: EndMs = never,
   isForeseen = false,
-  crowd?: Crowd,
+  batch?: Batch,
 ): Promise<void> {
   const whole = 'script' in scenario ? undefined : scenario;
-  const opened = await adapter.open(scenario.topology, whole?.commands, crowd);
+  const opened = await adapter.open(scenario.topology, whole?.commands, batch);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const crashes = isStill ? undefined : crashesOn(adapter);

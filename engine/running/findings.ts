@@ -150,7 +150,7 @@ export function originOf({ scenario, run, source }: Found): Pick<Found, 'scenari
 }
 
 /** Whether a failure must come again, and has not. */
-export function isInDoubt({ repetition }: Found): boolean {
+export function isUnconfirmed({ repetition }: Found): boolean {
   return repetition?.failures === 0;
 }
 
@@ -167,7 +167,7 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     ...(failure.facts && { facts: failure.facts }),
     evidence: {
       form: 'scenario',
-      scenario: isInDoubt(found) ? scenario : cutAfter(scenario, failure.index),
+      scenario: isUnconfirmed(found) ? scenario : cutAfter(scenario, failure.index),
       trace: [],
     },
     foundCommands: scenario.commands.length,
@@ -176,7 +176,7 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     shrinkExecutions: 0,
     ...(soundSystem === undefined ? {} : { soundSystem }),
     ...(repetition === undefined ? {} : { repetition }),
-    ...(isInDoubt(found) ? { unconfirmed: true } : {}),
+    ...(isUnconfirmed(found) ? { unconfirmed: true } : {}),
     ...(failure.circumstances === undefined ? {} : { circumstances: failure.circumstances }),
   };
 }

@@ -3,8 +3,8 @@ import { type Adapter, type LawCall, TargetError } from '../../adapters/adapter.
 import type { Profile } from '../../model/profile.ts';
 import type { LawProperty } from '../../properties/questions/index.ts';
 import { interruption } from '../search/budget.ts';
+import { type EndMs, isOver, never } from '../search/pacing/timeLimit.ts';
 import type { Counterexample } from './findings.ts';
-import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
 
 /** What the questions about one law showed. */
 export interface LawResult {

@@ -1,5 +1,5 @@
 import { TargetError } from '../../adapters/adapter.ts';
-import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
+import { type EndMs, endAfter, isOver } from './pacing/timeLimit.ts';
 
 /** Why a target could not be tested any further. */
 export interface Interruption {

@@ -2,10 +2,11 @@
  * All that differs between targets. A `Trial` is a case with what is needed to run it once, such as its number, and a `Run` is what
  * the target made of it. The loop looks into neither.
  */
-import type { EndMs } from '../running/pacing/timeLimit.ts';
+
 import type { Budget } from './budget.ts';
 import type { Finding } from './finding.ts';
 import type { JobPlan } from './jobs.ts';
+import type { EndMs } from './pacing/timeLimit.ts';
 
 /** The trials of a batch run concurrently. The next batch is asked for when they have been checked, so it may depend on them. */
 export type Batches<Trial> = Iterable<readonly Trial[]> | AsyncIterable<readonly Trial[]>;

@@ -1,5 +1,5 @@
-import { inLanes } from '../running/pacing/lanes.ts';
 import type { Budget } from './budget.ts';
+import { inLanes } from './pacing/lanes.ts';
 
 /** One of several parts of a search; `index` counts from 1. */
 export interface Shard {

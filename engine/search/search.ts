@@ -1,10 +1,11 @@
 /** The search loop. It knows no kind of target: `interfaces.ts` has all that differs between them. */
-import { inLanes } from '../running/pacing/lanes.ts';
-import { type EndMs, fairEnd } from '../running/pacing/timeLimit.ts';
-import { yielding } from '../running/pacing/yielding.ts';
+
 import type { Finding } from './finding.ts';
 import type { Batches, Search, Tester } from './interfaces.ts';
 import { isFirstShard, runJobs } from './jobs.ts';
+import { inLanes } from './pacing/lanes.ts';
+import { type EndMs, fairEnd } from './pacing/timeLimit.ts';
+import { yielding } from './pacing/yielding.ts';
 
 const yieldNowAndThen = yielding();
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { type Shrinks, shrinksOf } from '../../properties/fastCheck.ts';
-import { yielding } from '../running/pacing/yielding.ts';
+import { yielding } from './pacing/yielding.ts';
 
 /** What came of running some candidates. */
 export interface Attempt<Case> {

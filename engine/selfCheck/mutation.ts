@@ -11,9 +11,9 @@ import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { judgeLaw } from '../running/laws.ts';
-import { never } from '../running/pacing/timeLimit.ts';
 import { OPENING_RUNS } from '../scenarios/sources.ts';
 import { Budget, search } from '../search/index.ts';
+import { never } from '../search/pacing/timeLimit.ts';
 import { minimize } from '../shrinking/minimize.ts';
 
 /** How a planted fault is hunted. */

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../model/scenario.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import { isOver, never } from '../running/pacing/timeLimit.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import type { Repetition } from '../search/finding.ts';
+import { isOver, never } from '../search/pacing/timeLimit.ts';
 import { repeat } from '../search/repeat.ts';
 import { failsAgain, minimize } from './minimize.ts';
 import type { MinimizeOptions } from './options.ts';

@@ -12,7 +12,7 @@ import type { CampaignOptions } from '../campaign/options.ts';
 import { scenarioTester } from '../campaign/tester.ts';
 import type { ScenarioTrial } from '../campaign/trial.ts';
 import { runCampaign } from '../runCampaign.ts';
-import { isInDoubt } from '../running/findings.ts';
+import { isUnconfirmed } from '../running/findings.ts';
 import { testAll } from '../search/search.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
 import type { CampaignResult } from '../verdict/types.ts';
@@ -143,13 +143,13 @@ test('a known deviation is seen, also where another occurrence of its kind is un
 test('a repetition plays the whole scenario, because time brings a failure at another step in each run', async () => {
   const context = contextOn((session, command) => (command === (session === 1 ? 1 : 20) ? odd : undefined));
   await judgeScenario(context, { scenario: twentyTables, run: 1 });
-  expect([...context.gathered.found.values()]).toMatchObject([{ repetition: { runs: 1, failures: 1 } }]);
+  expect([...context.totals.found.values()]).toMatchObject([{ repetition: { runs: 1, failures: 1 } }]);
 });
 
 test('scenarios that run side by side do not confirm each other', async () => {
   const context = contextOn((session, command) => (session <= 2 && command === 1 ? odd : undefined));
   await Promise.all([1, 2].map((run) => judgeScenario(context, { scenario: { ...twentyTables }, run })));
-  expect([...context.gathered.found.values()].map(isInDoubt)).toEqual([true]);
+  expect([...context.totals.found.values()].map(isUnconfirmed)).toEqual([true]);
 });
 
 test('time is kept to repeat a failure of the last scenario', async () => {
@@ -194,6 +194,6 @@ test('a failure is first tried again without the waits in which nothing happened
   const commands = [{ do: 'advance', seconds: 30 } as const, ...twentyTables.commands.slice(0, 1)];
   const context = contextOn((session, command) => (command === (session === 1 ? 2 : 1) ? odd : undefined));
   await judgeScenario(context, { scenario: { ...twentyTables, commands }, run: 1 });
-  expect([...context.gathered.found.values()].map(isInDoubt)).toEqual([false]);
-  expect(context.gathered.commands).toBe(3);
+  expect([...context.totals.found.values()].map(isUnconfirmed)).toEqual([false]);
+  expect(context.totals.commands).toBe(3);
 });

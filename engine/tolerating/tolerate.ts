@@ -1,6 +1,6 @@
 /** The one place that decides whether a failure is held against the target. */
 import type { Facts } from '../../properties/questions/index.ts';
-import { type Counterexample, type Found, isInDoubt, type Toleration } from '../running/findings.ts';
+import { type Counterexample, type Found, isUnconfirmed, type Toleration } from '../running/findings.ts';
 import { isCause } from './causes/causes.ts';
 import { excuses, type KnownDeviation, nameOf, type Shown } from './deviation.ts';
 import { isNote } from './notes.ts';
@@ -49,7 +49,7 @@ export function tolerateFound(terms: Terms, found: Found): Toleration | undefine
   return tolerate(terms, {
     ...failure,
     ...(soundSystem && { soundSystem }),
-    ...(isInDoubt(found) && { unconfirmed: true }),
+    ...(isUnconfirmed(found) && { unconfirmed: true }),
   });
 }
 

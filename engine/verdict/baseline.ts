@@ -2,7 +2,7 @@ import type { Counterexample } from '../running/findings.ts';
 import { findingKey } from '../search/finding.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import { judgedWithBaseline } from './deviations.ts';
-import { type Gathered, resultOf } from './result.ts';
+import { resultOf, type Totals } from './result.ts';
 import type { CampaignResult } from './types.ts';
 
 /**
@@ -11,13 +11,13 @@ import type { CampaignResult } from './types.ts';
  */
 export function resultBesideBaseline(
   campaign: Campaign,
-  gathered: Gathered,
+  totals: Totals,
   allOld: readonly Counterexample[],
   describe: (reported: readonly Counterexample[]) => Pick<CampaignResult, 'baseline' | 'remarks'>,
 ): CampaignResult {
-  const all = [...gathered.counterexamples, ...allOld];
+  const all = [...totals.counterexamples, ...allOld];
   const old = allOld.filter((each) => all.find((first) => findingKey(first) === findingKey(each)) === each);
-  const result = resultOf(campaign, { ...gathered, counterexamples: [...gathered.counterexamples, ...old] });
+  const result = resultOf(campaign, { ...totals, counterexamples: [...totals.counterexamples, ...old] });
   const reported = old.filter(({ soundSystem }) => soundSystem === undefined);
   return judgedWithBaseline({ ...result, ...describe(reported) }, reported);
 }

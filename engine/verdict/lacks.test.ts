@@ -5,14 +5,14 @@ import { properties, propertiesOf } from '../../properties/catalog.ts';
 import { idsWithPrerequisites } from '../../properties/prerequisites.ts';
 import { type Suite, subjectNames, suites } from '../../properties/questions/index.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
-import { type Gathered, nothingGathered, resultOf } from './result.ts';
+import { emptyTotals, resultOf, type Totals } from './result.ts';
 import { sumOf, tallyOf } from './tally.ts';
 
-function judged(id: string, without: readonly Capability[], seen: Partial<Gathered> = {}) {
+function judged(id: string, without: readonly Capability[], seen: Partial<Totals> = {}) {
   const adapter = { target: 'mine', capabilities: new Set(allCapabilities.filter((each) => !without.includes(each))) };
   const own = properties.filter((each) => each.id === id);
   const campaign = { adapter, profile: profiles['documented-3.4'], suites, properties: own, seed: 1, runs: 1 };
-  return resultOf(campaign, { ...nothingGathered(), ...seen }).properties[0];
+  return resultOf(campaign, { ...emptyTotals(), ...seen }).properties[0];
 }
 
 test.each(['SC-9', 'SC-12', 'SL-1', 'SL-2', 'SL-3'])('in real time %s names the fault that it lacks', (id) => {
@@ -37,7 +37,7 @@ test('a short run does not prove that a target has no moves', () => {
 });
 
 test('rows are missing only if each part of a campaign has looked for them in vain', () => {
-  const part = (seen: Partial<Gathered>) => tallyOf({ ...nothingGathered(), commands: 1, ...seen });
+  const part = (seen: Partial<Totals>) => tallyOf({ ...emptyTotals(), commands: 1, ...seen });
   const parts = [part({ unshown: ['moves', 'slots'] }), part({ commands: 0 }), part({ unshown: ['slots'] })];
   expect(sumOf(parts).unshown).toEqual(['slots']);
   expect(sumOf([...parts, part({})]).unshown).toEqual([]);
@@ -56,10 +56,10 @@ test('subjects and prerequisites name properties that exist, and a main promise 
 test('balancing by itself excuses what a target lacks, but no main promise and no short run', () => {
   const all = propertiesOf(['balancing']);
   const adapter = { target: 'mine', capabilities: new Set(allCapabilities.filter((each) => each !== 'laws')) };
-  const verdictOf = (chosen: readonly Suite[], idle = '', seen: Partial<Gathered> = {}, own = all) =>
+  const verdictOf = (chosen: readonly Suite[], idle = '', seen: Partial<Totals> = {}, own = all) =>
     resultOf(
       { adapter, profile: profiles['documented-3.4'], suites: chosen, properties: own, seed: 1, runs: 1 },
-      { ...nothingGathered(), exercised: new Map(own.map(({ id }) => [id, Number(id !== idle)])), ...seen },
+      { ...emptyTotals(), exercised: new Map(own.map(({ id }) => [id, Number(id !== idle)])), ...seen },
     ).verdict;
   expect(verdictOf(['balancing'])).toBe('conforms');
   expect(verdictOf(['balancing', 'replication'])).toBe('unknown');

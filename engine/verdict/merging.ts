@@ -1,6 +1,6 @@
 import type { Counterexample, Found } from '../running/findings.ts';
 import { findingKey } from '../search/finding.ts';
-import type { Gathered } from './result.ts';
+import type { Totals } from './result.ts';
 import { addFound, isNews, sumOf } from './tally.ts';
 import type { Tally } from './types.ts';
 
@@ -8,11 +8,11 @@ import type { Tally } from './types.ts';
  * What the shards of a campaign have gathered together. Each has shrunk its own failures; for each property and kind the
  * counterexample stays that comes from the earliest run.
  */
-export function mergeShards(shards: readonly Tally[]): Gathered {
-  const gathered = sumOf(shards);
-  const all = gathered.counterexamples;
+export function mergeShards(shards: readonly Tally[]): Totals {
+  const totals = sumOf(shards);
+  const all = totals.counterexamples;
   const laws = all.filter(({ evidence }) => evidence.form === 'law');
-  const earliest = [...gathered.found].flatMap(([key, { run, worst }]) =>
+  const earliest = [...totals.found].flatMap(([key, { run, worst }]) =>
     all
       .filter((each) => findingKey(each) === key && each.foundRun === run)
       .map((each) => withWorstOf(worst?.run, each, shards)),
@@ -20,7 +20,7 @@ export function mergeShards(shards: readonly Tally[]): Gathered {
   // Failures that were only met while others were shrunk come last.
   const ranked = [...laws, ...earliest, ...all.toSorted((one, other) => one.foundRun - other.foundRun)];
   const keys = ranked.map(findingKey);
-  return { ...gathered, counterexamples: ranked.filter((each, nth) => keys.indexOf(findingKey(each)) === nth) };
+  return { ...totals, counterexamples: ranked.filter((each, nth) => keys.indexOf(findingKey(each)) === nth) };
 }
 
 /** The most harmful run may have been that of another shard. */
@@ -39,15 +39,15 @@ function withWorstOf(run: number | undefined, shortest: Counterexample, shards: 
  * @param shrunkOf the tally of the job that has shrunk a failure, if there was one.
  * @returns the failures that nobody has shrunk yet.
  */
-export function addShrunk(gathered: Gathered, shrunkOf: (found: Found) => Tally | undefined): readonly Found[] {
+export function addShrunk(totals: Totals, shrunkOf: (found: Found) => Tally | undefined): readonly Found[] {
   const waiting: Found[] = [];
   // The loop also visits what it adds.
-  for (const found of gathered.found.values()) {
+  for (const found of totals.found.values()) {
     const tally = shrunkOf(found);
     if (tally === undefined) waiting.push(found);
-    gathered.counterexamples.push(...(tally?.counterexamples ?? []));
+    totals.counterexamples.push(...(tally?.counterexamples ?? []));
     for (const other of tally?.found ?? []) {
-      if (isNews(gathered, other)) addFound(gathered, other);
+      if (isNews(totals, other)) addFound(totals, other);
     }
   }
   return waiting;

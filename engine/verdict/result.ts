@@ -18,7 +18,7 @@ import type { CampaignResult, PropertyResult, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
 /** What a campaign has gathered so far. */
-export interface Gathered extends EarlyEnd {
+export interface Totals extends EarlyEnd {
   readonly exercised: Map<string, number>;
   /** How often each property declined to judge, by the reason. */
   readonly skipped: Map<string, Map<string, number>>;
@@ -45,7 +45,7 @@ export interface Gathered extends EarlyEnd {
 }
 
 /** Nothing gathered yet. */
-export function nothingGathered(): Gathered {
+export function emptyTotals(): Totals {
   const found = { exercised: new Map(), found: new Map(), counterexamples: [], unanswered: new Map() };
   return {
     ...found,
@@ -61,35 +61,35 @@ export function nothingGathered(): Gathered {
 /** What the campaign says of the target. */
 export function resultOf(
   options: Campaign,
-  gathered: Gathered,
+  totals: Totals,
   account: Pick<CampaignResult, 'situations' | 'reach'> = {},
 ): CampaignResult {
   // A stored part may have been judged by other terms.
-  const all = gathered.counterexamples.map(({ toleratedBy: _, ...each }) =>
-    withBasis(options, withAllOccurrences(each, gathered)),
+  const all = totals.counterexamples.map(({ toleratedBy: _, ...each }) =>
+    withBasis(options, withAllOccurrences(each, totals)),
   );
   const counterexamples = all.filter((each) => accuses(options, each));
   const setAside = all.filter((each) => !counterexamples.includes(each)).map((each) => withRule(options, each));
   const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
-    propertyResult(options, { ...gathered, counterexamples }, setAside, each),
+    propertyResult(options, { ...totals, counterexamples }, setAside, each),
   );
-  const { coverage } = gathered;
+  const { coverage } = totals;
   const result: Omit<CampaignResult, 'verdict'> = {
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
-    runs: gathered.runs,
-    commands: gathered.commands,
+    runs: totals.runs,
+    commands: totals.commands,
     properties,
     counterexamples,
     ...(setAside.length === 0 ? {} : { setAside }),
-    ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries([...gathered.unjudged].sort()) }),
-    ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
-    ...(gathered.bailed ? { bailed: true } : {}),
-    ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
+    ...(totals.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries([...totals.unjudged].sort()) }),
+    ...(totals.interrupted === undefined ? {} : { interrupted: totals.interrupted }),
+    ...(totals.bailed ? { bailed: true } : {}),
+    ...(totals.reach === undefined ? {} : { reach: totals.reach }),
     ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
-    ...(gathered.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(gathered.overlaps) }),
-    ...(gathered.goals && { goals: gathered.goals }),
+    ...(totals.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(totals.overlaps) }),
+    ...(totals.goals && { goals: totals.goals }),
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };
@@ -106,7 +106,7 @@ function withBasis(options: Campaign, counterexample: Counterexample): Counterex
 }
 
 /** A counterexample is one occurrence of its failure, and answers for all. */
-function withAllOccurrences(counterexample: Counterexample, { found }: Gathered): Counterexample {
+function withAllOccurrences(counterexample: Counterexample, { found }: Totals): Counterexample {
   const { property, kind } = counterexample;
   const first = [...found.values()].find(({ failure }) => failure.property === property && failure.kind === kind);
   return joined(counterexample, first?.failure);
@@ -127,12 +127,12 @@ export function listedOf(
 
 function propertyResult(
   options: Campaign,
-  gathered: Gathered,
+  totals: Totals,
   setAside: readonly Counterexample[],
   property: Property,
 ): PropertyResult {
   const { id, title, clauses, suite } = property;
-  const exercised = gathered.exercised.get(id) ?? 0;
+  const exercised = totals.exercised.get(id) ?? 0;
   const own = setAside.filter((each) => each.property === id);
   const notes = own
     .filter(({ toleratedBy }) => toleratedBy?.rule === 'convention')
@@ -141,15 +141,15 @@ function propertyResult(
     );
   const open = own.find((each) => isUntried(each) || each.toleratedBy?.rule === 'false alarm');
   const [unconfirmed] = unconfirmedIn({ setAside: own });
-  const skipped = mostFrequentFirst(gathered, id);
-  const judged = verdictOf(options, gathered, property, exercised + notes.length);
+  const skipped = mostFrequentFirst(totals, id);
+  const judged = verdictOf(options, totals, property, exercised + notes.length);
   return {
     ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
     ...(unconfirmed === undefined
       ? {}
       : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
     ...(open === undefined || judged.verdict === 'fail'
-      ? { ...judged, ...standingOf(options, gathered, property, judged) }
+      ? { ...judged, ...standingOf(options, totals, property, judged) }
       : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(notes.length === 0 ? {} : { notes }),
@@ -159,7 +159,7 @@ function propertyResult(
 /** What a subject makes of a property that was not checked. */
 function standingOf(
   { suites, properties, only }: Campaign,
-  { interrupted }: Gathered,
+  { interrupted }: Totals,
   property: Property,
   { verdict, unable, unshown }: Judged,
 ): Pick<PropertyResult, 'isMain' | 'tolerated'> {
@@ -170,7 +170,7 @@ function standingOf(
   return isExcused && isOpen && interrupted === undefined ? { tolerated: true } : {};
 }
 
-function mostFrequentFirst({ skipped }: Gathered, id: string): readonly (readonly [reason: string, times: number])[] {
+function mostFrequentFirst({ skipped }: Totals, id: string): readonly (readonly [reason: string, times: number])[] {
   return [...(skipped.get(id) ?? [])].sort(
     ([one, often], [other, times]) => times - often || one.localeCompare(other, 'en'),
   );
@@ -192,26 +192,26 @@ function lacking(lack: Lack): Judged {
   };
 }
 
-function verdictOf({ adapter, suites }: Campaign, gathered: Gathered, property: Property, exercised: number): Judged {
-  const broken = gathered.counterexamples.filter((counterexample) => counterexample.property === property.id);
+function verdictOf({ adapter, suites }: Campaign, totals: Totals, property: Property, exercised: number): Judged {
+  const broken = totals.counterexamples.filter((counterexample) => counterexample.property === property.id);
   const clearest = broken.find((counterexample) => reasonOf(counterexample) === counterexample.message) ?? broken[0];
   if (clearest !== undefined) return { verdict: 'fail', reason: reasonOf(clearest) };
   const unable = missingFor(property, adapter);
   if (unable.length > 0) return lacking({ unable, unshown: [] });
-  const unanswered = gathered.unanswered.get(property.id) ?? gathered.interrupted?.message;
+  const unanswered = totals.unanswered.get(property.id) ?? totals.interrupted?.message;
   if (unanswered !== undefined) return { verdict: 'unknown', reason: unanswered };
   // A pass needs the rows at once. That a target has none at all is said only after a while.
-  const unshown = (gathered.unshown ?? []).filter(
-    (kind) => exercised > 0 || gathered.commands >= rowDefinitions[kind].within * baseSuitesOf(suites).length,
+  const unshown = (totals.unshown ?? []).filter(
+    (kind) => exercised > 0 || totals.commands >= rowDefinitions[kind].within * baseSuitesOf(suites).length,
   );
   const lack = lackFor(property, { capabilities: adapter.capabilities, unshown }, exercised > 0);
-  const undecided = whyUndecided(property.id, gathered.goals);
+  const undecided = whyUndecided(property.id, totals.goals);
   if (undecided !== undefined)
     return { verdict: 'unknown', ...undecided, ...(lack?.unshown.length && { unshown: lack.unshown }) };
   if (lack !== undefined) return lacking(lack);
   if (exercised > 0) return { verdict: 'pass' };
-  if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
-  const [usual] = mostFrequentFirst(gathered, property.id);
+  if (totals.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
+  const [usual] = mostFrequentFirst(totals, property.id);
   const reason =
     usual === undefined
       ? 'no scenario exercised it; give it more --runs or --time'

@@ -33,7 +33,7 @@ export interface CampaignResult {
   readonly goals?: readonly GoalResult[];
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
-  /** Absent unless the target is steered by it: a program, or the crowds of a running cluster. */
+  /** Absent unless the target is steered by it: a program, or the batches of a running cluster. */
   readonly reach?: Reach;
   /** Of the branches in the code that the kit is about; only where the target measures its coverage. */
   readonly branches?: { readonly reached: number; readonly total: number };

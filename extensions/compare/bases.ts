@@ -1,8 +1,8 @@
 import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
 import { untriedRemarks } from '../../engine/running/checker/pauses.ts';
-import { endAfter, isOver } from '../../engine/running/pacing/timeLimit.ts';
-import { yielding } from '../../engine/running/pacing/yielding.ts';
 import { campaignDefaults } from '../../engine/scenarios/defaults.ts';
+import { endAfter, isOver } from '../../engine/search/pacing/timeLimit.ts';
+import { yielding } from '../../engine/search/pacing/yielding.ts';
 import { shrinking } from '../../engine/shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../../engine/shrinking/candidates/stepped.ts';
 import { profileNamed, profiles } from '../../model/profile.ts';

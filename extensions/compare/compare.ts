@@ -1,6 +1,6 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
-import { isOver, never } from '../../engine/running/pacing/timeLimit.ts';
 import { search } from '../../engine/search/index.ts';
+import { isOver, never } from '../../engine/search/pacing/timeLimit.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
 import type { Run } from './examining/examiner.ts';

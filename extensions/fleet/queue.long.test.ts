@@ -99,7 +99,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
       await Promise.all([7, 7, 8].map((job) => store.add(job, tally)));
       expect(await store.standing()).toMatchObject({
         done: 2,
-        gathered: { runs: 10, exercised: new Map([['WQ-3', 4]]) },
+        totals: { runs: 10, exercised: new Map([['WQ-3', 4]]) },
       });
     }));
 
@@ -143,7 +143,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
       const store = new CampaignStore(redis, 'reach');
       const after = async (job: number, missed: readonly string[]) => {
         await store.add(job, { ...tallyOf(sumOf([])), reach: { known: 5, missed } });
-        return (await store.standing()).gathered.reach;
+        return (await store.standing()).totals.reach;
       };
       expect(await after(0, ['a', 'b', 'c'])).toEqual({ known: 5, missed: ['a', 'b', 'c'] });
       expect(await after(1, ['b', 'c', 'd'])).toEqual({ known: 5, missed: ['b', 'c'] });

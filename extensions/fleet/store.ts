@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { UsageError } from '../../cli/errors.ts';
 import { expectSameCampaign, thisKit } from '../../cli/sharding/manifest.ts';
-import { addShrunk, type Found, findingKey, type Gathered, sumOf, type Tally, tallyOf } from '../../engine/index.ts';
+import { addShrunk, type Found, findingKey, sumOf, type Tally, type Totals, tallyOf } from '../../engine/index.ts';
 import { checkAs, expectValue } from '../../fixtures/fileForm.ts';
 import { checkManifest, checkTally } from '../../fixtures/parts/checks.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
@@ -44,7 +44,7 @@ const nothing: Tally = tallyOf(sumOf([]));
 export interface Standing {
   /** How many of its numbered jobs are done. */
   readonly done: number;
-  readonly gathered: Gathered;
+  readonly totals: Totals;
   /** Failures that nobody has shrunk yet. */
   readonly waiting: readonly Found[];
 }
@@ -130,8 +130,8 @@ export class CampaignStore {
       this.#read = { revision, findings: await this.#tallies('findings'), shrunk: await this.#tallies('shrunk') };
     }
     const { findings, shrunk } = this.#read;
-    const gathered = sumOf([await this.#counts(), ...findings.values()]);
-    return { done, gathered, waiting: addShrunk(gathered, (found) => shrunk.get(shrinkingId(found))) };
+    const totals = sumOf([await this.#counts(), ...findings.values()]);
+    return { done, totals, waiting: addShrunk(totals, (found) => shrunk.get(shrinkingId(found))) };
   }
 
   /** @returns whether there was anything to remove. */

@@ -14,7 +14,7 @@ import type { Context } from '../../cli/context.ts';
 import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
 import { campaignOf } from '../../cli/sharding/manifest.ts';
 import { expectCausesNoted } from '../../cli/sharding/terms.ts';
-import { type Gathered, resultBesideBaseline, resultOf } from '../../engine/index.ts';
+import { resultBesideBaseline, resultOf, type Totals } from '../../engine/index.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
@@ -37,7 +37,7 @@ export function withVerdict(command: Command): Command {
  */
 export async function giveVerdict(
   manifest: Manifest,
-  gathered: Gathered,
+  totals: Totals,
   options: VerdictOptions,
   context: Context,
   old: readonly Counterexample[] = [],
@@ -57,8 +57,8 @@ export async function giveVerdict(
   const conventions = options.conventions ?? terms?.conventions;
   const result =
     baseline === undefined
-      ? resultOf({ ...campaign, conventions, known: knowledge.known }, gathered)
-      : resultBesideBaseline({ ...campaign, conventions }, gathered, old, () => ({ baseline: { target: baseline } }));
+      ? resultOf({ ...campaign, conventions, known: knowledge.known }, totals)
+      : resultBesideBaseline({ ...campaign, conventions }, totals, old, () => ({ baseline: { target: baseline } }));
   expectCausesNoted(manifest, result.counterexamples, knowledge.known);
   writeFound(result, options, context);
   const named = { target: manifest.target, profile: manifest.profile, customProperties: options.customProperties };

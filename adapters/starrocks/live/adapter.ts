@@ -236,10 +236,10 @@ function adapterOn(
     capabilities,
     takesSkew: true,
     refusalOf: site.isSingleUse === true ? singleUseRefusalOf : lastingRefusalOf,
-    open: async (wanted, commands, crowd) =>
+    open: async (wanted, commands, batch) =>
       sessions.follow(
         wanted.sharedData === undefined
-          ? await openIn(companyOf(crowd), wanted, commands)
+          ? await openIn(companyOf(batch), wanted, commands)
           : await openLiveSharedSession(site, wanted, bucketOf(site)),
       ),
     law: async ({ law }) => {

@@ -13,9 +13,9 @@ function counted() {
   return { done, deed };
 }
 
-test('a command about the cluster waits for all of a crowd, is carried out once, and all learn how it has ended', async () => {
-  const crowd = {};
-  const [one, other] = [companyOf(crowd).join(), companyOf(crowd).join()];
+test('a command about the cluster waits for all of a batch, is carried out once, and all learn how it has ended', async () => {
+  const batch = {};
+  const [one, other] = [companyOf(batch).join(), companyOf(batch).join()];
   const { done, deed } = counted();
   const first = one.carryOut(deed('first'));
   await turn();
@@ -39,7 +39,7 @@ test('a failure of the command is that of all', async () => {
   expect(ends.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
 });
 
-test('scenarios without a crowd do not wait for each other', async () => {
+test('scenarios without a batch do not wait for each other', async () => {
   const [one] = [companyOf(undefined).join(), companyOf(undefined).join()];
   expect(one.isCrowded).toBe(false);
   expect((await one.carryOut(counted().deed('own'))).address).toBe('own');

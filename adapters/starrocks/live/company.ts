@@ -1,5 +1,5 @@
 import type { Outcome } from '../../../model/scenario.ts';
-import type { Crowd } from '../../adapter.ts';
+import type { Batch } from '../../adapter.ts';
 import { ConfigKeeper } from './configKeeper.ts';
 import type { Site } from './site.ts';
 
@@ -35,7 +35,7 @@ class Meeting<T> {
   }
 }
 
-/** The sessions of one {@link Crowd}. A scenario by itself is a company of one. */
+/** The sessions of one {@link Batch}. A scenario by itself is a company of one. */
 export class Company {
   /** The configuration is the cluster's, so it is put back once for all. */
   readonly config: ConfigKeeper;
@@ -89,12 +89,12 @@ export class Company {
   }
 }
 
-/** Gives the company of each crowd, and a new one for a scenario by itself. */
-export function companiesOn(site: Pick<Site, 'journal' | 'tell'>): (crowd: Crowd | undefined) => Company {
-  const known = new WeakMap<Crowd, Company>();
-  return (crowd = {}) => {
-    const company = known.get(crowd) ?? new Company(site);
-    known.set(crowd, company);
+/** Gives the company of each batch, and a new one for a scenario by itself. */
+export function companiesOn(site: Pick<Site, 'journal' | 'tell'>): (batch: Batch | undefined) => Company {
+  const known = new WeakMap<Batch, Company>();
+  return (batch = {}) => {
+    const company = known.get(batch) ?? new Company(site);
+    known.set(batch, company);
     return company;
   };
 }

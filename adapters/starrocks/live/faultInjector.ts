@@ -9,7 +9,7 @@ export interface FaultyBackend {
   readonly heartbeatPort: number;
   /** The tablet that the fault is about, if it is about one of which the backend has a replica. */
   readonly tabletId?: string;
-  /** In a crowd the tablets of the scenario, to which a fault of its own is to keep. */
+  /** In a batch the tablets of the scenario, to which a fault of its own is to keep. */
   readonly onlyTablets?: readonly string[];
   /** Many scenarios use it at once. */
   readonly isCrowded?: true;

@@ -66,7 +66,7 @@ async function makeReady(
   commands: readonly Command[] | undefined,
   { isCrowded }: Company,
 ): Promise<void> {
-  // A crowd takes a while to make its tables, and no promise that it is judged by is due within a round of the statistics.
+  // A batch takes a while to make its tables, and no promise that it is judged by is due within a round of the statistics.
   await (isCrowded ? site.owner?.enlist(wire, topology) : site.owner?.shape(wire, topology, commands));
   await awaitHealth(wire, site.profile);
   await awaitUnblocked(wire, site.leftovers);

@@ -43,10 +43,10 @@ const tableKinds: readonly CommandKind[] = [
   'unmodelled',
 ];
 
-/** So long a whole crowd waits for a tablet that nothing seems able to repair. */
+/** So long a whole batch waits for a tablet that nothing seems able to repair. */
 const CROWDED_HOPE_MS = 5_000;
 
-/** In a crowd the disks, a statement for each backend, are read no more often, unless the cluster was changed. */
+/** In a batch the disks, a statement for each backend, are read no more often, unless the cluster was changed. */
 const CROWDED_DISKS_MS = 2_000;
 
 /** How often a release renews its load statistics, whatever it is judged by (balancing.md#load-statistics). */
@@ -107,7 +107,7 @@ export class LiveSession implements AsyncSession {
     await this.#confirmFaults(command);
   }
 
-  /** While a member of a crowd waits for the others, their tasks push its own out of the history. */
+  /** While a member of a batch waits for the others, their tasks push its own out of the history. */
   async #keepingHistory(waiting: Promise<void>): Promise<void> {
     const ended = waiting.then(() => true);
     while (

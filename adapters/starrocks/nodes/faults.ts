@@ -90,7 +90,7 @@ export class NodeFaults implements FaultInjector {
 
   async #crash({ host, name, isCrowded }: FaultyBackend): Promise<void> {
     if (this.#away.has(host)) return;
-    // Calls of a backend that is silent hang for minutes. Those of a whole crowd would take all threads of the other backends.
+    // Calls of a backend that is silent hang for minutes. Those of a whole batch would take all threads of the other backends.
     const outages = isCrowded === true ? [] : this.#options.outages;
     const outage = outages[(Number(/\d+$/.exec(name)) - 1) % outages.length] ?? 'kill';
     this.#away.set(host, outage);

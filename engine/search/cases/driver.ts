@@ -1,7 +1,7 @@
 import type * as fc from 'fast-check';
-import { type EndMs, isOver } from '../../running/pacing/timeLimit.ts';
 import type { Finding, Repetition } from '../finding.ts';
 import type { Driver } from '../interfaces.ts';
+import { type EndMs, isOver } from '../pacing/timeLimit.ts';
 import { repeat } from '../repeat.ts';
 import { shrink, withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';

@@ -1,6 +1,6 @@
-import { endAfter } from '../../running/pacing/timeLimit.ts';
 import { Budget, type Reserves } from '../budget.ts';
 import { isFirstShard } from '../jobs.ts';
+import { endAfter } from '../pacing/timeLimit.ts';
 import { search } from '../search.ts';
 import type { CaseOptions } from './context.ts';
 import { CaseDriver } from './driver.ts';

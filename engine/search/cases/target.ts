@@ -1,7 +1,7 @@
 /** What a target with its own kind of case provides. `searchCases` makes a workload, a driver and an oracle of it. */
 import type * as fc from 'fast-check';
-import type { EndMs } from '../../running/pacing/timeLimit.ts';
 import type { Failure, Finding, Repetition } from '../finding.ts';
+import type { EndMs } from '../pacing/timeLimit.ts';
 
 /** A failure, with what decides whether it counts. A target may extend it by plain JSON for its reports. */
 export interface CaseFailure extends Failure {

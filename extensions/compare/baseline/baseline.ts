@@ -2,14 +2,14 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import type { CampaignContext } from '../../../engine/campaign/context.ts';
 import { keep } from '../../../engine/campaign/findings.ts';
 import type { CampaignOptions } from '../../../engine/campaign/options.ts';
-import { withHarm } from '../../../engine/campaign/shrinkFindings.ts';
+import { withHarm } from '../../../engine/campaign/shrinkFinding.ts';
 import { resultBesideBaseline } from '../../../engine/index.ts';
 import type { CampaignBaseline } from '../../../engine/runCampaign.ts';
 import { type Counterexample, unshrunk } from '../../../engine/running/findings.ts';
-import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
+import type { EndMs } from '../../../engine/search/pacing/timeLimit.ts';
 import { witnessed } from '../../../engine/shrinking/minimize.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';
-import { type Gathered } from '../../../engine/verdict/result.ts';
+import { type Totals } from '../../../engine/verdict/result.ts';
 import type { CampaignResult } from '../../../engine/verdict/types.ts';
 import { exerciseVacuous } from './overtime.ts';
 import { Tracker } from './tracker.ts';
@@ -46,21 +46,21 @@ export class Baseline implements CampaignBaseline {
 
   /** Exercises what is still vacuous, updates the old bugs, and adds the new failures. Those must not be shrunk without the baseline. */
   async conclude(context: CampaignContext): Promise<void> {
-    const { gathered, budget, shrunk } = context;
+    const { totals, budget, shrunk } = context;
     await budget.guard(() => exerciseVacuous(context));
     if (!budget.hasBailed) await budget.guard(async () => this.#tracker?.update());
     for (const [key, upheld] of this.#triage.upheld) {
       if (!this.#counts(key, upheld)) continue;
-      keep(this.options, gathered, upheld.found);
+      keep(this.options, totals, upheld.found);
       shrunk.add(key);
-      gathered.counterexamples.push(await this.#told(upheld));
+      totals.counterexamples.push(await this.#told(upheld));
     }
   }
 
   /** The result of the campaign, with the old failures as tolerated ones. */
-  resultOf(gathered: Gathered): CampaignResult {
+  resultOf(totals: Totals): CampaignResult {
     const { today = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length) } = this.options;
-    return resultBesideBaseline(this.options, gathered, this.#old(), (reported) => {
+    return resultBesideBaseline(this.options, totals, this.#old(), (reported) => {
       const oldBugs = this.#tracker?.results(reported, today);
       const baseline = { target: this.#triage.pair.base.adapter.target, ...(oldBugs && { oldBugs }) };
       return { baseline, ...(this.#remarks.length > 0 && { remarks: this.#remarks }) };

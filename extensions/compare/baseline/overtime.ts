@@ -1,9 +1,9 @@
 import type { CampaignContext } from '../../../engine/campaign/context.ts';
 import { scenarioTester } from '../../../engine/campaign/tester.ts';
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
-import { endAfter, isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
 import { scriptCount, scriptedEpisode } from '../../../engine/scenarios/scripts/goals/episodes.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { endAfter, isOver, never } from '../../../engine/search/pacing/timeLimit.ts';
 import { testOnce } from '../../../engine/search/search.ts';
 
 /** No script begins later than this share of the time limit after the search. */
@@ -16,22 +16,22 @@ const OVERTIME_SHARE = 1 / 10;
  * @throws TargetError when a build breaks off
  */
 export async function exerciseVacuous(context: CampaignContext): Promise<void> {
-  const { options, judged, gathered } = context;
+  const { options, judged, totals } = context;
   const { adapter, timeLimitMs = 0 } = options;
   if (adapter.stepping === undefined || adapter.topology?.sharedData !== undefined) return;
   // What one shard has not exercised may be the work of another.
   if ((options.shard?.count ?? 1) > 1) return;
   const endMs = endAfter(OVERTIME_SHARE * timeLimitMs);
-  const isOpen = (): boolean => gathered.runs < options.runs && !gathered.bailed && !isOver(endMs);
+  const isOpen = (): boolean => totals.runs < options.runs && !totals.bailed && !isOver(endMs);
   const isVacuous = (id: string): boolean =>
-    !gathered.exercised.get(id) && judged.some((each) => each.id === id && each.level === 'must');
+    !totals.exercised.get(id) && judged.some((each) => each.id === id && each.level === 'must');
   for (let nth = 0; nth < scriptCount && isOpen(); nth += 1) {
     const episode = scriptedEpisode(nth, walkOptionsOf(options), seededFor(options.seed, 'script', nth));
     const situations = episode?.stages.flatMap((stage) => stage.situations) ?? [];
     if (episode !== undefined && situations.some(({ judgedBy }) => judgedBy.some(isVacuous)))
       await testOnce(
         scenarioTester(context),
-        { origin: { scenario: episode.scenario, run: gathered.runs + 1, source: 'script' } },
+        { origin: { scenario: episode.scenario, run: totals.runs + 1, source: 'script' } },
         never,
       );
   }

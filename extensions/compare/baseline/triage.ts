@@ -4,8 +4,8 @@ import type { CampaignOptions, Triage } from '../../../engine/campaign/options.t
 import { findingKey } from '../../../engine/index.ts';
 import { type Counterexample, type Found, unshrunk } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
-import type { EndMs } from '../../../engine/running/pacing/timeLimit.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
+import type { EndMs } from '../../../engine/search/pacing/timeLimit.ts';
 import { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../../../engine/shrinking/candidates/stepped.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';

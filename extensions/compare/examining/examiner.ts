@@ -1,5 +1,5 @@
-import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { cutAfter, identityOf } from '../../../engine/scenarios/edits.ts';
+import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';

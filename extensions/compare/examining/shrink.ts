@@ -1,6 +1,6 @@
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
-import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { ShrinkableCase, shrink, withoutContext } from '../../../engine/search/index.ts';
+import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
 import type { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
 import { candidatesOf } from '../../../engine/shrinking/candidates/turns.ts';
 import type { Scenario } from '../../../model/scenario.ts';

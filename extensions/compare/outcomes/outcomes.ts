@@ -1,6 +1,6 @@
 import { carriesOut } from '../../../adapters/adapter.ts';
-import { isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
+import { isOver, never } from '../../../engine/search/pacing/timeLimit.ts';
 import { recoveryMs } from '../../../engine/shrinking/recovery/measure.ts';
 import type { MeasureName } from '../../../fixtures/documents.ts';
 import { wait } from '../../../model/commands/script.ts';

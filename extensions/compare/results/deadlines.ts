@@ -1,5 +1,5 @@
-import { endAfter, isOver, never } from '../../../engine/running/pacing/timeLimit.ts';
 import { Budget } from '../../../engine/search/index.ts';
+import { endAfter, isOver, never } from '../../../engine/search/pacing/timeLimit.ts';
 import type { ComparisonOptions, Symptom } from '../types.ts';
 
 /** The ends of the time limit that are kept for the last scenario: to shrink and check its differences, to check them, or just to run it. */

@@ -1,12 +1,12 @@
 import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
-import { isOver } from '../../../engine/running/pacing/timeLimit.ts';
 import { requestScenarios } from '../../../engine/scenarios/pauses/firstActor.ts';
 import { effortOf, Races } from '../../../engine/scenarios/pauses/races.ts';
 import { type Focus, focusOn } from '../../../engine/scenarios/pauses/windows.ts';
 import { type Random, shuffled } from '../../../engine/scenarios/random.ts';
 import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isCycle } from '../../../properties/incidents.ts';
 import { stepsAlike } from '../examining/counterparts.ts';

@@ -1,6 +1,6 @@
 import { type AsyncAdapter, allCapabilities, TargetError } from '../../../adapters/adapter.ts';
-import type { CampaignOptions, CampaignResult, Gathered } from '../../../engine/index.ts';
-import { addSkipped, type Failure, newJudge, nothingGathered, resultOf, unshrunk } from '../../../engine/index.ts';
+import type { CampaignOptions, CampaignResult, Totals } from '../../../engine/index.ts';
+import { addSkipped, emptyTotals, type Failure, newJudge, resultOf, unshrunk } from '../../../engine/index.ts';
 import type { RecordedSession } from '../../../fixtures/runs/read.ts';
 import { holdsIn } from '../../../model/editions.ts';
 import { canJudgeSessions, sessionChecks } from '../../../properties/catalog.ts';
@@ -15,7 +15,7 @@ import { type ShownAnswer, shownIn } from './statements.ts';
 interface Work {
   readonly shown: readonly ShownAnswer[];
   readonly given: JudgeOptions;
-  readonly gathered: Gathered;
+  readonly totals: Totals;
   /** The answers in which a property had something to judge. */
   readonly judged: Set<ShownAnswer>;
   /** Those in which only properties of other suites had. */
@@ -28,15 +28,15 @@ interface Work {
  */
 export async function judgeSession(recording: RecordedSession, given: JudgeOptions): Promise<CampaignResult> {
   const shown = shownIn(recording);
-  const gathered = { ...nothingGathered(), runs: 1, commands: shown.length };
-  const work: Work = { shown, given, gathered, judged: new Set(), ofOtherSuites: new Set() };
+  const totals = { ...emptyTotals(), runs: 1, commands: shown.length };
+  const work: Work = { shown, given, totals, judged: new Set(), ofOtherSuites: new Set() };
   if (recording.isCopied !== true) judgeForms(work);
   judgeContents(work);
   for (const { id } of given.properties.filter((property) => !canJudgeSessions(property)))
-    gathered.unanswered.set(id, 'a session cannot show it');
+    totals.unanswered.set(id, 'a session cannot show it');
   // Nothing is asked of the system, so that no property lacks anything that it could do.
   const capabilities = new Set(allCapabilities);
-  const result = resultOf(optionsOf({ ...silentAdapter(recording), capabilities }, given), gathered);
+  const result = resultOf(optionsOf({ ...silentAdapter(recording), capabilities }, given), totals);
   return { ...result, session: accountOf(recording, shown, work) };
 }
 
@@ -68,7 +68,7 @@ function judgeForms(work: Work): void {
     if (exercised() > before) work.judged.add(each);
     for (const failure of judge.failures.slice(failures)) report(each, failure, work);
   }
-  for (const [nth, { id }] of properties.entries()) work.gathered.exercised.set(id, judge.exercised[nth] ?? 0);
+  for (const [nth, { id }] of properties.entries()) work.totals.exercised.set(id, judge.exercised[nth] ?? 0);
 }
 
 /** Judges what the answers say. */
@@ -96,9 +96,9 @@ function judgeContents(work: Work): void {
 const silence: Say = { exercised: () => undefined, skipped: () => undefined, violated: () => undefined };
 
 function sayAbout(each: ShownAnswer, property: string, work: Work): Say {
-  const { exercised } = work.gathered;
+  const { exercised } = work.totals;
   return {
-    skipped: (reason) => addSkipped(work.gathered, property, [[reason, 1]]),
+    skipped: (reason) => addSkipped(work.totals, property, [[reason, 1]]),
     exercised: () => {
       exercised.set(property, (exercised.get(property) ?? 0) + 1);
       work.judged.add(each);
@@ -108,8 +108,8 @@ function sayAbout(each: ShownAnswer, property: string, work: Work): Say {
 }
 
 /** Keeps the first failure of each property and kind. */
-function report({ step, source }: ShownAnswer, failure: Failure, { given, gathered }: Work): void {
-  if (gathered.counterexamples.some(({ property, kind }) => property === failure.property && kind === failure.kind))
+function report({ step, source }: ShownAnswer, failure: Failure, { given, totals }: Work): void {
+  if (totals.counterexamples.some(({ property, kind }) => property === failure.property && kind === failure.kind))
     return;
   const steps = step === undefined ? [] : [step];
   const scenario = {
@@ -122,7 +122,7 @@ function report({ step, source }: ShownAnswer, failure: Failure, { given, gather
   const message = `${failure.message} (in the answer at line ${source.line})`;
   const found = unshrunk({ failure: { ...failure, message }, scenario, run: 1 }, given.properties);
   const trace = steps.map((each) => ({ ...each, nowMs: 0, changes: [] }));
-  gathered.counterexamples.push({ ...found, evidence: { form: 'scenario', scenario, trace } });
+  totals.counterexamples.push({ ...found, evidence: { form: 'scenario', scenario, trace } });
 }
 
 /** A session by hand shows neither commands nor time: there is nothing that could be asked of it. */

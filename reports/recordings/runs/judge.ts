@@ -8,18 +8,18 @@ import {
   changesBetween,
   checked,
   cutAfter,
+  emptyTotals,
   FIXED_SOURCE,
-  type Gathered,
   interruption,
   isTolerated,
   joined,
   judgeLaw,
   judgeOf,
   mustComeAgain,
-  nothingGathered,
   putInOrder,
   resultOf,
   runAsync,
+  type Totals,
   unshrunk,
   wireLawSamples,
 } from '../../../engine/index.ts';
@@ -42,7 +42,7 @@ interface Work {
   readonly adapter: AsyncAdapter;
   /** The properties that judge scenarios. */
   readonly judged: readonly Property[];
-  readonly gathered: Gathered;
+  readonly totals: Totals;
   /** Every occurrence of a failure that no known deviation excuses. */
   readonly occurrences: Counterexample[];
 }
@@ -58,17 +58,17 @@ export async function judgeRecording(recording: RecordedCampaign, given: JudgeOp
   const options: CampaignOptions = { ...given, ...rest, seed: recording.head.seed, runs: drawn, adapter };
   const able = given.properties.filter((property) => missingFor(property, adapter).length === 0);
   const judged = able.filter((property) => property.form !== 'law');
-  const work = { recording, options, adapter, judged, gathered: nothingGathered(), occurrences: [] };
+  const work = { recording, options, adapter, judged, totals: emptyTotals(), occurrences: [] };
   for (const law of able) if (law.form === 'law') await judgeRecordedLaw(work, law);
-  putInOrder(work.gathered);
+  putInOrder(work.totals);
   const runs: JudgedRun[] = [];
   for (const run of recording.runs) runs.push(await judgeRun(work, run));
-  if (recording.gap !== undefined) work.gathered.interrupted ??= { fault: 'disconnected', message: recording.gap };
-  const counterexamples = work.gathered.counterexamples.map((each) =>
+  if (recording.gap !== undefined) work.totals.interrupted ??= { fault: 'disconnected', message: recording.gap };
+  const counterexamples = work.totals.counterexamples.map((each) =>
     isTolerated(options.known ?? [], each) ? each : withRepetition(work, runs, upheld(work, each)),
   );
   const result = resultOf(options, {
-    ...work.gathered,
+    ...work.totals,
     counterexamples,
     ...(recording.goals && { goals: recording.goals }),
   });
@@ -90,7 +90,7 @@ function upheld({ options, occurrences }: Work, shortest: Counterexample): Count
 
 /** Only questions all of whose answers were recorded count. */
 async function judgeRecordedLaw(work: Work, law: LawProperty): Promise<void> {
-  const { options, gathered } = work;
+  const { options, totals } = work;
   const { adapter, profile, seed } = options;
   let answered = 0;
   const careful: LawProperty = {
@@ -102,17 +102,17 @@ async function judgeRecordedLaw(work: Work, law: LawProperty): Promise<void> {
     },
   };
   const { counterexample, interrupted, unanswered } = await judgeLaw(careful, adapter, profile, seed, wireLawSamples);
-  if (!gathered.exercised.has(law.id)) gathered.exercised.set(law.id, answered);
-  gathered.interrupted ??= interrupted;
-  if (unanswered !== undefined) gathered.unanswered.set(law.id, unanswered);
+  if (!totals.exercised.has(law.id)) totals.exercised.set(law.id, answered);
+  totals.interrupted ??= interrupted;
+  if (unanswered !== undefined) totals.unanswered.set(law.id, unanswered);
   if (counterexample === undefined) return;
-  gathered.counterexamples.push(counterexample);
+  totals.counterexamples.push(counterexample);
   for (const essence of essenceOf(law)) await judgeRecordedLaw(work, essence);
 }
 
 /** What was run to shorten a failure may fail in its turn, but does not count as exercise, nor when it broke off. */
 async function judgeRun(
-  { recording, options, adapter, judged, gathered, occurrences }: Work,
+  { recording, options, adapter, judged, totals, occurrences }: Work,
   run: RecordedRun,
 ): Promise<JudgedRun> {
   const scenario = scenarioOf(recording, run);
@@ -128,25 +128,25 @@ async function judgeRun(
   });
   if (run.isDrawn) {
     if (!run.events.some((event) => 'broke' in event && event.broke.isUnrest === true))
-      gathered.interrupted ??= interrupted;
-    gathered.runs += run.isFixed ? 0 : 1;
-    gathered.commands += scenario.commands.length;
+      totals.interrupted ??= interrupted;
+    totals.runs += run.isFixed ? 0 : 1;
+    totals.commands += scenario.commands.length;
     for (const [nth, { id }] of judged.entries()) {
-      gathered.exercised.set(id, (gathered.exercised.get(id) ?? 0) + (judge.exercised[nth] ?? 0));
+      totals.exercised.set(id, (totals.exercised.get(id) ?? 0) + (judge.exercised[nth] ?? 0));
     }
-    for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
-    addUnjudged(gathered, judge.unjudged);
+    for (const [id, reasons] of judge.skipped) addSkipped(totals, id, reasons);
+    addUnjudged(totals, judge.unjudged);
   }
   for (const failure of judge.failures.toSorted(byStep)) {
     const found = unshrunk(
-      { failure, scenario, ...(run.isFixed ? { run: 0, source: FIXED_SOURCE } : { run: gathered.runs }) },
+      { failure, scenario, ...(run.isFixed ? { run: 0, source: FIXED_SOURCE } : { run: totals.runs }) },
       options.properties,
     );
     const occurrence = { ...found, evidence: evidenceOf(failure, found.evidence, trace) };
-    keepShortest(gathered.counterexamples, options, occurrence);
+    keepShortest(totals.counterexamples, options, occurrence);
     if (failure.isKnown !== true) occurrences.push(occurrence);
   }
-  const { runs: done, commands, counterexamples } = gathered;
+  const { runs: done, commands, counterexamples } = totals;
   options.onProgress?.({ phase: 'scenarios', done, of: options.runs, commands, failures: counterexamples.length });
   const exercised = new Set(judged.filter((_, nth) => judge.exercised[nth] !== 0).map(({ id }) => id));
   return { run, failures: judge.failures, exercised };
@@ -156,9 +156,9 @@ async function judgeRun(
 function withRepetition({ options }: Work, runs: readonly JudgedRun[], counterexample: Counterexample): Counterexample {
   if (options.adapter.capabilities.has('virtualTime') || counterexample.evidence.form === 'law') return counterexample;
   const repetition = repetitionOf(counterexample, runs);
-  const isInDoubt =
+  const isUnconfirmed =
     repetition.failures === 0 && accuses(options, counterexample) && mustComeAgain(options, counterexample);
-  return { ...counterexample, repetition, ...(isInDoubt ? { unconfirmed: true } : {}) };
+  return { ...counterexample, repetition, ...(isUnconfirmed ? { unconfirmed: true } : {}) };
 }
 
 function evidenceOf(

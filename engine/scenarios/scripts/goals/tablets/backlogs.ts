@@ -104,7 +104,7 @@ export function emptiedBackend({ one, other, all, profile }: Cast): readonly Com
 }
 
 /**
- * A small table and a large one crowd on different backends, so that spreading the small one adds to the higher load. They get there by
+ * A small table and a large one batch on different backends, so that spreading the small one adds to the higher load. They get there by
  * losing replicas: those on the fullest backends go, by statistics that are renewed in between.
  */
 export function crowdedTables({ all, profile }: Cast): readonly Command[] {

@@ -22,7 +22,7 @@ const members = about('leaders, backends and disks that go');
 
 /**
  * The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. Its journal holds
- * each statement about a table, and one that takes another back. What the scheduler writes there is tried by crowds.
+ * each statement about a table, and one that takes another back. What the scheduler writes there is tried by batches.
  */
 export function newLeader({ all, profile }: Cast): Script {
   return [

@@ -6,9 +6,9 @@ import type { Command, Outcome } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../../properties/catalog.ts';
 import type { CampaignOptions } from '../../campaign/options.ts';
 import { runCampaign } from '../../runCampaign.ts';
-import { newJudge } from '../checker/judge.ts';
-import { runAsync } from '../execute.ts';
-import { judgeLaw } from '../laws.ts';
+import { newJudge } from '../../running/checker/judge.ts';
+import { runAsync } from '../../running/execute.ts';
+import { judgeLaw } from '../../running/laws.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.unreachable();
 const reference = memoryAdapter(profile);

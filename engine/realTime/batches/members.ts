@@ -8,8 +8,8 @@ import { walkTablets } from '../../scenarios/tablets/walk.ts';
 import type { CommandGenerator } from '../../scenarios/walking/generators.ts';
 import { just } from '../../scenarios/walking/generators.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
-import { createTable, generatorsFor } from './letters.ts';
-import type { Weather } from './weather.ts';
+import type { FaultSchedule } from './faultSchedule.ts';
+import { createTable, generatorsFor } from './generators.ts';
 
 /** Commands of a member's own in each phase, before it lets time pass. */
 const OWN_COMMANDS = 7;
@@ -21,21 +21,21 @@ const LONGEST_SECONDS = 60;
 /** Leaves its place to any generator that is enabled. */
 const anyGenerator: CommandGenerator = { ...advanceFor([1]), isEnabled: () => false };
 
-/** Draws a scenario that lives through a weather, with tables of its own. It ends with time for every repair, and reads them. */
+/** Draws a scenario that lives through a fault schedule, with tables of its own. It ends with time for every repair, and reads them. */
 export function drawMember(
   options: WalkOptions & { readonly topology: Topology },
-  weather: Weather,
+  schedule: FaultSchedule,
   random: Random,
 ): Scenario {
   const { profile, suite, capabilities, topology } = options;
   const seconds = (ms: number): number => Math.min(LONGEST_SECONDS, Math.ceil(ms / 1000));
   const pause = advanceFor([seconds(profile.schedulerIntervalMs)]);
   const own = Array.from({ length: OWN_COMMANDS }, () => anyGenerator);
-  const capped = fittedTo(weather, topology);
-  const opening = weather.flatMap((commands, phase) => [
+  const capped = fittedTo(schedule, topology);
+  const opening = schedule.flatMap((commands, phase) => [
     ...commands.map(just),
     ...(phase === 0 ? [capped(createTable), ...own.slice(0, OWN_COMMANDS / 2)] : []),
-    ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
+    ...(phase > 0 && phase < schedule.length - 1 ? [...own, pause] : []),
   ]);
   const plan = { topology, opening, generators: generatorsFor(options, random).map(capped), length: opening.length };
   const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 10 * profile.checkerIntervalMs);
@@ -45,9 +45,9 @@ export function drawMember(
   return { profile: profile.name, suite, ...drawn };
 }
 
-/** A single table with a replica on every backend would have a decommission refused, for the whole crowd. */
-function fittedTo(weather: Weather, { backends }: Topology): (generator: CommandGenerator) => CommandGenerator {
-  if (!weather.flat().some((command) => command.do === 'decommissionBackend')) return (generator) => generator;
+/** A single table with a replica on every backend would have a decommission refused, for the whole batch. */
+function fittedTo(schedule: FaultSchedule, { backends }: Topology): (generator: CommandGenerator) => CommandGenerator {
+  if (!schedule.flat().some((command) => command.do === 'decommissionBackend')) return (generator) => generator;
   const capped = (command: Command): Command =>
     'replicationNum' in command && command.replicationNum === backends.length
       ? { ...command, replicationNum: backends.length - 1 }

@@ -4,14 +4,14 @@ import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Steering } from '../../campaign/steering/steering.ts';
 import { oneOf, type Random } from '../../scenarios/random.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
+import { type DueFaults, drawFaultSchedule } from './faultSchedule.ts';
 import { drawMember } from './members.ts';
-import { drawWeather, type Hand } from './weather.ts';
 
 /** So many scenarios share a cluster, and so each of its waits. */
-export const CROWD_SIZE = 24;
+export const BATCH_SIZE = 24;
 
-/** Among so many a weather is chosen, and each member. */
-const candidates = { weathers: 6, members: 3 };
+/** Among so many a fault schedule is chosen, and each member. */
+const candidates = { schedules: 6, members: 3 };
 
 const ssd: DiskSpec = { ...plainDisk, medium: 'SSD' };
 const disksOfBackends: readonly (readonly DiskSpec[])[] = [
@@ -19,16 +19,16 @@ const disksOfBackends: readonly (readonly DiskSpec[])[] = [
   [plainDisk, plainDisk, ssd],
 ];
 
-/** A cluster for crowds: the target's own, or one with several disks where it takes any. */
+/** A cluster for batches: the target's own, or one with several disks where it takes any. */
 export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Random): Topology | undefined {
   if (takesAnyTopology !== true) return topology;
   const disks = oneOf(random, disksOfBackends);
   return plainCluster(4 + random.below(2), () => disks);
 }
 
-/** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */
-export async function drawCrowd(
-  given: WalkOptions & { readonly topology: Topology; readonly hand?: Hand },
+/** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same fault schedule. */
+export async function drawBatch(
+  given: WalkOptions & { readonly topology: Topology; readonly due?: DueFaults },
   size: number,
   steering: Steering,
   random: Random,
@@ -36,12 +36,12 @@ export async function drawCrowd(
   const isAllowed = (capability: Capability): boolean =>
     given.sharesFaults === true || ownTableKinds.some((kind) => kind === capability);
   const options = { ...given, capabilities: new Set([...given.capabilities].filter(isAllowed)) };
-  const { weather, scenario: first } = await steering.best(candidates.weathers, () => {
-    const drawn = drawWeather(options.topology, options.capabilities, random, given.hand);
-    return { weather: drawn, scenario: drawMember(options, drawn, random) };
+  const { schedule, scenario: first } = await steering.best(candidates.schedules, () => {
+    const drawn = drawFaultSchedule(options.topology, options.capabilities, random, given.due);
+    return { schedule: drawn, scenario: drawMember(options, drawn, random) };
   });
   const members = [first];
-  const draw = () => ({ scenario: drawMember(options, weather, random) });
+  const draw = () => ({ scenario: drawMember(options, schedule, random) });
   while (members.length < size) members.push((await steering.best(candidates.members, draw)).scenario);
   return members;
 }

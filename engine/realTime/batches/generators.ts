@@ -13,7 +13,7 @@ import { advanceFor } from '../../scenarios/tablets/draws/time.ts';
 import { type CommandGenerator, type Weights, weighted } from '../../scenarios/walking/generators.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 
-/** What a member of a crowd does on its own. */
+/** What a member of a batch does on its own. */
 
 const anyTable = createTableGenerator({
   most: 2,
@@ -63,7 +63,7 @@ const loseReplica: CommandGenerator = {
   draw: (state, random) => ({ do: 'loseReplica', ...drawReplica(state, random), leavesRuin: oneIn(random, 2) }),
 };
 
-/** A load that cannot be published takes seconds, for which the whole crowd waits at its next fault. One of those is enough. */
+/** A load that cannot be published takes seconds, for which the whole batch waits at its next fault. One of those is enough. */
 function unlessPublicationHangs(generator: CommandGenerator): CommandGenerator {
   if (generator.kind !== 'load' && generator.kind !== 'commitLoad') return generator;
   const hangs = ({ loads }: State): boolean => loads.some(({ versions }) => versions.length > 0);

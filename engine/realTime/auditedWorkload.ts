@@ -26,12 +26,12 @@ const source: RealTimeSource = 'walk';
  * would keep the cluster from healing.
  */
 export function auditedWorkload(context: CampaignContext): RealTimeWorkload {
-  const { options, gathered } = context;
+  const { options, totals } = context;
   const drawing = walkOptionsOf({ ...options, length: Math.min(options.length, WALK_LENGTH) });
   return {
     stages: () => [[openingAudits(context)], [walks(context, drawing, options.runs)]],
     get hasMore() {
-      return gathered.runs < options.runs;
+      return totals.runs < options.runs;
     },
   };
 }
@@ -55,10 +55,10 @@ export function* openingAudits(whole: CampaignContext): Generator<readonly Scena
 }
 
 function* walks(context: CampaignContext, drawing: WalkOptions, runs: number): Generator<readonly ScenarioTrial[]> {
-  const { options, gathered } = context;
-  while (gathered.runs < runs) {
-    const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, gathered.runs));
-    const scenario = sizedInTurn(drawn, gathered.runs, drawing);
-    yield [{ origin: { scenario, run: gathered.runs + 1, source }, context, survivesUnrest: true }];
+  const { options, totals } = context;
+  while (totals.runs < runs) {
+    const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, totals.runs));
+    const scenario = sizedInTurn(drawn, totals.runs, drawing);
+    yield [{ origin: { scenario, run: totals.runs + 1, source }, context, survivesUnrest: true }];
   }
 }

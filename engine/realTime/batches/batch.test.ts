@@ -11,9 +11,9 @@ import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
-import { drawCrowd } from './crowd.ts';
+import { drawBatch } from './batch.ts';
+import { drawFaultSchedule, type FaultSchedule, faultsDue, SCHEDULES_PER_CYCLE } from './faultSchedule.ts';
 import { drawMember } from './members.ts';
-import { deal, drawWeather, WEATHERS_A_DECK, type Weather } from './weather.ts';
 
 const profile = { ...profiles['documented-3.4'], checkerIntervalMs: 1_000, heartbeatIntervalMs: 1_000 };
 const reference = memoryAdapter(profile);
@@ -24,22 +24,22 @@ function aboutCluster({ commands }: Scenario) {
   return commands.filter((command) => clusterKinds.includes(command.do));
 }
 
-function crowdOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference)) {
-  return drawCrowd({ ...options, sharesFaults }, size, steering, seeded(seed));
+function batchOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference)) {
+  return drawBatch({ ...options, sharesFaults }, size, steering, seeded(seed));
 }
 
 test.each([1, 2])(
-  'all of a crowd meet the same faults in the same order, and differ otherwise (seed %i)',
+  'all of a batch meet the same faults in the same order, and differ otherwise (seed %i)',
   async (seed) => {
-    const [first = expect.unreachable(), ...others] = await crowdOf(3, seed);
+    const [first = expect.unreachable(), ...others] = await batchOf(3, seed);
     expect(aboutCluster(first).length).toBeGreaterThan(4);
     expect(others.map(aboutCluster)).toEqual(others.map(() => aboutCluster(first)));
     expect(others).not.toContainEqual(first);
   },
 );
 
-test('where faults cannot be shared, a crowd keeps to its tables', async () => {
-  const kinds = new Set((await crowdOf(2, 1, false)).flatMap(({ commands }) => commands.map((command) => command.do)));
+test('where faults cannot be shared, a batch keeps to its tables', async () => {
+  const kinds = new Set((await batchOf(2, 1, false)).flatMap(({ commands }) => commands.map((command) => command.do)));
   expect([...kinds].filter((kind) => !ownTableKinds.includes(kind))).toEqual([]);
 });
 
@@ -47,12 +47,12 @@ test('members accuse the reference of nothing', { tags: 'long' }, () => {
   const random = seeded(1);
   for (let nth = 0; nth < 60; nth += 1) {
     const judge = newJudge(propertiesOf(['replication', 'operations', 'balancing']), profile);
-    runSync(reference, drawMember(options, drawWeather(options.topology, capabilities, random), random), judge);
+    runSync(reference, drawMember(options, drawFaultSchedule(options.topology, capabilities, random), random), judge);
     expect(judge.failures).toEqual([]);
   }
 });
 
-test('steered crowds meet more than as many that are drawn blindly, and the reach counts what the target has met', {
+test('steered batches meet more than as many that are drawn blindly, and the reach counts what the target has met', {
   tags: 'long',
 }, async () => {
   const [steering, random] = [new Steering(reference), seeded(1)];
@@ -66,11 +66,11 @@ test('steered crowds meet more than as many that are drawn blindly, and the reac
       (command, _, before, after) => void follow(judge, before, after, command),
     );
   for (let seed = 1; seed <= 4; seed += 1) {
-    const crowd = await crowdOf(8, seed, true, steering);
+    const batch = await batchOf(8, seed, true, steering);
     if (seed === 1) expect(steering.reach?.missed.length).toBe(steering.reach?.known);
-    for (const scenario of crowd) play(scenario, steering.follow());
-    const weather = drawWeather(options.topology, capabilities, random);
-    for (const member of crowd.map(() => drawMember(options, weather, random)))
+    for (const scenario of batch) play(scenario, steering.follow());
+    const schedule = drawFaultSchedule(options.topology, capabilities, random);
+    for (const member of batch.map(() => drawMember(options, schedule, random)))
       for (const name of metBy(reference, member)) blind.add(name);
   }
   const { known, missed } = steering.reach ?? expect.unreachable();
@@ -78,11 +78,11 @@ test('steered crowds meet more than as many that are drawn blindly, and the reac
 });
 
 test('members have faults of their own, and make no table that these would miss', async () => {
-  const crowd = await crowdOf(4, 3);
+  const batch = await batchOf(4, 3);
   const ownOf = ({ commands }: Scenario) =>
     commands.filter((command) => ownFaultKinds.some((kind) => kind === command.do));
-  expect(new Set(crowd.map((member) => JSON.stringify(ownOf(member)))).size).toBeGreaterThan(2);
-  for (const member of crowd) {
+  expect(new Set(batch.map((member) => JSON.stringify(ownOf(member)))).size).toBeGreaterThan(2);
+  for (const member of batch) {
     const inForce = new Set<string>();
     const stays = (backend: string): boolean =>
       !aboutCluster(member).some(
@@ -96,19 +96,30 @@ test('members have faults of their own, and make no table that these would miss'
   }
 });
 
-test.each([1, 2, 3])('the weathers of one deck have every fault of a cluster between them (seed %i)', (seed) => {
-  const weathers = Array.from({ length: WEATHERS_A_DECK }, (_, nth) =>
-    drawWeather(options.topology, capabilities, seeded(10 * seed + nth), deal(nth, seeded(seed))),
-  );
-  expect(weathers.flat(2).map((command) => command.do)).toEqual(
-    expect.arrayContaining(['stallClones', 'failDisk', 'fillDisk', 'decommissionBackend', 'dropBackend', 'addBackend']),
-  );
-  const isHeavy = (weather: Weather) => weather.flat().some((each) => each.do === 'fillDisk' && each.isData === true);
-  const isBalanced = (weather: Weather) =>
-    !weather.flat().some((each) => 'name' in each && each.name.endsWith('balance'));
-  expect(weathers.filter(isHeavy)).toHaveLength(2);
-  expect(weathers.map(isBalanced)).toEqual(weathers.map(isHeavy));
-});
+test.each([1, 2, 3])(
+  'the fault schedules of one cycle have every fault of a cluster between them (seed %i)',
+  (seed) => {
+    const schedules = Array.from({ length: SCHEDULES_PER_CYCLE }, (_, nth) =>
+      drawFaultSchedule(options.topology, capabilities, seeded(10 * seed + nth), faultsDue(nth, seeded(seed))),
+    );
+    expect(schedules.flat(2).map((command) => command.do)).toEqual(
+      expect.arrayContaining([
+        'stallClones',
+        'failDisk',
+        'fillDisk',
+        'decommissionBackend',
+        'dropBackend',
+        'addBackend',
+      ]),
+    );
+    const isHeavy = (schedule: FaultSchedule) =>
+      schedule.flat().some((each) => each.do === 'fillDisk' && each.isData === true);
+    const isBalanced = (schedule: FaultSchedule) =>
+      !schedule.flat().some((each) => 'name' in each && each.name.endsWith('balance'));
+    expect(schedules.filter(isHeavy)).toHaveLength(2);
+    expect(schedules.map(isBalanced)).toEqual(schedules.map(isHeavy));
+  },
+);
 
 test('a tablet that stays unhealthy is not excused by a sound system whose clones would all time out', () => {
   const tuned = { ...profile, cloneTimeoutMinMs: 20_000 };

@@ -22,22 +22,22 @@ import type { Batches } from '../search/interfaces.ts';
 import { areSettled } from '../verdict/goals.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult } from '../verdict/types.ts';
-import { openingAudits } from './auditedSearch.ts';
+import { openingAudits } from './auditedWorkload.ts';
+import { BATCH_SIZE, drawBatch, drawCluster } from './batches/batch.ts';
+import { faultsDue, SCHEDULES_PER_CYCLE } from './batches/faultSchedule.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';
-import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
-import { deal, WEATHERS_A_DECK } from './crowds/weather.ts';
 import { Plan, type Play } from './plan/plan.ts';
 import { wholeWalks } from './wholeWalks.ts';
 
-/** After the plan, crowds have the first cluster for this part of the time. */
-const CROWDED_TIME = 0.5;
+/** After the plan, batches have the first cluster for this part of the time. */
+const BATCH_TIME = 0.5;
 
-/** The opening of the plan is reckoned to take this part of the time. While its rest would not fit, crowds pause. */
+/** The opening of the plan is reckoned to take this part of the time. While its rest would not fit, batches pause. */
 const TIME_FOR_PLAN = 0.85;
 const PAUSE_MS = 500;
 
-/** A new leader takes as long as half a crowd, so only one in so many has one. */
-const CROWDS_A_LEADER = 5;
+/** An election takes half as long as a whole batch, so only one batch in so many changes the leader. */
+const BATCHES_PER_LEADER = 5;
 
 /** After so many chosen scenarios, episodes that have missed their moment are played again, and one of the slow ones has its turn. */
 const REPLAY_EVERY = 4;
@@ -59,7 +59,7 @@ type Start = () => Promise<Adapter>;
 
 /**
  * The scenarios for a target whose time passes by itself. The plan comes first. After it a chosen scenario has the cluster to itself, and
- * the next one is chosen meanwhile. Between two of them a crowd has its turn. Further clusters get crowds from the start, or
+ * the next one is chosen meanwhile. Between two of them a batch has its turn. Further clusters get batches from the start, or
  * share the plan where there are none.
  */
 export class LiveWorkload implements RealTimeWorkload {
@@ -70,14 +70,14 @@ export class LiveWorkload implements RealTimeWorkload {
   readonly #steering: Steering;
   /** Each source counts its scenarios from here, since a campaign that is resumed must not draw its first ones again. */
   readonly #firstDraw: number;
-  /** How many crowds were drawn for each cluster. */
-  readonly #crowds = new Map<number, number>();
+  /** How many batches were drawn for each cluster. */
+  readonly #batches = new Map<number, number>();
   readonly #spares: readonly Start[];
   #begun = 0;
   #turn = 0;
 
   constructor(context: CampaignContext, reference: SyncAdapter) {
-    const { options, judged, gathered } = context;
+    const { options, judged, totals } = context;
     const { topology } = options.adapter;
     const drawing = walkOptionsOf(options);
     const suites = baseSuitesOf(options.suites);
@@ -90,7 +90,7 @@ export class LiveWorkload implements RealTimeWorkload {
     this.#context = context;
     this.#spares = (options.adapter.mode === 'async' && options.adapter.spares) || [];
     this.#steering = new Steering(reference);
-    this.#firstDraw = gathered.runs;
+    this.#firstDraw = totals.runs;
     const seekOn = (where: WalkOptions): Seek =>
       sought.length === 0
         ? wholeWalks(where)
@@ -120,7 +120,7 @@ export class LiveWorkload implements RealTimeWorkload {
     return this.#runsLeft() > 0;
   }
 
-  /** What became of the situations of the plan, and how far the crowds have come. */
+  /** What became of the situations of the plan, and how far the batches have come. */
   get account(): Pick<CampaignResult, 'situations' | 'reach'> {
     const [situations, { reach }] = [this.#plan?.results() ?? [], this.#steering];
     return { ...(situations.length === 0 ? {} : { situations }), ...(reach === undefined ? {} : { reach }) };
@@ -137,10 +137,10 @@ export class LiveWorkload implements RealTimeWorkload {
   }
 
   async *#fixed(start: Start): Trials {
-    if (!areSettled(this.#context.gathered.goals)) yield* fixedTrials(this.#context, start);
+    if (!areSettled(this.#context.totals.goals)) yield* fixedTrials(this.#context, start);
   }
 
-  /** Where there are no crowds, each cluster takes the next episode as soon as it is free. */
+  /** Where there are no batches, each cluster takes the next episode as soon as it is free. */
   async *#shareOfPlan(groups: Iterable<readonly Play[]>, start: Start, nth: number): Trials {
     if (nth === 0) yield* this.#fixed(start);
     const adapter = await start();
@@ -153,34 +153,34 @@ export class LiveWorkload implements RealTimeWorkload {
     // What has missed its moment gets a second chance at once.
     yield* this.#playOpenEpisodes();
     const startMs = performance.now();
-    let crowdedMs = 0;
+    let batchMs = 0;
     let chosen = this.hasMore ? await this.#seek() : undefined;
     while (chosen !== undefined && this.hasMore) {
       this.#turn += 1;
       const next = this.#runsLeft() > 1 ? this.#seek() : Promise.resolve(undefined);
       chosen = yield* meanwhile(next, this.#play('chosen', [{ scenario: chosen }]));
       if (this.#turn % REPLAY_EVERY === 0) yield* this.#playOpenEpisodes();
-      while (this.#runsToSpare() > 0 && crowdedMs < CROWDED_TIME * (performance.now() - startMs)) {
+      while (this.#runsToSpare() > 0 && batchMs < BATCH_TIME * (performance.now() - startMs)) {
         const fromMs = performance.now();
-        yield* this.#playCrowd(adapter, await this.#drawCrowd(0));
-        crowdedMs += performance.now() - fromMs;
+        yield* this.#playBatch(adapter, await this.#drawBatch(0));
+        batchMs += performance.now() - fromMs;
       }
       if (this.#turn % BACKLOG_EVERY === 0) yield* this.#play('backlog', this.#backlogs.splice(0, 1));
     }
   }
 
-  /** The fixed scenarios, and then nothing but crowds. Each is drawn while the one before runs. */
+  /** The fixed scenarios, and then nothing but batches. Each is drawn while the one before runs. */
   async *#onSpare(start: Start, nth: number): Trials {
     if (nth === 1) yield* this.#fixed(start);
     if (this.#runsToSpare() <= 0) return;
-    let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
+    let [adapter, batch] = await Promise.all([start(), this.#drawBatch(nth)]);
     while (this.#runsToSpare() > 0) {
-      crowd = yield* meanwhile(this.#drawCrowd(nth), this.#playCrowd(adapter, crowd));
+      batch = yield* meanwhile(this.#drawBatch(nth), this.#playBatch(adapter, batch));
       while (this.#runsToSpare() > 0 && this.#isPlanLate()) await setTimeout(PAUSE_MS);
     }
   }
 
-  /** The certificate rests on the plan, so on a busy machine crowds leave the processor to it. */
+  /** The certificate rests on the plan, so on a busy machine batches leave the processor to it. */
   #isPlanLate(): boolean {
     const { timeLimitMs } = this.#context.options;
     if (timeLimitMs === undefined || this.#plan === undefined) return false;
@@ -188,15 +188,15 @@ export class LiveWorkload implements RealTimeWorkload {
     return 1 - this.#plan.progress > leftMs / (timeLimitMs * TIME_FOR_PLAN);
   }
 
-  readonly #isExercised = (id: string): boolean => (this.#context.gathered.exercised.get(id) ?? 0) > 0;
+  readonly #isExercised = (id: string): boolean => (this.#context.totals.exercised.get(id) ?? 0) > 0;
 
   #chanceFor(source: RealTimeSource, nth: number): Random {
     return seededFor(this.#context.options.seed, source, this.#firstDraw + nth);
   }
 
   #runsLeft(): number {
-    const { options, gathered, budget } = this.#context;
-    return budget.isSearchOver ? 0 : options.runs - Math.max(this.#begun, gathered.runs);
+    const { options, totals, budget } = this.#context;
+    return budget.isSearchOver ? 0 : options.runs - Math.max(this.#begun, totals.runs);
   }
 
   #runsToSpare(): number {
@@ -208,17 +208,17 @@ export class LiveWorkload implements RealTimeWorkload {
   }
 
   /** @param nth of the cluster that it is for, from 0 */
-  async #drawCrowd(nth: number): Promise<readonly Scenario[]> {
+  async #drawBatch(nth: number): Promise<readonly Scenario[]> {
     const { options } = this.#context;
     const { adapter } = options;
-    const count = this.#crowds.get(nth) ?? 0;
-    this.#crowds.set(nth, count + 1);
+    const count = this.#batches.get(nth) ?? 0;
+    this.#batches.set(nth, count + 1);
     const chanceFor = (turn: number): Random => this.#chanceFor('batch', 1_000_000 * nth + turn);
-    // A target that takes any backends gets others with each deck. The change costs it up to 20 s.
-    const ofDeck = chanceFor(count - (count % WEATHERS_A_DECK));
-    const topology = drawCluster(adapter, ofDeck);
+    // Changing the backends takes up to 20 s, so they stay for a whole cycle of fault schedules.
+    const ofCycle = chanceFor(count - (count % SCHEDULES_PER_CYCLE));
+    const topology = drawCluster(adapter, ofCycle);
     if (topology === undefined) return [];
-    const isLeaderKept = count % CROWDS_A_LEADER !== 1;
+    const isLeaderKept = count % BATCHES_PER_LEADER !== 1;
     const leftOut = [
       ...(isLeaderKept ? ['changeLeader'] : []),
       ...((adapter.mode === 'async' && adapter.unsharedKinds) || []),
@@ -227,17 +227,17 @@ export class LiveWorkload implements RealTimeWorkload {
       ...walkOptionsOf(options),
       capabilities: new Set([...adapter.capabilities].filter((each) => !leftOut.includes(each))),
       topology,
-      hand: deal(count, ofDeck),
+      due: faultsDue(count, ofCycle),
     };
-    return drawCrowd(drawing, CROWD_SIZE, this.#steering, chanceFor(count));
+    return drawBatch(drawing, BATCH_SIZE, this.#steering, chanceFor(count));
   }
 
-  async *#playCrowd(adapter: Adapter, scenarios: readonly Scenario[]): Trials {
+  async *#playBatch(adapter: Adapter, scenarios: readonly Scenario[]): Trials {
     const members = scenarios
       .slice(0, Math.max(0, this.#runsToSpare()))
       .map((scenario) => this.#begin('batch', { scenario }, adapter));
-    const crowd = {};
-    yield members.map((member) => ({ ...member, crowd }));
+    const batch = {};
+    yield members.map((member) => ({ ...member, batch }));
     await retryTogether(
       this.#context,
       members.map(({ origin }) => origin),
@@ -255,7 +255,7 @@ export class LiveWorkload implements RealTimeWorkload {
 
   /** Gives a scenario its number and its sizes, and has the steering learn from it. */
   #begin(source: RealTimeSource, { scenario, follow }: Play, adapter: Adapter): ScenarioTrial {
-    this.#begun = Math.max(this.#begun, this.#context.gathered.runs) + 1;
+    this.#begun = Math.max(this.#begun, this.#context.totals.runs) + 1;
     const steer = this.#steering.follow();
     const both: Follow = (...step) => {
       follow?.(...step);
@@ -284,6 +284,6 @@ function canShare(topology: Topology | undefined): boolean {
 }
 
 /** Of the numbered jobs only the laws exist here, and those are done. */
-function saveCheckpoint({ options, gathered }: CampaignContext): void {
-  options.onCheckpoint?.({ next: jobsOf(options).laws, open: [], tally: tallyOf(gathered) });
+function saveCheckpoint({ options, totals }: CampaignContext): void {
+  options.onCheckpoint?.({ next: jobsOf(options).laws, open: [], tally: tallyOf(totals) });
 }

@@ -3,9 +3,9 @@ import { checkOf, isCorePromise } from '../../properties/incidents.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { unshrunk } from '../running/findings.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
-import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import { interruption } from '../search/budget.ts';
+import { type EndMs, fairEnd, isOver } from '../search/pacing/timeLimit.ts';
 import { mayGoOnAfter, minimize, witnessed } from '../shrinking/minimize.ts';
 import { measureHarm } from '../shrinking/recovery/measure.ts';
 import { minimizeIfRepeated } from '../shrinking/repetition.ts';
@@ -43,7 +43,7 @@ export async function withoutShrinking(
 
 /** The counterexample of a failure, with its harm. That of a stepped target is measured later, once the finding is confirmed. */
 export async function shrinkFinding(context: CampaignContext, found: Found, endMs: EndMs): Promise<Counterexample> {
-  const { options, policy, judged, gathered } = context;
+  const { options, policy, judged, totals } = context;
   // A queue makes a job of every failure.
   if (!isWorthShrinking(options, found)) return withoutShrinking(context, found);
   // On a running cluster only an audit shows a broken core promise again.
@@ -56,7 +56,7 @@ export async function shrinkFinding(context: CampaignContext, found: Found, endM
     );
   if (policy.confirmsAfresh) return upheld(context, found, endMs);
   const counterexample = await upheld(context, found, fairEnd(endMs, 1 / SHRINKING_SHARE));
-  return gathered.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;
+  return totals.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;
 }
 
 /**
@@ -89,9 +89,9 @@ async function shortestOf(
   endMs: EndMs,
   isFalseAlarm: (candidate: Scenario) => boolean,
 ): Promise<Counterexample> {
-  const { options, policy, judged, gathered } = context;
+  const { options, policy, judged, totals } = context;
   const { adapter, profile, reference, known } = options;
-  const isGone = gathered.interrupted !== undefined && !mayGoOnAfter(gathered.interrupted.fault, adapter);
+  const isGone = totals.interrupted !== undefined && !mayGoOnAfter(totals.interrupted.fault, adapter);
   const executions = isGone ? 0 : policy.shrinkExecutions;
   let best = unshrunk(found, judged);
   if (policy.repeatsExactly && (executions === 0 || isOver(endMs))) return withoutShrinking(context, found);
@@ -100,9 +100,9 @@ async function shortestOf(
     if (!policy.isCheap) options.onCounterexample?.(best);
   };
   // Other failures that a candidate shows are kept, and shrunk later.
-  const weigh = weighing(options, gathered);
+  const weigh = weighing(options, totals);
   const onOther = (other: Found): void => {
-    if (isNews(gathered, other)) keep(options, gathered, weigh(asChecked(options, other)));
+    if (isNews(totals, other)) keep(options, totals, weigh(asChecked(options, other)));
   };
   const likely = reference === undefined ? {} : { reference };
   const minimizing = {
