@@ -20,6 +20,7 @@ import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { incidentProperties as properties } from '../properties/incidents.ts';
+import { campaignView } from '../reports/campaignView.ts';
 import { findingsOf } from '../reports/findings.ts';
 import { writeFindings } from '../reports/folder.ts';
 import { replayingAdapter } from '../reports/recordings/runs/adapter.ts';
@@ -65,7 +66,10 @@ test('every report of a campaign has the stacks, and its fixture tells the fault
   const result = await runCampaign({ ...search, adapter: faulty, profile, properties, timeLimitMs: undefined });
   const out = join(folder, 'report');
   const findings = findingsOf(result, { out, named: undefined, complete: true });
-  writeFindings(findings, await reporterFiles(['html', 'junit', 'sarif'], findings, { root: '.', version: '1' }));
+  writeFindings(
+    findings,
+    await reporterFiles(['html', 'junit', 'sarif'], campaignView(findings), { root: '.', version: '1' }),
+  );
   const withCycles = ['report.json', 'report.md', 'report.html', 'junit.xml'];
   for (const name of [...withCycles, 'report.sarif', 'counterexamples/EX-1/bug-report.md'])
     expect(read('report', name), name).toContain(FRAME);

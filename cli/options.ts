@@ -3,6 +3,7 @@ import { campaignDefaults } from '../engine/index.ts';
 import { type Profile, profileNames } from '../model/profile.ts';
 import type { Suite } from '../properties/questions/index.ts';
 import { suiteNames, suites } from '../properties/questions/index.ts';
+import { UsageError } from './errors.ts';
 import { targetForms } from './targets/registry.ts';
 import {
   commandsValue,
@@ -117,4 +118,11 @@ export function withTime(
   text = 'longest time for the whole run, including shrinking: 30, 30s, 5m or 1h',
 ): Command {
   return command.option('--time <time>', text, timeValue);
+}
+
+/** @throws UsageError for an option on the command line that is not one of these, and so means nothing for `subject` */
+export function expectOnly(command: Command, names: readonly string[], subject: string): void {
+  const isStray = (name: string): boolean => command.getOptionValueSource(name) === 'cli' && !names.includes(name);
+  const stray = command.options.find((each) => isStray(each.attributeName()));
+  if (stray !== undefined) throw new UsageError(`leave out ${stray.long}: it has no effect on ${subject}`);
 }

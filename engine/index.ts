@@ -115,7 +115,7 @@ export type { GoalResult } from './verdict/goals.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { emptyTotals, listedOf, resultOf, type Totals } from './verdict/result.ts';
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
-export { type SubjectResult, subjectResults, subjectVerdicts } from './verdict/subjects.ts';
+export { type SubjectResult, subjectResults, subjectVerdict, subjectVerdicts } from './verdict/subjects.ts';
 export { addSkipped, addUnjudged, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
 export type {
   CampaignResult,

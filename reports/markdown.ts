@@ -4,16 +4,17 @@ import { cycleBlocks, cyclesIn } from './cycles.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
-import { oldBugBlocks, oldBugSections } from './oldBugs/sections.ts';
+import { HOW_TO_REPLAY } from './namedTarget.ts';
+import { changedStatuses, oldBugBlocks, oldBugSections } from './oldBugs/sections.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
 import { type Cause, causeHeading, representativeOf } from './story/causes.ts';
 import { harmNote } from './story/harm.ts';
-import { headingOf, storyBlocks } from './story/markdown.ts';
+import { commandBlocks, headingOf, storyBlocks } from './story/markdown.ts';
 import { subjectsMarkdown } from './subjects.ts';
-import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
+import { issueLine, scopeLine, toldVerdict, verdictLine, warningsOf } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 import { toleratedTable } from './tolerated.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
@@ -56,13 +57,44 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
   ].join('\n\n');
 }
 
+/** GitHub drops a summary of more than a mebibyte. */
+const MOST_CAUSES = 10;
+const BLOCK_LENGTH = 10_000;
+
+/** `summary.md`: the summary of a job. */
+export function jobSummary(findings: Findings): string {
+  const { result } = findings;
+  const causes = newCauses(findings);
+  const told = causes
+    .slice(0, MOST_CAUSES)
+    .flatMap((cause) => [
+      `### ${markdown(headingOf(cause[0]))}`,
+      ...(cause.length === 1 ? [] : [`Probable consequences: ${markdown(cause.slice(1).map(headingOf).join('; '))}`]),
+      ...storyBlocks(representativeOf(cause)).filter(({ length }) => length <= BLOCK_LENGTH),
+      ...commandBlocks(cause[0]),
+    ]);
+  return [
+    `## tabletproof: ${markdown(verdictLine(result))}`,
+    `Target: ${markdown(scopeLine(result))}.`,
+    ...[...extentLines(result), ...warningsOf(result)].map(markdown),
+    ...told,
+    ...(causes.length > 0 ? [HOW_TO_REPLAY] : []),
+    ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
+    ...oldBugBlocks(oldBugSections(result, changedStatuses), '###'),
+    '### Subjects',
+    subjectsMarkdown(result),
+    '',
+  ].join('\n\n');
+}
+
 function toleratedBlocks(result: CampaignResult): readonly string[] {
   const rows = toleratedTable.rowsOf(result).map((row) => row.map((cell) => markdown(cell)));
   const head = toleratedTable.head.map((each) => each.toLowerCase());
   return rows.length === 0 ? [] : [`## ${toleratedTable.title}`, markdownTable(head, rows)];
 }
 
-function listBlocks(heading: string, lines: readonly string[]): readonly string[] {
+/** A section that is a list of lines; nothing without any. */
+export function listBlocks(heading: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [`## ${heading}`, lines.map((line) => `- ${markdown(line)}`).join('\n')];
 }
 

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type {
   CampaignResult,
   Counterexample,
@@ -13,7 +14,7 @@ import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
 
 /** Longest message of a target that is kept, in UTF-16 units. */
-const MESSAGE_LENGTH = 20_000;
+export const MESSAGE_LENGTH = 20_000;
 
 /** One counterexample as the report lists it. */
 export interface ReportedCounterexample extends Pick<Counterexample, 'stacks' | 'facts'> {
@@ -83,6 +84,8 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly situations?: readonly SituationResult[];
   readonly reach?: CampaignResult['reach'];
   readonly goals?: CampaignResult['goals'];
+  /** The bugs that this run would have caught, on a target with its own kind of case. */
+  readonly wouldCatch?: readonly string[];
   readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }
@@ -132,6 +135,14 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(leftOut === undefined ? {} : { leftOut }),
     ...(remarks === undefined ? {} : { remarks: remarks.map((remark) => clip(remark, MESSAGE_LENGTH)) }),
     ...(log === undefined ? {} : { log }),
+  };
+}
+
+/** A report as `--format json` prints it: its paths start at the working directory. */
+export function printedReport(report: Report, out: string): Report {
+  return {
+    ...report,
+    counterexamples: report.counterexamples.map((each) => ({ ...each, path: join(out, each.path) })),
   };
 }
 

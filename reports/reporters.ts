@@ -1,6 +1,7 @@
-import type { Findings } from './findings.ts';
+import { itfJson } from './formats/itf.ts';
+import type { ReportView } from './view.ts';
 
-/** The formats that can be asked for. `report.json` and `report.md` are always written. */
+/** The formats that can be asked for. JSON and Markdown are always written. */
 export const reporterNames = ['html', 'junit', 'sarif', 'github', 'badge', 'itf', 'json', 'markdown'] as const;
 export type ReporterName = (typeof reporterNames)[number];
 
@@ -15,32 +16,25 @@ export interface Surroundings {
 type File = readonly [path: string, text: string];
 
 /** Each loads its libraries only when it is asked for. */
-const reporters: Readonly<
-  Record<ReporterName, (findings: Findings, around: Surroundings) => Promise<readonly File[]>>
-> = {
-  html: async (findings) => [['report.html', (await import('./html/page.ts')).reportPage(findings)]],
-  junit: async (findings) => [['junit.xml', (await import('./formats/junit.ts')).junitXml(findings)]],
-  sarif: async (findings, { root, version }) => [
-    ['report.sarif', (await import('./formats/sarif.ts')).sarifJson(findings, root, version)],
-  ],
-  github: async (findings) => [['summary.md', (await import('./formats/github.ts')).jobSummary(findings)]],
-  badge: async ({ result }) => [['badge.svg', (await import('./formats/badge.ts')).badgeSvg(result)]],
-  itf: async ({ stories }) => {
-    const { itfJson } = await import('./formats/itf.ts');
-    return stories.flatMap((story): File[] => {
-      const text = itfJson(story);
-      return text === undefined ? [] : [[`${story.folder}/trace.itf.json`, text]];
-    });
-  },
-  json: async () => [],
-  markdown: async () => [],
-};
+const reporters: Readonly<Record<ReporterName, (view: ReportView, around: Surroundings) => Promise<readonly File[]>>> =
+  {
+    html: async (view) => [[`${view.name}.html`, view.page()]],
+    junit: async (view) => [['junit.xml', (await import('./formats/junit.ts')).junitXml(view)]],
+    sarif: async (view, { root, version }) => [
+      [`${view.name}.sarif`, (await import('./formats/sarif.ts')).sarifJson(view, root, version)],
+    ],
+    github: async (view) => [['summary.md', view.summary()]],
+    badge: async (view) => [['badge.svg', (await import('./formats/badge.ts')).badgeSvg(view)]],
+    itf: async (view) => view.traces().map((trace) => [`${trace.folder}/trace.itf.json`, itfJson(trace)]),
+    json: async () => [],
+    markdown: async () => [],
+  };
 
 /** The files of these formats: path within the report, and text. */
 export async function reporterFiles(
   names: readonly ReporterName[],
-  findings: Findings,
+  view: ReportView,
   around: Surroundings,
 ): Promise<ReadonlyMap<string, string>> {
-  return new Map((await Promise.all(names.map((name) => reporters[name](findings, around)))).flat());
+  return new Map((await Promise.all(names.map((name) => reporters[name](view, around)))).flat());
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CampaignResult, Counterexample, PropertyResult } from '../engine/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
+import { campaignView } from './campaignView.ts';
 import { findingsOf } from './findings.ts';
 import { reportFiles } from './folder.ts';
 import { junitXml } from './formats/junit.ts';
@@ -47,7 +48,7 @@ test('its property is no plain pass in any format, and no error either', () => {
   expect(reportFiles(result, true).get('report.md')).toContain('| **unconfirmed** |');
   for (const part of [clauseOverview(findings), propertyOverview(result)])
     expect(part.markup).toContain('"tag warn">unconfirmed<');
-  expect(junitXml(findings)).toMatch(/errors="0".*<skipped.*unconfirmed: it is NORMAL/s);
+  expect(junitXml(campaignView(findings))).toMatch(/errors="0".*<skipped.*unconfirmed: it is NORMAL/s);
   expect(endingOf('CK-5', findings)).toEqual({ kind: 'skip', why: 'unconfirmed: it is NORMAL' });
 });
 

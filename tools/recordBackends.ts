@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { searchCases } from '../engine/search/index.ts';
 import { openBackends } from '../extensions/cluster/backend/cli/open.ts';
 import { knownBackendBugs } from '../extensions/cluster/backend/fixture.ts';
-import { searchBackends, standingOf } from '../extensions/cluster/backend/search/search.ts';
+import { backendTarget } from '../extensions/cluster/backend/search/target.ts';
 
 /** Records one round of a search on real backends, for `extensions/cluster/backend/recorded.test.ts`: `recordBackends.ts FOLDER SEED`. */
 
@@ -10,8 +11,9 @@ const [folder, seed = '1'] = process.argv.slice(2);
 if (folder === undefined) throw new Error('usage: recordBackends.ts FOLDER [SEED]');
 
 const group = openBackends(`backend:${folder}`);
-const { operations, alike, findings } = await searchBackends({
-  ...{ group, seed: Number(seed), runs: 96, shrinkExecutions: 0, known: knownBackendBugs() },
+const target = backendTarget({
+  group,
+  known: knownBackendBugs(),
   onRound: (round) => {
     const played = round.played.map(({ sequence, steps }) => ({ sequence, steps }));
     const file = new URL(
@@ -20,7 +22,9 @@ const { operations, alike, findings } = await searchBackends({
     );
     writeFileSync(file, gzipSync(JSON.stringify(played), { level: 9 }));
   },
-}).finally(() => group.close());
+});
+const options = { seed: Number(seed), runs: 96, shrinkExecutions: 0 };
+const { steps, counts, findings } = await searchCases(target, options).finally(() => group.close());
 
-const lines = findings.map((each) => `${standingOf(each)}, run ${each.foundRun}: ${each.message}`);
-process.stdout.write([`${operations} operations; the simulator agrees in ${alike}`, ...lines, ''].join('\n'));
+const lines = findings.map(({ status, run, failure }) => `${status}, run ${run}: ${failure.message}`);
+process.stdout.write([`${steps} operations; the simulator agrees in ${counts.alike}`, ...lines, ''].join('\n'));

@@ -6,6 +6,7 @@ import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { writeOldBugs } from '../../reports/oldBugs/folder.ts';
+import { caseTargetFor } from '../cases/targets.ts';
 import { type BaselineOptions, givenOldBugs, openWithBaseline, withBaseline } from '../certifying/baseline.ts';
 import { withConfigFile } from '../certifying/configFile.ts';
 import {
@@ -20,7 +21,7 @@ import { evidenceOf } from '../certifying/evidence.ts';
 import { type JudgeOptions, judge, withRemarks } from '../certifying/judge.ts';
 import { type Listing, listingFor } from '../certifying/knownBugs.ts';
 import { forecastLines, printListing } from '../certifying/listing.ts';
-import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
+import { publish } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import { runsFor } from '../certifying/runs.ts';
 import { timeBudget } from '../certifying/timeBudget.ts';
@@ -29,6 +30,7 @@ import { type CustomOptions, loadCustomProperties, withCustomProperties } from '
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
+import { type ReportingOptions, withReporting } from '../reporting.ts';
 import {
   expectInspectable,
   judgedIn,
@@ -46,7 +48,6 @@ import {
   withOtherFrontends,
 } from '../sharding/division.ts';
 import { termsOf } from '../sharding/terms.ts';
-import { isBackendTarget } from '../targets/backend.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
@@ -63,15 +64,16 @@ type CertifyOptions = ReportingOptions &
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
   withCertifyOptions(command).action(async (options: CertifyOptions) => {
+    const entry = caseTargetFor(options.target);
+    if (entry !== undefined) {
+      const { certifyCases } = await import('../cases/certify.ts');
+      return context.exitWith(await certifyCases(entry, command, context));
+    }
     const isGiven = (option: string): boolean => (command.getOptionValueSource(option) ?? 'default') !== 'default';
     // A file of deviations may name another profile.
     const profile = options.deviations === undefined ? options.profile : undefined;
     const custom = await loadCustomProperties(options);
     const time = options.time ?? (isGiven('runs') ? undefined : parseTarget(options.target, context.env).usualTimeMs);
-    if (isBackendTarget(options.target)) {
-      const { certifyBackends } = await import('../../extensions/cluster/backend/cli/certify.ts');
-      return context.exitWith(await certifyBackends({ ...options, time }, command, context));
-    }
     context.exitWith(
       await certify(narrowed({ ...options, ...(time !== undefined && { time }), custom }, profile), isGiven, context),
     );

@@ -10,39 +10,29 @@ import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts'
 import { bugScenarios } from '../../extensions/compare/files/bugScenarios.ts';
 import { type ComparisonResult, isUnchecked, type RecordedBase } from '../../extensions/compare/index.ts';
 import {
-  comparisonDocument,
   defaultComparisonFolder,
   expectComparisonFolder,
   writeComparison,
 } from '../../extensions/compare/reports/folder.ts';
-import { comparisonJobReport } from '../../extensions/compare/reports/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
+import { comparisonView } from '../../extensions/compare/reports/view.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
-import { isOnGitHub, tellGitHub } from '../github.ts';
-import {
-  type DrawOptions,
-  type OutputOptions,
-  type ProfileOptions,
-  withDrawing,
-  withFormat,
-  withProfile,
-  withTime,
-} from '../options.ts';
+import { type DrawOptions, type ProfileOptions, withDrawing, withFormat, withProfile, withTime } from '../options.ts';
+import { announce, formatFiles, type ReportingOptions, withReporters } from '../reporting.ts';
 import type { TargetSpec } from '../targets/target.ts';
 import { colorsOf } from '../terminal.ts';
 import { commandsValue, profileValue } from '../values.ts';
 
-interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOptions> {
+interface CompareOptions extends ReportingOptions, ProfileOptions, Partial<DrawOptions> {
   readonly base: string;
   readonly target?: string;
   readonly record?: string;
   readonly accept?: string;
-  readonly out: string;
   readonly time?: number;
   readonly bail?: true;
   readonly failUnchecked?: true;
@@ -79,7 +69,7 @@ export function defineCompare(command: Command, context: Context): void {
       '--target <target>',
       'the build with the change: frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
     )
-    .addOption(recording.conflicts(['target', 'accept', 'bail', 'failUnchecked']))
+    .addOption(recording.conflicts(['target', 'accept', 'bail', 'failUnchecked', 'reporter']))
     .addOption(
       new Option(
         '--upgrade',
@@ -93,6 +83,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
+  withReporters(command, 'html and junit are always written; by default in GitHub Actions also sarif and github');
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
     else await record(options.record, options, context);
@@ -139,9 +130,9 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
   const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
   let isInterrupted = false;
-  const onInterrupt = (soFar: ComparisonResult, logs: readonly string[]): void => {
+  const onInterrupt = (soFar: ComparisonResult, logs: readonly string[]): Promise<void> => {
     isInterrupted = true;
-    publish(soFar, logs, options, context);
+    return publish(soFar, logs, options, context);
   };
   const session = new Session(
     { ...request, fixedBugs: options.fixedBugs ? bugScenarios() : [], env: context.env, onInterrupt },
@@ -149,21 +140,22 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   );
   const found = await progress.during(() => session.run());
   // An interrupt ends the builds, which the search takes for their failure.
-  if (!isInterrupted) publish(found, session.logs, options, context);
+  if (!isInterrupted) await publish(found, session.logs, options, context);
   const verdict = options.failUnchecked === true && isUnchecked(found) ? 'unknown' : found.verdict;
   context.exitWith(isInterrupted ? exits.interrupted : exitCodes[verdict]);
 }
 
-function publish(
+async function publish(
   found: ComparisonResult,
   logs: readonly string[],
-  { out, format }: CompareOptions,
+  options: ReportingOptions,
   context: Context,
-): void {
+): Promise<void> {
+  const { out } = options;
   const result = { ...found, remarks: [...found.remarks, ...(logs.length > 0 ? [`logs: ${join(out, 'logs')}`] : [])] };
-  writeComparison(out, result, logs);
-  print(context, format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
-  if (isOnGitHub(context)) tellGitHub(comparisonJobReport(result, out), context);
+  const view = comparisonView(result, out);
+  writeComparison(out, result, logs, await formatFiles(view, options, context));
+  announce(view, options, context, () => comparisonText(result, out, colorsOf(context)));
 }
 
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {

@@ -8,6 +8,7 @@ import { stackLines } from '../../reports/stacks.ts';
 import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
+import { caseTargetFor } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { withCustomProperties } from '../customProperties.ts';
@@ -17,7 +18,6 @@ import { type OutputOptions, withConventions, withFormat, withTarget } from '../
 import { progressLine } from '../progress.ts';
 import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
 import { alignedTable } from '../table.ts';
-import { isBackendTarget } from '../targets/backend.ts';
 import { parseTarget } from '../targets/registry.ts';
 import { integerValue, profileValue } from '../values.ts';
 
@@ -58,9 +58,10 @@ export function defineReplay(command: Command, context: Context): void {
     .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) => {
-      if (!isBackendTarget(options.target)) return context.exitWith(await replayFiles(paths, options, context));
-      const { replayOnBackends } = await import('../../extensions/cluster/backend/cli/replay.ts');
-      context.exitWith(await replayOnBackends(paths, options, command, context));
+      const entry = caseTargetFor(options.target);
+      if (entry === undefined) return context.exitWith(await replayFiles(paths, options, context));
+      const { replayCases } = await import('../cases/replay.ts');
+      context.exitWith(await replayCases(entry, command, context));
     },
   );
 }

@@ -4,11 +4,11 @@ import { decodeText } from '../../adapters/documents/decode.ts';
 import { refined } from '../../adapters/documents/document.ts';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { parseYaml, topOfYaml } from '../../adapters/documents/yaml.ts';
-import { backendFixtureFile } from '../../extensions/cluster/backend/fixture.ts';
 import { containersFile } from '../../extensions/cluster/containers/file.ts';
 import { acceptedFile } from '../../extensions/compare/files/accepted.ts';
 import { readRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import { readRecording } from '../../extensions/operators/pasted/recording.ts';
+import { fixtureScheme } from '../../fixtures/caseFixture.ts';
 import { deviationsFile } from '../../fixtures/deviations/read.ts';
 import { faultsFile } from '../../fixtures/faultHooks.ts';
 import { bytesOf } from '../../fixtures/input.ts';
@@ -17,6 +17,8 @@ import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
 import { oldBugFile } from '../../reports/oldBugs/entries.ts';
 import { plain } from '../../reports/text.ts';
+import { caseShards } from '../cases/shards.ts';
+import { caseTargetFor } from '../cases/targets.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
 import { checkRestoreFile, checkRestoreFilesInside, missingRestoreFile } from './restoreFiles.ts';
@@ -57,7 +59,7 @@ function isConfiguration(path: string, text: string, isYaml: boolean): boolean {
 }
 
 /** Any of the JSON files, by what it says itself. JSON is YAML, too, so that faults and known deviations may be saved as either. */
-function checkJson(path: string, text: string, options: ReadOptions): CheckedFile {
+async function checkJson(path: string, text: string, options: ReadOptions): Promise<CheckedFile> {
   const parsed = parseJson(text);
   if ('flaws' in parsed) return parsed;
   const { value } = parsed;
@@ -67,7 +69,10 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
   if (kind === 'tabletproof-accepted') return checkYaml(path, text, options);
-  if (kind === 'tabletproof-backend-fixture') return checkedAs(backendFixtureFile, text, 'backend fixture');
+  if (kind === caseShards.kind) return checkedAs(caseShards.form, text, 'shard');
+  const scheme = fixtureScheme(kind) ?? '';
+  const owner = await caseTargetFor(scheme)?.load();
+  if (owner) return checkedAs({ parse: parseJson, check: owner.kind.fixture.check }, text, `${scheme} fixture`);
   if (kind === 'tabletproof-old-bug') return checkedAs(oldBugFile, text, 'old bug');
   if (kind === 'tabletproof-comparison')
     return checkedAs({ parse: parseJson, check: checkComparisonForm }, text, 'comparison');

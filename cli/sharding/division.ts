@@ -21,12 +21,12 @@ import {
   type Shard,
   tallyOf,
 } from '../../engine/index.ts';
-import type { Terms } from '../../fixtures/parts/format.ts';
+import type { ShardFile, Terms } from '../../fixtures/parts/format.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
+import { withShard, writeShard } from './files.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
-import { shardValue, writeShard } from './shards.ts';
 
 /** Options of `certify` that divide a campaign among cores, machines and successive processes. */
 export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
@@ -37,9 +37,10 @@ type Options = DivisionOptions &
 
 /** Adds `--jobs`, `--shard` and `--resume`. */
 export function withDivision(command: Command): Command {
-  return withJobs(command)
-    .option('--shard <part/parts>', 'do one part of the runs, such as 1/8; `merge` joins the reports', shardValue)
-    .option('--resume', 'continue from the checkpoint of a run that was killed, if there is one');
+  return withShard(withJobs(command)).option(
+    '--resume',
+    'continue from the checkpoint of a run that was killed, if there is one',
+  );
 }
 
 /** How one run of `certify` does its campaign. */
@@ -147,8 +148,8 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
       const ranToEnd = tally.interrupted === undefined;
       if (ranToEnd) removeCheckpoint(out);
       if (options.shard === undefined) return code;
-      writeShard(out, { ...owner, tally: tallyWithoutSecrets(tally, target.redact) });
-      io.stderr.write(`this was shard ${shard.index}/${shard.count}; \`tabletproof merge\` gives the verdict of all\n`);
+      const part = { ...owner, tally: tallyWithoutSecrets(tally, target.redact) };
+      writeShard<ShardFile>(out, { kind: 'tabletproof-shard', version: 1, ...part }, io);
       // What this shard has not exercised may be the work of another.
       return code === exits.unknown && ranToEnd ? exits.conforms : code;
     },

@@ -1,9 +1,9 @@
 import { auditedFromOutside } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
+import { asTargetKind, caseTargets } from '../cases/targets.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
-import { backendTargets } from './backend.ts';
 import { clusterTargets } from './cluster.ts';
 import { containerTargets } from './containers.ts';
 import { frontendTargets } from './frontend.ts';
@@ -20,7 +20,7 @@ const kinds: readonly TargetKind[] = [
   memoryTargets,
   frontendTargets,
   clusterTargets,
-  backendTargets,
+  ...caseTargets.map(asTargetKind),
   mysqlTargets,
   stdioTargets,
   moduleTargets,

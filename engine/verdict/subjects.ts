@@ -35,7 +35,7 @@ export function subjectResults({
     const counts = { properties: own.length, checked: checked.length, failed, unchecked };
     const passed = own.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
     const wouldCatch = bugsExposed(goals, subjectDefinitions[subject].main, passed);
-    return { subject, verdict: verdictOf(own, counts), ...counts, ...(wouldCatch.length > 0 && { wouldCatch }) };
+    return { subject, verdict: subjectVerdict(own, counts), ...counts, ...(wouldCatch.length > 0 && { wouldCatch }) };
   });
 }
 
@@ -48,8 +48,9 @@ function partOf(subject: SubjectName, properties: readonly PropertyResult[]): re
   return own.every((each) => isInSuites(each, others.filter(isCovered))) ? [] : own;
 }
 
-function verdictOf(
-  own: readonly PropertyResult[],
+/** The verdict on a subject with these properties. */
+export function subjectVerdict(
+  own: readonly Pick<PropertyResult, 'verdict'>[],
   { failed, unchecked }: Pick<SubjectResult, 'failed' | 'unchecked'>,
 ): SubjectResult['verdict'] {
   if (own.length === 0) return 'not checked';

@@ -9,9 +9,10 @@ import {
   withDeviations,
   writeFound,
 } from '../../cli/certifying/deviations.ts';
-import { publish, type ReportingOptions, withReporting } from '../../cli/certifying/publish.ts';
+import { publish } from '../../cli/certifying/publish.ts';
 import type { Context } from '../../cli/context.ts';
 import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
+import { type ReportingOptions, withReporting } from '../../cli/reporting.ts';
 import { campaignOf } from '../../cli/sharding/manifest.ts';
 import { expectCausesNoted } from '../../cli/sharding/terms.ts';
 import { resultBesideBaseline, resultOf, type Totals } from '../../engine/index.ts';

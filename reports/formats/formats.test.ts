@@ -1,15 +1,15 @@
-import { createRequire } from 'node:module';
-import { Ajv } from 'ajv';
 import { beforeAll, expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { type Suite, suites } from '../../properties/questions/index.ts';
+import { campaignView } from '../campaignView.ts';
 import type { Findings } from '../findings.ts';
 import { reportPage } from '../html/page.ts';
+import { jobSummary } from '../markdown.ts';
 import { hostile, told } from '../testing/planted.ts';
-import { itfSchema, junitSchema } from '../testing/schemas.ts';
+import { errorsOf, itfSchema, junitSchema, sarifSchema } from '../testing/schemas.ts';
 import { badgeSvg } from './badge.ts';
-import { annotations, jobSummary } from './github.ts';
+import { annotations } from './github.ts';
 import { itfJson } from './itf.ts';
 import { junitXml } from './junit.ts';
 import { sarifJson } from './sarif.ts';
@@ -19,34 +19,23 @@ beforeAll(async () => {
   findings = told({ ...(await hostile()), interrupted: { fault: 'timeout', message: 'no <answer>' } });
 });
 
-function errorsOf(schema: object, document: unknown): unknown {
-  const ajv = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false });
-  ajv.validate(schema, document);
-  return ajv.errors;
-}
-
 test('JUnit passes its schema, and nothing that forbids a certificate is green', async () => {
-  const xml = junitXml(findings);
+  const xml = junitXml(campaignView(findings));
   expect((await validateXML({ xml, schema: junitSchema })).errors).toEqual([]);
   const open = findings.result.properties.filter(({ level, verdict }) => level === 'must' && verdict === 'vacuous');
   expect(xml).toContain(`failures="${findings.stories.length}" errors="${open.length + 1}">`);
 });
 
 test('SARIF passes the schema of OASIS, with clauses as rules', { tags: 'long' }, () => {
-  const {
-    $schema: _draft,
-    id: _id,
-    ...schema
-  } = createRequire(import.meta.url)('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json');
-  const log = JSON.parse(sarifJson(findings, '.', '1.0.0'));
-  expect(errorsOf(schema, log)).toBeNull();
+  const log = JSON.parse(sarifJson(campaignView(findings), '.', '1.0.0'));
+  expect(errorsOf(sarifSchema(), log)).toBeNull();
   const [{ results, tool, properties }] = log.runs;
   expect(properties.summary).toHaveLength(5);
   expect(properties.subjects).toContainEqual(expect.objectContaining({ verdict: 'fail' }));
   expect(findings.stories[0]?.counterexample.clauses).toContain(tool.driver.rules[results[0].ruleIndex].id);
   const counterexamples = findings.result.counterexamples.map((each) => ({ ...each, tolerated: true as const }));
-  const known = JSON.parse(sarifJson(told({ ...findings.result, counterexamples }), '.', '1.0.0'));
-  expect(errorsOf(schema, known)).toBeNull();
+  const known = JSON.parse(sarifJson(campaignView(told({ ...findings.result, counterexamples })), '.', '1.0.0'));
+  expect(errorsOf(sarifSchema(), known)).toBeNull();
   // A result would open an alert.
   expect(known.runs[0].results).toEqual([]);
   expect(known.runs[0].invocations[0].toolExecutionNotifications).toHaveLength(results.length);
@@ -57,7 +46,7 @@ test.each([
   ['module:./examples/typescript/adapter.ts#mine', 'examples/typescript/adapter.ts'],
   ['stdio:python3 -u examples/python/main.py README.md', 'examples/python/main.py'],
 ])('a finding on %s is located at %s', (target, file) => {
-  const named = { ...findings, named: { target, profile: 'documented-3.4' } };
+  const named = campaignView({ ...findings, named: { target, profile: 'documented-3.4' } });
   expect(
     JSON.parse(sarifJson(named, '.', '1')).runs[0].results[0].locations[0].physicalLocation.artifactLocation.uri,
   ).toBe(file);
@@ -67,7 +56,7 @@ test.each([
 });
 
 test('ITF passes its schema, with every variable in every state', () => {
-  const trace = JSON.parse(itfJson(findings.stories[0] ?? expect.unreachable()) ?? '');
+  const trace = JSON.parse(itfJson(campaignView(findings).traces()[0] ?? expect.unreachable()));
   expect(errorsOf(itfSchema, trace)).toBeNull();
   expect(trace.states.at(-1)['mbt::actionTaken']).toBe('query');
   for (const state of trace.states) expect(Object.keys(state)).toEqual(['#meta', ...trace.vars]);
@@ -81,10 +70,15 @@ test('a table named <script> is text in page and summary', () => {
 
 test('the badge tells the verdict, and the subjects of a run that was not about all', () => {
   const badgeOf = (chosen: readonly Suite[]): string =>
-    badgeSvg({
-      ...findings.result,
-      properties: propertiesOf(chosen).map((each) => ({ ...each, verdict: 'fail', exercised: 1 })),
-    });
+    badgeSvg(
+      campaignView({
+        ...findings,
+        result: {
+          ...findings.result,
+          properties: propertiesOf(chosen).map((each) => ({ ...each, verdict: 'fail', exercised: 1 })),
+        },
+      }),
+    );
   expect(badgeOf(suites)).toContain('<title>tabletproof documented-3.4: violates</title>');
   expect(badgeOf(['quorum'])).toContain('<title>tabletproof documented-3.4, quorum: violates</title>');
 });

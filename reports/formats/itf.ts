@@ -1,8 +1,5 @@
-import type { Witness } from '../../engine/index.ts';
 import { jsonText } from '../../fixtures/write.ts';
-import { type Still, stillsOf } from '../story/frames.ts';
-import { headingOf } from '../story/markdown.ts';
-import type { Story } from '../story/story.ts';
+import type { StateView, TraceView } from '../view.ts';
 
 /** The variables of a trace with their types, as Apalache writes them. Each has the same type in every state. */
 const varTypes = {
@@ -14,26 +11,18 @@ const varTypes = {
   rows: 'Str -> { numbers: Str -> Int, subject: Str, texts: Str -> Str }',
 };
 
-/** `trace.itf.json`: a finding in the Informal Trace Format of Apalache and Quint, a state a step. Undefined without a timeline. */
-export function itfJson(story: Story): string | undefined {
-  const { evidence } = story.counterexample;
-  if (evidence.form === 'law' || evidence.timeline === undefined) return undefined;
-  const ends = new Map(stillsOf(evidence.timeline).map((still) => [still.step, still]));
+/** `trace.itf.json`: a finding in the Informal Trace Format of Apalache and Quint, a state a step. */
+export function itfJson({ description, states }: TraceView): string {
   return jsonText({
-    '#meta': {
-      format: 'ITF',
-      source: 'tabletproof',
-      status: 'violation',
-      description: `${headingOf(story)}: ${story.seen}`,
-      varTypes,
-    },
+    '#meta': { format: 'ITF', source: 'tabletproof', status: 'violation', description, varTypes },
     vars: Object.keys(varTypes),
-    states: [...ends.values()].map((still, index) => ({ '#meta': { index }, ...stateOf(still, evidence) })),
+    states: states.map((state, index) => ({ '#meta': { index }, ...stateOf(state) })),
   });
 }
 
-function stateOf({ step, atMs, rows }: Still, { trace }: Witness): Record<keyof typeof varTypes, unknown> {
-  const { do: action, ...given } = trace[step - 1]?.command ?? { do: 'init' };
+function stateOf(state: StateView): Record<keyof typeof varTypes, unknown> {
+  const { step, atMs = 0, command = { do: 'init' }, outcome = 'done', rows = [] } = state;
+  const { do: action, ...given } = command;
   return {
     'mbt::actionTaken': action,
     step: integer(step),
@@ -44,7 +33,7 @@ function stateOf({ step, atMs, rows }: Still, { trace }: Witness): Record<keyof 
         typeof value === 'string' ? value : JSON.stringify(value),
       ]),
     },
-    outcome: trace[step - 1]?.outcome.kind ?? 'done',
+    outcome,
     rows: {
       '#map': [...rows].map(([name, { subject, cells }]) => [name, { subject, ...typed(Object.entries(cells)) }]),
     },

@@ -1,16 +1,15 @@
 import { statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { wordsOf } from '../../adapters/stdio/words.ts';
-import type { FiledStory, Findings } from '../findings.ts';
 
 /**
  * The file at which tools show a finding: the user's own adapter or program, which is in their repository, or else the fixture.
  *
  * @param root the folder from which tools resolve paths.
  */
-export function locationOf({ path }: FiledStory, { named }: Findings, root: string): string {
-  const own = candidatesIn(named?.target ?? '').findLast((file) => isFile(file) && !isAbsolute(fromRoot(file, root)));
-  return fromRoot(own ?? path, root);
+export function locationOf(fixture: string, sources: readonly string[], root: string): string {
+  const own = sources.findLast((file) => isFile(file) && !isAbsolute(fromRoot(file, root)));
+  return fromRoot(own ?? fixture, root);
 }
 
 /** A path with slashes: relative if it lies within the root, else absolute. */
@@ -19,7 +18,8 @@ export function fromRoot(path: string, root: string): string {
   return parts[0] === '..' ? resolve(path) : parts.join('/');
 }
 
-function candidatesIn(target: string): readonly string[] {
+/** The words of a target's name that may be the user's own files. */
+export function sourcesOf(target: string): readonly string[] {
   if (target.startsWith('module:')) return [target.slice('module:'.length).replace(/#\w+$/, '')];
   if (!target.startsWith('stdio:')) return [];
   // The program, or the script that an interpreter runs.

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Findings } from '../findings.ts';
-import { jobSummary } from '../formats/github.ts';
+import { jobSummary } from '../markdown.ts';
 import { planted, recordedCase, told } from '../testing/planted.ts';
 import { reportPage } from './page.ts';
 

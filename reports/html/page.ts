@@ -14,6 +14,7 @@ import { headingOf } from '../story/markdown.ts';
 import { lengthOf } from '../story/story.ts';
 import { issueLine, scopeLine, verdictLine, verdictText, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
+import { verdictTones } from '../view.ts';
 import { anchorOf, findingBody } from './finding.ts';
 import { type Content, html, type Markup } from './markup.ts';
 import {
@@ -30,8 +31,6 @@ import { styleSheet } from './styleSheet.ts';
 /** So many new causes are open at first, and so many findings need no script. The rest is unpacked when it is opened. */
 const OPEN = 10;
 const UNPACKED = 25;
-
-const verdictTones = { conforms: 'good', violates: 'bad', unknown: 'warn' } as const;
 
 /** One file that loads nothing, and runs no script but its own. */
 export function pageOf(title: string, body: Markup): string {

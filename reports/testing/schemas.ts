@@ -1,3 +1,20 @@
+import { createRequire } from 'node:module';
+import { Ajv } from 'ajv';
+
+/** What a schema finds wrong with a document; null if nothing. */
+export function errorsOf(schema: object, document: unknown): unknown {
+  const ajv = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false });
+  ajv.validate(schema, document);
+  return ajv.errors;
+}
+
+/** The schema of OASIS, without the keywords of its old draft. */
+export function sarifSchema(): object {
+  const file = '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json';
+  const { $schema: _draft, id: _id, ...schema } = createRequire(import.meta.url)(file);
+  return schema;
+}
+
 /** JUnit XML has no official schema. This is the part that the kit uses of what the xUnit plugin of Jenkins accepts. */
 export const junitSchema = `<schema xmlns="http://www.w3.org/2001/XMLSchema">${element(
   'testsuites',

@@ -25,7 +25,7 @@ import {
   type Symptom,
   severities,
 } from '../../extensions/compare/index.ts';
-import type { ComparisonDocument } from '../../extensions/compare/reports/folder.ts';
+import type { ComparisonDocument } from '../../extensions/compare/reports/view.ts';
 import { measureNames } from '../../fixtures/documents.ts';
 import { profileNames } from '../../model/profile.ts';
 import {

@@ -275,6 +275,7 @@ const report = described(
     properties: listOf(propertyResult, 10_000),
     counterexamples: listOf(counterexample, 10_000),
     goals: optional('What became of the goals of the fixed scenarios, which decide the main promises.', goals),
+    wouldCatch: optional('The bugs that this run would have caught, on a target with its own kind of case.', texts),
     situations: optional(
       'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
       listOf(situation),

@@ -48,7 +48,7 @@ export interface Request
   readonly out: string;
   readonly env: Io['env'];
   /** Gets what has been found when the command is interrupted, and the logs so far. */
-  readonly onInterrupt: (result: ComparisonResult, logs: readonly string[]) => void;
+  readonly onInterrupt: (result: ComparisonResult, logs: readonly string[]) => Promise<void>;
 }
 
 type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
@@ -170,7 +170,7 @@ export class Session {
       verdict: verdictOf(found.changes, reason),
       remarks: [...found.remarks, ...this.#remarks],
     };
-    this.#request.onInterrupt(result, [...this.logs, ...builds.logs]);
+    await this.#request.onInterrupt(result, [...this.logs, ...builds.logs]);
   }
 
   /** @param kind keeps to its suites and accepted changes */

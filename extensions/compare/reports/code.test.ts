@@ -3,9 +3,10 @@ import type { AsyncAdapter, Code } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { annotations } from '../../../reports/formats/github.ts';
 import { recordBase } from '../bases.ts';
 import { compareBuilds } from '../compare.ts';
-import { comparisonJobReport } from './github.ts';
+import { comparisonView } from './view.ts';
 import { scopeLines, verdictLine } from './words.ts';
 
 const profile = profiles['documented-3.4'];
@@ -83,7 +84,8 @@ test.each([
   const result = await compareBuilds({ base: build(base), target: build(target), ...search });
   expect(result).toMatchObject({ verdict: 'unchanged', code: { noneRan: true } });
   expect(verdictLine(result)).toBe(`not checked: ${words}`);
-  expect(comparisonJobReport(result, 'out')).toEqual({
+  const view = comparisonView(result, 'out');
+  expect({ summary: view.summary(), annotations: annotations(view, '.') }).toEqual({
     summary: expect.stringMatching(/^## tabletproof: not checked/),
     annotations: [expect.stringMatching(/^::warning .*not checked/)],
   });

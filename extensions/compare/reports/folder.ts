@@ -4,32 +4,20 @@ import { expectReplaceable, replaceFolder } from '../../../fixtures/files.ts';
 import { jsonText } from '../../../fixtures/write.ts';
 import { allProperties as properties } from '../../../properties/catalog.ts';
 import { caseOf } from '../../../reports/counterexample.ts';
+import { junitXml } from '../../../reports/formats/junit.ts';
 import { namedByAdapter, targetFile } from '../../../reports/namedTarget.ts';
 import { slug } from '../../../reports/report.ts';
 import { plain } from '../../../reports/text.ts';
 import { acceptedText } from '../files/accepted.ts';
 import { type Acceptance, acceptanceOf, type ComparisonResult, comparedPromises, type Example } from '../index.ts';
 import { entriesOf, type Told } from './entries.ts';
-import { comparisonJunit } from './junit.ts';
-import { comparisonMarkdown } from './markdown.ts';
-import { comparisonPage } from './page.ts';
+import { comparisonView } from './view.ts';
 
 /** Where a comparison is written when nothing else is said. */
 export const defaultComparisonFolder = 'tabletproof-comparison';
 
-/** As in `schemas/comparison.schema.json`. */
-export interface ComparisonDocument extends ComparisonResult {
-  readonly kind: 'tabletproof-comparison';
-  readonly version: 1;
-}
-
-/** `comparison.json`. */
-export function comparisonDocument(result: ComparisonResult): ComparisonDocument {
-  return { kind: 'tabletproof-comparison', version: 1, ...result };
-}
-
 function mayReplace(path: string): boolean {
-  return /^(comparison\.(json|md|html)|junit\.xml|accept\.yaml|logs\/(base|target)(-snapshots)?\/(frontend|backends)\.log|changes\/[\d.]+\/(fixture|law|target)\.json)$/.test(
+  return /^(comparison\.(json|md|html|sarif)|summary\.md|badge\.svg|junit\.xml|accept\.yaml|logs\/(base|target)(-snapshots)?\/(frontend|backends)\.log|changes\/[\d.]+\/(fixture|law|target|trace\.itf)\.json)$/.test(
     path,
   );
 }
@@ -40,23 +28,30 @@ export function expectComparisonFolder(folder: string): void {
 }
 
 /**
- * Writes a comparison in all formats, in place of an earlier one.
+ * Writes a comparison as JSON, Markdown, HTML and JUnit, in place of an earlier one.
  * @param logs the files within the folder that the builds have written, which stay
+ * @param more the files of further formats, by their paths within the folder
  * @throws OutputError when the folder holds anything else, or cannot be written
  */
-export function writeComparison(folder: string, result: ComparisonResult, logs: readonly string[] = []): void {
-  const entries = entriesOf(result, folder);
-  const all = entries.flatMap((entry) => [entry, ...entry.others]);
+export function writeComparison(
+  folder: string,
+  result: ComparisonResult,
+  logs: readonly string[] = [],
+  more: ReadonlyMap<string, string> = new Map(),
+): void {
+  const view = comparisonView(result, folder);
+  const all = entriesOf(result, folder).flatMap((entry) => [entry, ...entry.others]);
   const files = new Map([
-    ['comparison.json', jsonText(comparisonDocument(result))],
-    ['comparison.md', comparisonMarkdown(result, entries)],
-    ['comparison.html', comparisonPage(result, entries)],
-    ['junit.xml', comparisonJunit(result, entries)],
+    ['comparison.json', jsonText(view.document())],
+    ['comparison.md', view.summary()],
+    ['comparison.html', view.page()],
+    ['junit.xml', junitXml(view)],
     [
       'accept.yaml',
       acceptedText([...result.accepted, ...all.filter(({ symptom }) => symptom.breaks.length === 0).map(proposal)]),
     ],
     ...all.flatMap((told) => replayFiles(told, result)),
+    ...more,
   ]);
   replaceFolder(folder, files, {
     mayReplace,

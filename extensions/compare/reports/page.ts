@@ -7,15 +7,13 @@ import { type ComparisonResult, isUnchecked, type SetAside } from '../index.ts';
 import { type Entry, OTHERS, otherLine, stepsOf, type Told } from './entries.ts';
 import { regressionPlot } from './outcomes.ts';
 import { timelines } from './timelines.ts';
-import { SCOPE, scopeLines, verdictLine } from './words.ts';
-
-const verdictTones = { unchanged: 'good', changed: 'warn', violates: 'bad', unknown: 'warn' } as const;
+import { SCOPE, scopeLines, verdictLine, verdictTone } from './words.ts';
 
 /** `comparison.html`. */
 export function comparisonPage(result: ComparisonResult, entries: readonly Entry[]): string {
   return pageOf(
     `${isUnchecked(result) ? 'not checked' : result.verdict}: ${plain(result.target)}`,
-    html`<header class="claim ${isUnchecked(result) ? 'warn' : verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${entries.length > 1 && entries.map(({ number, heading }) => html`<p><a href="#change-${number}">${heading}</a></p>`)}</header>
+    html`<header class="claim ${verdictTone(result)}"><h1>${verdictLine(result)}</h1>${entries.length > 1 && entries.map(({ number, heading }) => html`<p><a href="#change-${number}">${heading}</a></p>`)}</header>
     <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${result.setAside && html`<h2>Incidents that were set aside</h2>${result.setAside.map(setAside)}`}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
   );
 }

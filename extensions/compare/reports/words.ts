@@ -16,6 +16,13 @@ export function verdictLine(result: ComparisonResult): string {
   return verdict === 'unchanged' && code !== undefined ? `${lines.unchanged}; ${codeShare(code)}` : lines[verdict];
 }
 
+const tones = { unchanged: 'good', changed: 'warn', violates: 'bad', unknown: 'warn' } as const;
+
+/** The colour of the verdict. */
+export function verdictTone(result: ComparisonResult): 'good' | 'warn' | 'bad' {
+  return isUnchecked(result) ? 'warn' : tones[result.verdict];
+}
+
 /** What stands above `scopeLines`. */
 export const SCOPE = 'What was compared';
 

@@ -1,4 +1,5 @@
-import { type Operation, placeName, type TableKind } from '../model/operations.ts';
+import type { CaseDescription } from '../../../../reports/cases/kind.ts';
+import { type Operation, placeName, type Sequence, type TableKind } from '../model/operations.ts';
 import type { Answer, Request, Seen, Step } from '../model/steps.ts';
 
 const keyWords = {
@@ -10,7 +11,7 @@ const changeWords = { link: 'links its files', convert: 'converts v to BIGINT', 
 const downloadWords = { held: ', and hold its download', fails: ', with a download that finds no room' };
 
 /** The table of a sequence, as a sentence. */
-export function tableText({ keys, change }: TableKind, isAltered: boolean): string {
+function tableText({ keys, change }: TableKind, isAltered: boolean): string {
   return `The table (k INT, v INT) has ${keyWords[keys]}.${isAltered ? ` Its schema change ${changeWords[change]}.` : ''}`;
 }
 
@@ -53,16 +54,25 @@ export function operationText(table: TableKind, operation: Operation & Pick<Requ
   }
 }
 
-/** The heads of {@link stepRows}. */
-export const stepHeads = ['step', 'operation', 'answer', 'replicas afterwards'];
+/** A case for reports, with the answers of the steps that were run. */
+export function describeSequences(sequences: readonly Sequence[], steps: readonly Step[]): CaseDescription {
+  const [only, ...others] = sequences;
+  if (only === undefined || others.length > 0)
+    return { setup: `One of the fixture's ${sequences.length} sequences has caused it.`, steps: [] };
+  const isAltered = only.operations.some((each) => each.do === 'alter');
+  return {
+    setup: tableText(only, isAltered),
+    columns: ['operation', 'answer', 'replicas afterwards'],
+    steps: steps.length > 0 ? stepRows(only, steps) : only.operations.map((each) => [operationText(only, each)]),
+  };
+}
 
-/** A row for each step. */
-export function stepRows(table: TableKind, steps: readonly Step[]): readonly (readonly string[])[] {
-  return steps.map(({ operation, exchanges, replicas }, nth) => {
+function stepRows(table: TableKind, steps: readonly Step[]): CaseDescription['steps'] {
+  return steps.map(({ operation, exchanges, replicas }) => {
     const [first] = exchanges;
     const answers = exchanges.slice(operation.do === 'retry' ? -1 : 0).map(({ answer }) => answerText(answer));
     const sent = first?.request.do === operation.do ? first.request : operation;
-    return [String(nth + 1), operationText(table, sent), answers.join('; '), replicas.map(replicaText).join('; ')];
+    return [operationText(table, sent), answers.join('; '), replicas.map(replicaText).join('; ')];
   });
 }
 

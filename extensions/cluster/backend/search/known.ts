@@ -21,9 +21,10 @@ export function isCaseOf(sighting: Sighting, bug: KnownBackendBug): boolean {
 export async function presentBugs(
   group: BackendGroup,
   bugs: readonly KnownBackendBug[],
+  isOver = () => false,
 ): Promise<readonly KnownBackendBug[]> {
   const sequences = bugs.flatMap((bug) => (bug.sequences.some(needsLuck) ? [] : bug.sequences));
-  const { played } = await runRound({ group, isOver: () => false }, [...sequences, ...sequences]);
+  const { played } = await runRound({ group, isOver }, [...sequences, ...sequences]);
   return bugs.filter(
     (bug) =>
       bug.sequences.some(needsLuck) ||

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { searchCases } from '../../../../engine/search/index.ts';
 import { type BackendEdit, backendEdits, EditedSession } from '../adapters/mutants.ts';
 import { simulatedGroup } from '../adapters/simulated.ts';
 import { keyKinds, type Sequence } from '../model/operations.ts';
 import { backendProperties } from '../properties/index.ts';
 import { isCaseOf } from './known.ts';
-import { type BackendSearch, searchBackends, standingOf } from './search.ts';
 import { lengthOf } from './shrink.ts';
+import { backendTarget } from './target.ts';
 
 /** The simulator has this bug of StarRocks too. */
 const trash = {
@@ -15,13 +16,22 @@ const trash = {
   sequences: keyKinds.map((keys): Sequence => ({ keys, change: 'link', operations: [] })),
 };
 
-function search(edit: BackendEdit, options: Partial<BackendSearch> = {}) {
+type Options = { seed?: number; runs?: number; shrinkExecutions?: number; bail?: true };
+
+function search(edit: BackendEdit, options: Options = {}) {
   const group = simulatedGroup((table) => new EditedSession(table, edit));
-  return searchBackends({ group, seed: 1, runs: 16, shrinkExecutions: 0, known: [trash], ...options });
+  return searchCases(backendTarget({ group, known: [trash], ...options }), {
+    seed: 1,
+    runs: 16,
+    shrinkExecutions: 0,
+    ...options,
+  });
 }
 
-async function violationsOf(edit: BackendEdit, options?: Partial<BackendSearch>) {
-  return (await search(edit, options)).findings.filter((each) => standingOf(each) === 'violation');
+async function violationsOf(edit: BackendEdit, options?: Options) {
+  return (await search(edit, options)).findings.flatMap(({ status, failure }) =>
+    status === 'violation' ? failure : [],
+  );
 }
 
 const mutants = backendEdits.filter(({ expected }) => expected);
@@ -58,7 +68,9 @@ test('a task that is slow once is no violation', async () => {
   const before: BackendEdit['before'] = (_, request) =>
     request.do === 'compact' && ++compactions === 1 ? { status: 'silent' } : undefined;
   const { findings } = await search({ name: 'slow', story: '', before });
-  expect(findings.filter(({ kind }) => kind === 'compact hangs').map(standingOf)).toEqual(['unconfirmed']);
+  expect(findings.filter(({ failure }) => failure.kind === 'compact hangs').map(({ status }) => status)).toEqual([
+    'unconfirmed',
+  ]);
 });
 
 test('a known bug excuses only its own tasks on one backend, with its sort of keys', () => {
@@ -98,7 +110,7 @@ test('with bail, a failure ends its round', async () => {
     story: '',
     before: (_, { do: kind }) => (kind === 'read' ? { status: 'failed' } : undefined),
   } satisfies BackendEdit;
-  const { operations, findings } = await search(edit, { bail: true, runs: 1_000 });
-  expect(findings.map(standingOf)).toEqual(['violation']);
-  expect(operations).toBeLessThan(200);
+  const { steps, findings } = await search(edit, { bail: true, runs: 1_000 });
+  expect(findings.map(({ status }) => status)).toEqual(['violation']);
+  expect(steps).toBeLessThan(200);
 });

@@ -1,0 +1,140 @@
+/** `certify` on a target with its own kind of case. */
+import type { Command } from 'commander';
+import { type CaseResult, emptyResult, type Shard, searchCases } from '../../engine/search/index.ts';
+import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
+import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
+import { plain } from '../../reports/text.ts';
+import { type Context, print } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { exits } from '../exits.ts';
+import { expectOnly, UNLIMITED_RUNS } from '../options.ts';
+import { type ReportingOptions, reportingOptions } from '../reporting.ts';
+import { alignedTable } from '../table.ts';
+import { followSearch, publishRecord } from './publish.ts';
+import { type Session, withSession } from './session.ts';
+import { caseShards } from './shards.ts';
+import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from './targets.ts';
+
+interface Options extends ReportingOptions, TargetChoices {
+  readonly target: string;
+  readonly baseline?: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly shrink: number;
+  readonly time?: number | undefined;
+  readonly shard?: Shard;
+  readonly bail?: boolean;
+  readonly list?: boolean;
+}
+
+interface Search extends Omit<Options, 'time'> {
+  readonly kind: CaseKind;
+  readonly opened: OpenCaseTarget;
+  readonly openedBaseline: OpenCaseTarget | undefined;
+  readonly timeLimitMs: number | undefined;
+}
+
+const searchOptions = 'target baseline seed runs shrink time shard bail list config history'.split(' ');
+
+/** This share of `--time` is for closing the target and writing the report. */
+const CLOSING_SHARE = 0.04;
+
+/** Searches, writes the report, and gives the exit code. */
+export async function certifyCases(entry: CaseTargetEntry, command: Command, context: Context): Promise<number> {
+  const startMs = performance.now();
+  const { kind } = await entry.load();
+  expectOnly(command, [...searchOptions, ...reportingOptions, ...(kind.options ?? [])], entry.form);
+  const options = command.opts<Options>();
+  const { out, bail, shard } = options;
+  const [name, baseline] = [nameAfterScheme(options.target, entry), baselineName(options, entry)];
+  const isGiven = (option: string): boolean => (command.getOptionValueSource(option) ?? 'default') !== 'default';
+  const choices = Object.fromEntries((kind.options ?? []).filter(isGiven).map((key) => [key, options[key]]));
+  if (options.time === undefined && options.runs === UNLIMITED_RUNS)
+    throw new UsageError('--runs unlimited needs --time');
+  return withSession(kind, async (session) => {
+    if (options.list) return list(await session.open(name, { ...choices, purpose: 'list' }), options, context);
+    expectReportFolder(out);
+    if (!options.quiet) context.stderr.write(`starting ${plain(options.target)}\n`);
+    const opened = await session.open(name, { ...choices, purpose: 'search', out, bail });
+    const openedBaseline =
+      baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
+    const { runs, shrink, time } = limits(options, opened, isGiven);
+    const timeLimitMs = time && Math.max(0, time * (1 - CLOSING_SHARE) - (performance.now() - startMs));
+    const record = await search(
+      { ...options, kind, opened, openedBaseline, runs, shrink, timeLimitMs },
+      session,
+      context,
+    );
+    const code = await publishRecord(kind, record, options, context);
+    return shard === undefined
+      ? code
+      : finishShard(record, { shard, out, choices: { ...choices, runs }, code }, context);
+  });
+}
+
+function baselineName({ baseline }: Options, entry: CaseTargetEntry): string | undefined {
+  if (baseline === undefined) return undefined;
+  if (caseTargetFor(baseline) !== entry) throw new UsageError(`--baseline must be like the target: ${entry.form}`);
+  return nameAfterScheme(baseline, entry);
+}
+
+/** The target's own defaults stand in for the options that the user has left out. */
+function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven: (option: string) => boolean) {
+  return {
+    runs: isGiven('runs') ? runs : Math.min(target.usualRuns ?? runs, UNLIMITED_RUNS),
+    shrink: isGiven('shrink') ? shrink : (target.usualShrink ?? shrink),
+    time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
+  };
+}
+
+async function search(given: Search, session: Session, context: Context): Promise<CaseRecord> {
+  const {
+    kind,
+    opened,
+    openedBaseline: baseline,
+    seed,
+    runs,
+    shrink: shrinkExecutions,
+    timeLimitMs,
+    bail,
+    shard,
+  } = given;
+  const recorded = (result: CaseResult): CaseRecord => caseRecord(kind, opened, result, given);
+  const follower = followSearch(kind, recorded, given, context);
+  let latest: CaseResult = emptyResult();
+  const searching = searchCases(opened, {
+    ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
+    onProgress: (soFar, phase) => {
+      latest = soFar;
+      if (!session.signal.aborted) follower.update(soFar, phase);
+    },
+  });
+  const interrupted = { fault: 'unable', message: 'the run was interrupted' };
+  return session
+    .untilInterrupt(searching.then(recorded), () => recorded({ ...latest, interrupted }))
+    .finally(follower.end);
+}
+
+/** What a shard has not exercised may be the work of another, so that alone does not fail it. */
+function finishShard(
+  record: CaseRecord,
+  { shard, out, choices, code }: { shard: Shard; out: string; choices: object; code: number },
+  context: Context,
+): number {
+  const { target, baseline, seed, version, properties, result } = record;
+  const settings = { target, baseline, seed, version, ...choices, properties: properties.map(({ id }) => id) };
+  caseShards.write(out, { shard, settings, content: record }, context);
+  return code === exits.unknown && result.interrupted === undefined ? exits.conforms : code;
+}
+
+function list({ properties: checked, notChecked = [] }: OpenCaseTarget, { format }: Options, context: Context): number {
+  const properties = checked.map(({ id, title }) => ({ id, title }));
+  const rows = [
+    ...properties.map(({ id, title }) => [id, title]),
+    ...notChecked.map(({ id, reason }) => [id, `not checked: ${reason}`]),
+  ];
+  const document = { properties, ...(notChecked.length > 0 && { notChecked }) };
+  print(context, format, document, () => alignedTable(['property', 'promise'], rows));
+  return exits.conforms;
+}

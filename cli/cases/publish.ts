@@ -1,0 +1,89 @@
+/** What the user sees of a search on a target with its own kind of case, while it runs and when it has ended. */
+import { join } from 'node:path';
+import { type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
+import type { CaseKind } from '../../reports/cases/kind.ts';
+import type { CaseRecord } from '../../reports/cases/record.ts';
+import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
+import { findingText, listText, propertyTable, scopeLists } from '../../reports/cases/text.ts';
+import { caseView, writeCaseReport } from '../../reports/cases/view.ts';
+import { counted, plain } from '../../reports/text.ts';
+import { inert } from '../../reports/wrapping.ts';
+import { throttled } from '../certifying/throttle.ts';
+import type { Io } from '../context.ts';
+import { exitOf } from '../exits.ts';
+import { progressLine, silent } from '../progress.ts';
+import { announce, formatFiles, type ReportingOptions } from '../reporting.ts';
+import { alignedTable } from '../table.ts';
+import { colorsOf } from '../terminal.ts';
+
+const phaseWords = { search: 'searching', shrink: 'shrinking', confirm: 'confirming' };
+const verdictColors = { conforms: 'green', violates: 'red', unknown: 'yellow' } as const;
+
+/** Shows progress, names each violation at once, and saves the report when a finding changes, so that a kill loses none. */
+export function followSearch(
+  kind: CaseKind,
+  recorded: (result: CaseResult) => CaseRecord,
+  { out, quiet }: ReportingOptions,
+  { stderr }: Io,
+) {
+  const startMs = performance.now();
+  const line = quiet ? silent : progressLine(stderr);
+  const named = new Set<string>();
+  const save = throttled((soFar: CaseResult) =>
+    writeCaseReport(caseReport(kind, recorded(soFar), { out, complete: false })),
+  );
+  let saved: readonly unknown[] | undefined;
+  const name = (key: string): void => {
+    if (quiet || named.has(key)) return;
+    named.add(key);
+    line.clear();
+    stderr.write(`found after ${Math.ceil((performance.now() - startMs) / 1000)} s: ${inert(plain(key))}\n`);
+  };
+  return {
+    update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
+      const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
+      if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
+      saved = state;
+      for (const { status, failure } of soFar.findings) if (status === 'violation') name(findingKey(failure));
+      line.show(
+        `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
+      );
+    },
+    end: (): void => {
+      save.cancel();
+      line.clear();
+    },
+  };
+}
+
+/** Writes the report in the chosen formats, prints it, and gives the exit code of its verdict. */
+export async function publishRecord(
+  kind: CaseKind,
+  record: CaseRecord,
+  options: ReportingOptions,
+  io: Io,
+): Promise<number> {
+  const report = caseReport(kind, record, { out: options.out, complete: true });
+  const view = caseView(report);
+  try {
+    writeCaseReport(report, await formatFiles(view, options, io));
+  } finally {
+    // A full disk must not cost the findings.
+    announce(view, options, io, () => inert(terminalText(report, options, io)));
+  }
+  return exitOf(report.verdict);
+}
+
+function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOptions, io: Io): string {
+  const verdict = colorsOf(io)[verdictColors[report.verdict]](plain(report.verdictLine));
+  if (quiet) return verdict;
+  return [
+    ...report.findings.map((each) =>
+      verbose || each.status === 'violation' ? findingText(each) : plain(each.heading),
+    ),
+    alignedTable(...propertyTable(report)),
+    ...scopeLists(report).map(([title, lines]) => listText(`${title.toLowerCase()}:`, lines)),
+    `${plain(report.extent)}\nreport: ${join(out, 'report.html')}`,
+    verdict,
+  ].join('\n\n');
+}

@@ -1,0 +1,116 @@
+/** What the shards of all commands have in common: the option, the file, and the checks before a merge. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { parseJson } from '../../adapters/documents/json.ts';
+import type { Shard } from '../../engine/index.ts';
+import { type FileForm, readAs } from '../../fixtures/fileForm.ts';
+import { writeFileAtomically } from '../../fixtures/files.ts';
+import { checkOf } from '../../fixtures/schemas.ts';
+import { anything, between, exactly, mapOf, record, type SchemaOf } from '../../model/util/schema.ts';
+import { plain } from '../../reports/text.ts';
+import { version } from '../../reports/version.ts';
+import type { Io } from '../context.ts';
+import { UsageError } from '../errors.ts';
+
+const SHARD_FILE = 'shard.json';
+
+/** Adds `--shard`. */
+export function withShard(command: Command): Command {
+  return command.option(
+    '--shard <part/parts>',
+    'do one part of the runs, such as 1/8; `merge` joins the reports',
+    shardValue,
+  );
+}
+
+function shardValue(text: string): Shard {
+  const [, index = 0, count = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new UsageError(`--shard is '${text}', but must be like 1/8: a part, counted from 1, and the number of parts`);
+}
+
+/** Adds what `merge` needs to the report of a shard, and says so. */
+export function writeShard<File extends { readonly shard: Shard }>(out: string, file: File, { stderr }: Io): void {
+  writeFileAtomically(join(out, SHARD_FILE), JSON.stringify(file));
+  stderr.write(
+    `this was shard ${file.shard.index}/${file.shard.count}; \`tabletproof merge\` gives the verdict of all\n`,
+  );
+}
+
+/** The files at a path, which is the report of a shard, a folder of such reports, or a `shard.json` itself. */
+export function shardFilesAt(path: string): readonly string[] {
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return [path];
+  const files = ['.', ...readdirSync(path)].map((name) => join(path, name, SHARD_FILE)).filter(existsSync);
+  if (files.length > 0) return files;
+  throw new UsageError(
+    `${path} holds no ${SHARD_FILE}: it was not written by certify --shard, or that run has not ended`,
+  );
+}
+
+/**
+ * Reads all shards of one run, in their order.
+ * @param expectAlike throws if a file is of another run than the first.
+ * @throws UsageError when one is missing, or is there twice.
+ */
+export function readShards<File extends { readonly shard: Shard }>(
+  paths: readonly string[],
+  form: FileForm<File>,
+  expectAlike: (path: string, file: File, first: File) => void,
+): readonly [File, ...File[]] {
+  const [first, ...others] = paths
+    .map((path) => ({ ...readAs(form, path), path }))
+    .sort((one, other) => one.shard.index - other.shard.index);
+  if (first === undefined) throw new UsageError('name the reports of the shards');
+  for (const file of [first, ...others]) expectAlike(file.path, file, first);
+  expectEachOnce([first, ...others], first.shard.count);
+  return [first, ...others];
+}
+
+function expectEachOnce(files: readonly { path: string; shard: Shard }[], count: number): void {
+  const missing = new Set(Array.from({ length: count }, (_, nth) => nth + 1));
+  for (const { path, shard } of files) {
+    if (shard.count !== count) throw new UsageError(`${path} is one of ${shard.count} shards, not one of ${count}`);
+    if (!missing.delete(shard.index)) throw new UsageError(`${path}: shard ${shard.index}/${count} is there twice`);
+  }
+  if (missing.size > 0) throw new UsageError(`of ${count} shards, these are missing: ${[...missing].join(', ')}`);
+}
+
+/** A shard with its result. */
+interface Part<Content> {
+  readonly shard: Shard;
+  /** What all shards of a run must agree on. */
+  readonly settings: Readonly<Record<string, unknown>>;
+  readonly content: Content;
+}
+
+/** A kind of `shard.json` that holds a whole result. */
+export class ShardFormat<Content> {
+  readonly kind: string;
+  readonly form: FileForm<Part<Content>>;
+
+  constructor(kind: string, content: SchemaOf<Content>) {
+    const shard = record({ index: between(1, 9_999), count: between(1, 9_999) });
+    const { json } = record({ kind: exactly(kind), version: exactly(1), shard, settings: mapOf(anything), content });
+    this.kind = kind;
+    this.form = { parse: parseJson, check: checkOf(json) };
+  }
+
+  write(out: string, part: Part<Content>, io: Io): void {
+    writeShard(out, { kind: this.kind, version: 1, ...part, settings: { kit: version, ...part.settings } }, io);
+  }
+
+  /** @throws UsageError unless the files are all shards of one run */
+  readAll(paths: readonly string[]): readonly [Content, ...Content[]] {
+    const [first, ...others] = readShards(paths, this.form, expectSameSettings);
+    return [first.content, ...others.map(({ content }) => content)];
+  }
+}
+
+function expectSameSettings(path: string, { settings }: Part<unknown>, first: Part<unknown>): void {
+  for (const name of Object.keys({ ...first.settings, ...settings })) {
+    const [own, expected] = [settings, first.settings].map((each) => JSON.stringify(each[name]) ?? 'none');
+    if (own !== expected)
+      throw new UsageError(plain(`${path} is of another run: it has ${name} ${own}, not ${expected}`));
+  }
+}

@@ -1,0 +1,71 @@
+import { refined } from '../../../../adapters/documents/document.ts';
+import { UsageError } from '../../../../cli/errors.ts';
+import type { CaseKind, OpenOptions } from '../../../../reports/cases/kind.ts';
+import { counted } from '../../../../reports/text.ts';
+import type { BackendGroup } from '../adapters/session.ts';
+import { type BackendFixture, backendFixtureFile, knownBackendBugs } from '../fixture.ts';
+import { needsLuck } from '../model/operations.ts';
+import { describeSequences } from '../reports/steps.ts';
+import { presentBugs } from '../search/known.ts';
+import { type BackendCase, type BackendCaseFailure, type BackendRun, backendTarget } from '../search/target.ts';
+import { openBackends } from './open.ts';
+
+/** A fixture with a race or a killed task depends on timing, so it gets so many rounds to fail. */
+const REPLAY_ROUNDS = 10;
+
+/** `backend:FOLDER`: backends whose frontend the kit plays. */
+export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
+  options: ['deviations'],
+  open: async (folder, options) => {
+    const { purpose, deviations = 'none', out, bail } = options;
+    if (deviations !== 'none') throw new UsageError('backend:FOLDER takes only --deviations none');
+    const group = openBackends(`backend:${purpose === 'list' ? 'memory' : folder}`, out);
+    return {
+      ...backendTarget({ group, bail, known: await start(group, options) }),
+      version: group.version,
+      usualRuns: Number.POSITIVE_INFINITY,
+      usualTimeMs: 300_000,
+      // Runs do not repeat exactly, so a kind of failure that the baseline has shown once stays an old bug.
+      attempts: 2,
+      replayAttempts: (sequences) => (sequences.some(needsLuck) ? REPLAY_ROUNDS : 1),
+      close: () => group.close(),
+    };
+  },
+  fixture: {
+    check: (value) =>
+      refined(
+        backendFixtureFile.check(value),
+        () => [],
+        ({ sequences, found }) => ({ scenario: sequences, found }),
+      ),
+    write: (sequences, found): BackendFixture => ({
+      kind: 'tabletproof-backend-fixture',
+      version: 1,
+      title: found.kind,
+      found,
+      sequences,
+    }),
+  },
+  describe: (sequences, failure, run) => {
+    const [first] = run?.played ?? [];
+    if (first !== undefined && !failure?.steps.length) return describeSequences([first.sequence], first.steps);
+    const expected = failure?.isNote ? 'the backend does what the simulator does' : undefined;
+    return { ...describeSequences(failure?.sequences ?? sequences, failure?.steps ?? []), expected };
+  },
+  stepNoun: 'operation',
+  extent: ({ steps, runs, counts: { alike = 0 } }, { seed, version }) =>
+    `${counted(steps, 'operation')} on ${counted(runs, 'tablet')}, with seed ${seed}${version ? `, on backends of ${version}` : ''}. ` +
+    `The simulator agrees in ${alike}; it is not compared after a race or a difference.`,
+};
+
+/** Starts the backends, and gives the known bugs that they have and that a search is to tolerate. */
+async function start(group: BackendGroup, { purpose, deviations, signal }: OpenOptions) {
+  try {
+    await group.withSessions([], async () => {});
+    if (purpose !== 'search' || deviations === 'none') return [];
+    return await presentBugs(group, knownBackendBugs(), () => signal.aborted);
+  } catch (error) {
+    await group.close();
+    throw error;
+  }
+}

@@ -1,0 +1,54 @@
+import { type PropertyResult, verdictsOf } from '../../engine/index.ts';
+import type { CaseProperty, FindingStatus } from '../../engine/search/index.ts';
+import { subjectDefinitions } from '../../properties/subjects.ts';
+import { MESSAGE_LENGTH, type Report, type ReportedCounterexample } from '../report.ts';
+import { clip } from '../text.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
+
+const clipped = (message: string): string => clip(message, MESSAGE_LENGTH);
+
+/** `report.json`, in the schema of every certificate. */
+export function caseJson(report: CaseReport): Report {
+  const { record, complete, findings, extent, subjects, caught } = report;
+  const { runs, steps, interrupted, bailed } = record.result;
+  const having = (...statuses: readonly FindingStatus[]) => findings.filter(({ status }) => statuses.includes(status));
+  return {
+    kind: 'tabletproof-report',
+    version: 1,
+    ...verdictsOf(report.verdict, record.baseline === undefined ? undefined : { target: record.baseline }),
+    ...{ complete, target: record.target, profile: 'documented', seed: record.seed, runs, commands: steps },
+    ...(subjects.length > 0 && { subjects }),
+    properties: report.properties.map((each) => propertyJson(each, report)),
+    ...(interrupted && { interrupted: { ...interrupted, message: clipped(interrupted.message) } }),
+    counterexamples: having('violation', 'old', 'known').map(counterexampleJson),
+    unconfirmed: having('untried', 'unconfirmed').map(({ failure: { property, kind, message }, run, repetition }) => ({
+      ...{ property, kind, message: clipped(message), foundRun: run, repetitions: repetition?.runs ?? 0 },
+    })),
+    remarks: [extent, ...having('note').map(({ failure, folder }) => `${clipped(failure.message)} (${folder})`)],
+    ...(caught.length > 0 && { wouldCatch: caught }),
+    ...(bailed && { bailed }),
+  };
+}
+
+function propertyJson(property: CaseProperty, { record, findings }: CaseReport): PropertyResult {
+  const { id, title, exercised, verdict, tolerated, reason } = property;
+  const [subject = 'quorum'] =
+    [...record.properties, ...record.notChecked].find((each) => each.id === id)?.subjects ?? [];
+  const isUnconfirmed = findings.some(({ failure, status }) => failure.property === id && status === 'unconfirmed');
+  return {
+    ...{ id, title, clauses: [], level: 'must', suite: subjectDefinitions[subject].bases[0], exercised, verdict },
+    ...(tolerated && { tolerated }),
+    ...(reason !== undefined && { reason: clipped(reason) }),
+    ...(verdict === 'pass' && isUnconfirmed && { unconfirmed: true }),
+  };
+}
+
+function counterexampleJson(finding: ReportedFinding): ReportedCounterexample {
+  const { failure, scenario, foundSize, run, source, shrinkExecutions, repetition, folder, status } = finding;
+  return {
+    ...{ property: failure.property, clauses: [], kind: failure.kind, message: clipped(failure.message) },
+    ...{ commands: scenario.size, foundCommands: foundSize, foundRun: run, ...(source && { foundSource: source }) },
+    ...{ shrinkExecutions, path: `${folder}/fixture.json`, ...(repetition && { repetition }) },
+    ...(status !== 'violation' && { tolerated: true }),
+  };
+}

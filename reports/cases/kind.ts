@@ -1,0 +1,94 @@
+/** What a target with its own kind of case adds to its `CaseTarget` to get the command line and every report. */
+import type { CaseFailure, CaseResult, CaseTarget } from '../../engine/search/index.ts';
+import type { FixtureFormat } from '../../fixtures/caseFixture.ts';
+import type { SubjectName, Suite } from '../../properties/questions/index.ts';
+
+/** A kind of target. `cli/cases/targets.ts` lists the kinds. */
+export interface CaseKind<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure> {
+  /**
+   * @param name the value of `--target` after its first colon.
+   * @throws TargetError if it cannot be reached.
+   */
+  open(name: string, options: OpenOptions): Promise<OpenCaseTarget<Case, Run, F>>;
+  /** How its cases are stored, usually by `fixtureFormat`. */
+  readonly fixture: FixtureFormat<Case>;
+  /** A case in words. It comes with its failure, or with its run where `replay --trace` shows one that passes. */
+  describe(scenario: Case, failure?: F, run?: Run): CaseDescription;
+  /** The further options of `certify` that it takes. The others are refused. */
+  readonly options?: readonly (keyof TargetChoices)[];
+  /** What reports call a step. */
+  readonly stepNoun?: string;
+  /** Sentences on how much was run, in place of the usual ones. */
+  extent?(result: CaseResult, run: { readonly seed: number; readonly version?: string | undefined }): string;
+}
+
+/** Options of `certify` that only a target can interpret. Each is absent unless the user has given it. */
+export interface TargetChoices {
+  readonly suite?: readonly Suite[];
+  readonly property?: readonly string[];
+  readonly length?: number;
+  readonly deviations?: string;
+}
+
+/** How a target is opened. */
+export interface OpenOptions extends TargetChoices {
+  /** For `list`, only its properties are read. */
+  readonly purpose: 'search' | 'baseline' | 'replay' | 'list';
+  /** Aborted when the user interrupts the command. */
+  readonly signal: AbortSignal;
+  /** The folder of the report, in a search. */
+  readonly out?: string;
+  readonly bail?: boolean | undefined;
+}
+
+/** A property as reports list it. */
+export interface ListedProperty {
+  readonly id: string;
+  readonly title: string;
+  readonly subjects?: readonly SubjectName[] | undefined;
+}
+
+/** A target that is ready to run cases. */
+export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure>
+  extends CaseTarget<Case, Run, F> {
+  readonly properties: readonly ListedProperty[];
+  /** Promises that it does not make, or that do not apply. Reports show them, and the verdict does not depend on them. */
+  readonly notChecked?: readonly (ListedProperty & { readonly reason: string })[];
+  /** How many cases are generated without `--runs`. */
+  readonly usualRuns?: number;
+  /** The default of `--shrink`. */
+  readonly usualShrink?: number;
+  /** The time limit where the user gives neither `--time` nor `--runs`. */
+  readonly usualTimeMs?: number;
+  /** What it calls its release. */
+  readonly version?: string;
+  /** The user's own file, at which SARIF and annotations show findings. */
+  readonly source?: string;
+  /** How many chances to fail `replay` gives a case, in place of `attempts`. */
+  replayAttempts?(scenario: Case): number;
+  /** Ends all that it has started. After an interrupt, a run may still be under way. */
+  close?(): Promise<unknown>;
+}
+
+/** A case in words. The texts may quote the target, since every format escapes them. */
+export interface CaseDescription {
+  /** For each step its action, then optionally its answer and further cells. */
+  readonly steps: readonly (readonly string[])[];
+  /** The heads of those cells; `action` and `answer` when absent. */
+  readonly columns?: readonly string[] | undefined;
+  /** Sentences on what the steps start from. */
+  readonly setup?: string | undefined;
+  /** What should have happened; the title of the property when absent. */
+  readonly expected?: string | undefined;
+  readonly timeline?: readonly TimelineEntry[] | undefined;
+}
+
+/** An event of a run. */
+export interface TimelineEntry {
+  readonly atMs: number;
+  /** Where it has happened, such as a node or the client. */
+  readonly lane: string;
+  readonly text: string;
+  /** Whether a fault of the lane begins or ends here. */
+  readonly fault?: 'begins' | 'ends' | undefined;
+}

@@ -1,0 +1,51 @@
+import { command } from '../html/finding.ts';
+import { folded, html, type Markup, scrolling, table } from '../html/markup.ts';
+import { listOverview } from '../html/overview.ts';
+import { pageOf } from '../html/page.ts';
+import { plain } from '../text.ts';
+import { verdictTones } from '../view.ts';
+import type { TimelineEntry } from './kind.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
+import { propertyTable, scopeLists, secondsText, stepTable } from './text.ts';
+
+/** A timeline with more events is closed at first. */
+const MOST_OPEN_EVENTS = 60;
+
+/** `report.html`. */
+export function casePage(report: CaseReport): string {
+  const { record, verdict, verdictLine, extent, findings } = report;
+  const lists = scopeLists(report).map((list) => listOverview(...list));
+  return pageOf(
+    `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
+    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p></header>
+    <main>${findings.map(section)}${lists}<section><h2>Properties</h2>${table('Properties', ...propertyTable(report))}</section></main>`,
+  );
+}
+
+function section({ heading, status, expected, failure, about, scenario, command: line }: ReportedFinding): Markup {
+  const [seen, ...log] = failure.message.split('\n');
+  const steps = [
+    ...(scenario.steps.length > 0 ? [table('Steps', ...stepTable(scenario))] : []),
+    ...(scenario.timeline?.length ? [timeline(scenario.timeline)] : []),
+  ];
+  return html`<section class="finding"><h2>${heading}</h2>
+    <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${seen}</p></div>
+    ${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}<p>${about}</p>${status === 'violation' || steps.length === 0 ? steps : folded('Steps', steps)}
+    ${command({ purpose: 'See it again', line })}</section>`;
+}
+
+/** Time runs down, with a column for each lane. */
+function timeline(events: readonly TimelineEntry[]): Markup {
+  const lanes = [...new Set(events.map(({ lane }) => lane))].sort();
+  const faulty = new Set<string>();
+  const rows = events.map(({ atMs, lane, text, fault }) => {
+    if (fault === 'begins') faulty.add(lane);
+    if (fault === 'ends') faulty.delete(lane);
+    const shade = (name: string) => faulty.has(name) && html` style="background: var(--bad)"`;
+    const cells = lanes.map((name) => html`<td${shade(name)}>${name === lane && text}</td>`);
+    return html`<tr><th scope="row">${secondsText(atMs)}</th>${cells}</tr>`;
+  });
+  const heads = ['time', ...lanes].map((name) => html`<th scope="col">${name}</th>`);
+  const body = scrolling('Timeline', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
+  return html`<details ${events.length <= MOST_OPEN_EVENTS && 'open'}><summary><b>Timeline</b> <span class="soft">A column is shaded while it has a fault.</span></summary>${body}</details>`;
+}

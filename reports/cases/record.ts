@@ -1,0 +1,119 @@
+import {
+  type CaseFailure,
+  type CaseFinding,
+  type CaseGoalResult,
+  type CaseResult,
+  findingStatuses,
+} from '../../engine/search/index.ts';
+import {
+  anything,
+  count,
+  exactly,
+  integer,
+  listOf,
+  mapOf,
+  number,
+  oneOf,
+  open,
+  optional,
+  record,
+  texts,
+  words,
+} from '../../model/util/schema.ts';
+import { subjectNames } from '../../properties/questions/index.ts';
+import type { CaseDescription, CaseKind, ListedProperty, OpenCaseTarget, TimelineEntry } from './kind.ts';
+
+/** A case as reports need it. */
+export interface DescribedCase extends CaseDescription {
+  readonly size: number;
+  /** The content of its file. */
+  readonly fixture: unknown;
+}
+
+/** A search as plain JSON, in the same form for every kind of target. A shard stores it, and reports are made from it. */
+export interface CaseRecord {
+  /** The value of `--target`. */
+  readonly target: string;
+  readonly baseline?: string | undefined;
+  readonly seed: number;
+  readonly version?: string | undefined;
+  readonly source?: string | undefined;
+  readonly properties: readonly ListedProperty[];
+  readonly notChecked: NonNullable<OpenCaseTarget['notChecked']>;
+  readonly result: CaseResult<DescribedCase>;
+}
+
+/** Records a result as it is now. The search may go on changing it. */
+export function caseRecord<Case, Run, F extends CaseFailure>(
+  kind: CaseKind<Case, Run, F>,
+  opened: OpenCaseTarget<Case, Run, F>,
+  { findings, ...totals }: CaseResult<Case, F>,
+  { target, baseline, seed }: Pick<CaseRecord, 'target' | 'baseline' | 'seed'>,
+): CaseRecord {
+  const { properties, notChecked = [], version, source } = opened;
+  const described = findings.map(({ scenario, failure, ...rest }) => {
+    const found = { property: failure.property, kind: failure.kind };
+    const fixture = kind.fixture.write(scenario, found);
+    return {
+      ...rest,
+      failure: { ...found, message: failure.message, known: failure.known },
+      scenario: { ...kind.describe(scenario, failure), size: opened.sizeOf(scenario), fixture },
+    };
+  });
+  const result = { ...structuredClone(totals), findings: described };
+  return { target, baseline, seed, version, source, properties, notChecked, result };
+}
+
+const property = { id: words, title: words, subjects: optional(listOf(oneOf(subjectNames))) };
+const entry = open<TimelineEntry>({
+  atMs: number,
+  lane: words,
+  text: words,
+  fault: optional(oneOf(['begins', 'ends'])),
+});
+
+const finding = open<CaseFinding<DescribedCase>>({
+  failure: open<Omit<CaseFailure, 'mustRecur' | 'isNote'>>({
+    property: words,
+    kind: words,
+    message: words,
+    known: optional(words),
+  }),
+  scenario: open<DescribedCase>({
+    steps: listOf(texts),
+    columns: optional(texts),
+    setup: optional(words),
+    expected: optional(words),
+    timeline: optional(listOf(entry)),
+    size: count,
+    fixture: anything,
+  }),
+  run: count,
+  source: optional(words),
+  repetition: optional(record({ runs: count, failures: count })),
+  status: oneOf(findingStatuses),
+  times: count,
+  foundSize: count,
+  shrinkExecutions: count,
+});
+
+/** The form of a record in a file. */
+export const caseRecordSchema = open<CaseRecord>({
+  target: words,
+  baseline: optional(words),
+  seed: integer(),
+  version: optional(words),
+  source: optional(words),
+  properties: listOf(open<ListedProperty>(property)),
+  notChecked: listOf(open<CaseRecord['notChecked'][number]>({ ...property, reason: words })),
+  result: open<CaseRecord['result']>({
+    runs: count,
+    steps: count,
+    exercised: mapOf(count),
+    counts: mapOf(number),
+    goals: listOf(open<CaseGoalResult>({ situation: words, bug: words, decides: texts, obstacle: optional(words) })),
+    findings: listOf(finding),
+    interrupted: optional(record({ fault: words, message: words })),
+    bailed: optional(exactly(true)),
+  }),
+});

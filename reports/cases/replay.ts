@@ -1,0 +1,75 @@
+import {
+  type CaseFailure,
+  type CaseTarget,
+  type Failure,
+  type FindingStatus,
+  searchCases,
+} from '../../engine/search/index.ts';
+import type { StoredCase } from '../../fixtures/caseFixture.ts';
+import type { Verdict } from '../../properties/questions/index.ts';
+import type { CaseDescription, CaseKind, OpenCaseTarget } from './kind.ts';
+
+/** What a stored case has shown. */
+export interface ReplayedCase {
+  readonly verdict: Verdict;
+  /** Why the verdict is `unknown`. */
+  readonly reason?: string;
+  readonly failures: readonly Failure[];
+  /** Failures that do not count, or did not recur. */
+  readonly notes: readonly Failure[];
+  readonly description: CaseDescription;
+}
+
+/** Runs a stored case. It passes only if it came to its end, and the property that it once broke is checked. A known bug fails. */
+export async function replayCase<Case, Run, F extends CaseFailure>(
+  kind: CaseKind<Case, Run, F>,
+  target: OpenCaseTarget<Case, Run, F>,
+  { scenario, found }: StoredCase<Case>,
+  signal?: AbortSignal,
+): Promise<ReplayedCase> {
+  const runs: ObservedRun<Run>[] = [];
+  const options = { seed: 1, runs: 0, shrinkExecutions: 0, stored: [scenario], signal };
+  const { findings, interrupted, exercised } = await searchCases(forReplay(target, scenario, runs), options);
+  const having = (...statuses: readonly FindingStatus[]): F[] =>
+    findings.filter(({ status }) => statuses.includes(status)).map(({ failure }) => failure);
+  const brief = (each: F): Failure => ({ property: each.property, kind: each.kind, message: each.message });
+  const [failures, notes] = [having('violation', 'known'), having('note', 'unconfirmed', 'untried')];
+  const description = kind.describe(scenario, failures[0] ?? notes[0], runs.at(-1)?.run);
+  const shown = { failures: failures.map(brief), notes: notes.map(brief), description };
+  if (failures.length > 0) return { verdict: 'fail', ...shown };
+  const unchecked = target.notChecked?.find(({ id }) => id === found?.property);
+  const reason = [
+    interrupted?.message,
+    unchecked && `${unchecked.id} is not checked: ${unchecked.reason}`,
+    having('untried').length > 0 && 'a failure could not be run again',
+    runs.every(({ obstacle }) => obstacle !== undefined) && runs[0]?.obstacle,
+  ].find((each) => typeof each === 'string');
+  if (reason !== undefined) return { verdict: 'unknown', reason, ...shown };
+  return { verdict: Object.values(exercised).some((count) => count > 0) ? 'pass' : 'vacuous', ...shown };
+}
+
+interface ObservedRun<Run> {
+  readonly run: Run;
+  readonly obstacle: string | undefined;
+}
+
+/** The target without its fixed cases. It adds each run to `runs`. */
+function forReplay<Case, Run, F extends CaseFailure>(
+  target: OpenCaseTarget<Case, Run, F>,
+  scenario: Case,
+  runs: ObservedRun<Run>[],
+): CaseTarget<Case, Run, F> {
+  const { properties, arbitrary, batch, attempts = 1 } = target;
+  return {
+    ...{ properties, arbitrary, ...(batch && { batch }) },
+    attempts: target.replayAttempts?.(scenario) ?? attempts,
+    sizeOf: (each) => target.sizeOf(each),
+    cut: (each, failure) => target.cut?.(each, failure) ?? each,
+    run: (each, options) => target.run(each, options),
+    check: (each, run) => {
+      const checked = target.check(each, run);
+      runs.push({ run, obstacle: checked.obstacle });
+      return checked;
+    },
+  };
+}

@@ -1,0 +1,93 @@
+import type { CaseProperty } from '../../engine/search/index.ts';
+import type { FolderContent } from '../../fixtures/files.ts';
+import { jsonText } from '../../fixtures/write.ts';
+import { replaceReport } from '../folder.ts';
+import { junitXml } from '../formats/junit.ts';
+import { printedReport } from '../report.ts';
+import { plain } from '../text.ts';
+import { type CheckView, type FindingView, type ReportView, type TraceView, verdictTones } from '../view.ts';
+import { caseJson } from './json.ts';
+import { casePage } from './page.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
+import { caseMarkdown, findingMarkdown, findingText } from './text.ts';
+
+/** The view of a search on a target with its own kind of case. */
+export function caseView(report: CaseReport): ReportView {
+  const { record, verdict, properties, findings, subjects } = report;
+  const [scheme, line] = [plain(record.target).replace(/:.*/, ''), plain(report.verdictLine)];
+  const checked = subjects.filter((each) => each.verdict !== 'not checked').map(({ subject }) => subject);
+  return {
+    name: 'report',
+    verdict: {
+      tone: verdictTones[verdict],
+      line,
+      scope: [scheme, ...checked].join(', '),
+      isConclusive: verdict !== 'unknown' && record.result.interrupted === undefined,
+      problem: verdict === 'unknown' ? { level: 'error', text: line } : undefined,
+      properties: { summary: [line, plain(report.extent)], subjects },
+    },
+    suites: [{ name: scheme, checks: checkViews(report) }],
+    rules: properties.map(({ id, title }) => ({ id, title: plain(title) })),
+    findings: findings.map(findingView),
+    sources: record.source === undefined ? undefined : [record.source],
+    document: () => printedReport(caseJson(report), report.out),
+    page: () => casePage(report),
+    summary: () => caseMarkdown(report),
+    traces: () => findings.map(traceView),
+  };
+}
+
+/**
+ * Writes the fixtures, and the report as JSON, Markdown, HTML and JUnit.
+ * @param more the files of further formats.
+ * @throws OutputError when the folder holds anything but a report, or cannot be written.
+ */
+export function writeCaseReport(report: CaseReport, more: FolderContent = new Map()): void {
+  const files = new Map([
+    ['report.json', jsonText(caseJson(report))],
+    ['report.md', caseMarkdown(report)],
+    ['report.html', casePage(report)],
+    ['junit.xml', junitXml(caseView(report))],
+    ...report.findings.flatMap((each) => [
+      [`${each.folder}/fixture.json`, jsonText(each.scenario.fixture)] as const,
+      [`${each.folder}/trace.md`, `${findingMarkdown(each)}\n`] as const,
+    ]),
+    ...more,
+  ]);
+  replaceReport(report.out, files, report.complete);
+}
+
+/** A run without a certificate must not look green, also where no property is to blame. */
+function checkViews({ properties, findings, verdict, verdictLine }: CaseReport): CheckView[] {
+  const checks = properties.map((each) => checkView(each, findings));
+  if (verdict === 'conforms' || checks.some(({ status }) => status === 'failed' || status === 'error')) return checks;
+  return [...checks, { name: 'the run', status: 'error', type: 'run', message: plain(verdictLine) }];
+}
+
+function checkView(property: CaseProperty, findings: readonly ReportedFinding[]): CheckView {
+  const { id, title, verdict, tolerated, reason = '' } = property;
+  const [name, message] = [plain(`${id}: ${title}`), plain(reason)];
+  const own = findings.filter(({ failure }) => failure.property === id);
+  const details = own.map(findingText).join('\n\n');
+  if (tolerated) return { name, status: 'skipped', output: details || message };
+  if (verdict === 'fail') return { name, status: 'failed', type: 'violation', message, details };
+  return verdict === 'pass' ? { name, status: 'passed' } : { name, status: 'error', type: verdict, message };
+}
+
+function findingView(finding: ReportedFinding): FindingView {
+  const { property, kind } = finding.failure;
+  const [title, text] = [plain(finding.heading), findingText(finding)];
+  const common = { rule: property, title, path: finding.path, identity: { property, kind } };
+  return finding.status === 'violation'
+    ? { ...common, level: 'error', message: text, annotation: text }
+    : { ...common, level: 'tolerated', message: title };
+}
+
+function traceView({ folder, heading, scenario }: ReportedFinding): TraceView {
+  const steps = scenario.steps.map(([action = '', outcome], nth) => ({
+    step: nth + 1,
+    command: { do: action },
+    outcome,
+  }));
+  return { folder, description: heading, states: [{ step: 0 }, ...steps] };
+}
