@@ -27,8 +27,11 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
       result.steps += checked.steps ?? target.sizeOf(value.value);
       addCounts(result.exercised, checked.exercised);
       addCounts(result.counts, checked.counts);
+      const distinct = checked.failures.filter(
+        (one, place, all) => all.findIndex((each) => isSameKind(each, one)) === place,
+      );
       // A target may give the same object for several runs.
-      for (const failure of checked.failures) this.#add({ ...failure }, value, first + nth, source);
+      for (const failure of distinct) this.#add({ ...failure }, value, first + nth, source);
       onChecked?.(checked);
     }
   }

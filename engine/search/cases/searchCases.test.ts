@@ -119,6 +119,15 @@ describe('where each run takes ten seconds', () => {
     expect(clock.seconds).toBeLessThanOrEqual(100);
   });
 
+  test('a known bug does not hide that a fixed case had no time', async () => {
+    const { target } = slow(failingIf(hasLarge, { known: 'large numbers are lost' }));
+    const goals = [
+      { situation: 'zero was stored', bug: '', decides: ['P-1'], cases: [{ name: 'zero', scenario: [0] }] },
+    ];
+    const within = (timeLimitMs: number) => searched({ ...target, goals }, { stored: [[99]], timeLimitMs });
+    expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
+  });
+
   test('bail leaves half a minute for shrinking', async () => {
     const { target } = slow(failingIf(hasLarge));
     expect(await searched(target, { bail: true, stored: [[1, 99, 2, 3]] })).toMatchObject({

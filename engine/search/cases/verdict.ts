@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
-import type { CaseResult, FindingStatus } from './result.ts';
+import { type CaseResult, type FindingStatus, OUT_OF_TIME } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
 /** What a search says of one property. */
@@ -33,7 +33,9 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
   );
   const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
   const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
-  const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
+  // A property that fails by an old bug does not say that its other goals were left out.
+  const isCutShort = result.bailed || result.goals.some(({ obstacle }) => obstacle === OUT_OF_TIME);
+  const conforms = properties.length > 0 && isClean && !has('untried') && !isCutShort;
   const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
   return { verdict, properties, caught: [...new Set(reached.map(({ bug }) => bug))] };
 }
