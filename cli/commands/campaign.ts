@@ -3,7 +3,6 @@ import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index
 import { busyWorkers, queueJobs, withQueue } from '../../extensions/fleet/queue.ts';
 import { REDIS_VARIABLE, withRedis } from '../../extensions/fleet/redis.ts';
 import { CampaignStore } from '../../extensions/fleet/store.ts';
-import { giveVerdict, type VerdictOptions, withVerdict } from '../../extensions/fleet/verdict.ts';
 import { CampaignWorker } from '../../extensions/fleet/worker.ts';
 import type { Profile } from '../../model/profile.ts';
 import { counted, plain } from '../../reports/text.ts';
@@ -29,6 +28,7 @@ import {
 } from '../options.ts';
 import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../sharding/manifest.ts';
 import { termsOf } from '../sharding/terms.ts';
+import { giveVerdict, type VerdictOptions, withVerdict } from '../sharding/verdict.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { mergeShards } from '../../engine/index.ts';
-import { giveVerdict, type VerdictOptions, withVerdict } from '../../extensions/fleet/verdict.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { kindOf } from '../../fixtures/read.ts';
 import { caseShards, mergeCases } from '../cases/shards.ts';
 import type { Context } from '../context.ts';
 import { shardFilesAt } from '../sharding/files.ts';
 import { readCampaignShards } from '../sharding/shards.ts';
+import { giveVerdict, type VerdictOptions, withVerdict } from '../sharding/verdict.ts';
 
 /** `merge REPORT...`: one report and one verdict from the reports of all shards. */
 export function defineMerge(command: Command, context: Context): void {

@@ -1,4 +1,9 @@
 import type { Command } from 'commander';
+import type { Counterexample } from '../../engine/index.ts';
+import { resultBesideBaseline, resultOf, type Totals } from '../../engine/index.ts';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
 import {
   type DeviationOptions,
   expectWritable,
@@ -8,18 +13,13 @@ import {
   promisedBy,
   withDeviations,
   writeFound,
-} from '../../cli/certifying/deviations.ts';
-import { publish } from '../../cli/certifying/publish.ts';
-import type { Context } from '../../cli/context.ts';
-import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../../cli/customProperties.ts';
-import { type ReportingOptions, withReporting } from '../../cli/reporting.ts';
-import { campaignOf } from '../../cli/sharding/manifest.ts';
-import { expectCausesNoted } from '../../cli/sharding/terms.ts';
-import { resultBesideBaseline, resultOf, type Totals } from '../../engine/index.ts';
-import type { Counterexample } from '../../engine/running/findings.ts';
-import { listFor } from '../../fixtures/deviations/stepped.ts';
-import type { Manifest } from '../../fixtures/parts/format.ts';
-import { expectReportFolder } from '../../reports/folder.ts';
+} from '../certifying/deviations.ts';
+import { publish } from '../certifying/publish.ts';
+import type { Context } from '../context.ts';
+import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../customProperties.ts';
+import { type ReportingOptions, withReporting } from '../reporting.ts';
+import { campaignOf } from './manifest.ts';
+import { expectCausesNoted } from './terms.ts';
 
 /** Options of the commands that give the verdict on work done elsewhere. */
 export type VerdictOptions = ReportingOptions & DeviationOptions & CustomOptions;
