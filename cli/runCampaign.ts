@@ -1,12 +1,22 @@
+import type { Adapter } from '../adapters/adapter.ts';
 import { type CampaignOptions, type CampaignResult, runCampaign as run } from '../engine/index.ts';
 
 /**
  * Checks a target: the fixed scenarios of its main promises, its pure decisions, then random scenarios until their number or the time is
  * reached; then each failure is shrunk. A property that fails keeps its first failure of each kind, and the others go on being checked.
  */
-export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
+  const options = { ...given, adapter: await withScenarioSources(given.adapter) };
   const { baseline } = options;
   if (baseline === undefined) return run(options);
   const { Baseline } = await import('../extensions/compare/baseline/baseline.ts');
   return run(options, (fitted, endMs) => new Baseline(fitted, baseline, endMs));
+}
+
+/** A stepped adapter that a user has written cannot name the simulation's sources, which are not exported. */
+async function withScenarioSources(adapter: Adapter): Promise<Adapter> {
+  if (adapter.stepping === undefined || 'sources' in adapter.stepping) return adapter;
+  const { simulationSources } = await import('../extensions/simulation/scenarios/sources.ts');
+  const stepping = { ...adapter.stepping, sources: simulationSources };
+  return { ...adapter, stepping };
 }

@@ -7,10 +7,7 @@ import { build } from 'rolldown';
  * The folders in which a campaign spends its time, by the module that they become. The adapters stand between the two. No file there may
  * ask where it lies (`import.meta`).
  */
-const linked = {
-  'model/linked': ['model'],
-  'engine/linked': ['properties', 'engine', ...['compare', 'simulation/scenarios'].map((name) => `extensions/${name}`)],
-};
+const linked = { 'model/linked': ['model'], 'engine/linked': ['properties', 'engine'] };
 
 /**
  * Links these folders into two modules, and replaces their compiled files by ones that only export from there.
@@ -30,9 +27,7 @@ export async function link(root, dist) {
  * @param {string[]} folders
  */
 function linkFolders(root, dist, name, folders) {
-  const modules = folders
-    .flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`))
-    .filter((each) => !/\/(cli|reports|files|vitest)\//.test(each));
+  const modules = folders.flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`));
   /** @param {string} id */
   const isInside = (id) => folders.some((folder) => id.startsWith(join(root, folder) + sep));
   return build({
