@@ -73,10 +73,10 @@ test.each<[string, Reporting, Reporting, string[]]>([
     [],
   ],
   ['the base under another schedule, if it is a cycle', under(5, cyclic), cyclic, []],
-  ['the target by luck', sound, under(0, throwing), ['violation']],
-  ['the target by luck, and the base in another scenario', upon('heal', nullPointer), under(0, throwing), []],
+  ['the target by chance', sound, under(0, throwing), ['violation']],
+  ['the target by chance, and the base in another scenario', upon('heal', nullPointer), under(0, throwing), []],
   ['the target, if it is harmless', upon('heal', harmless), upon('changeLeader', harmless), ['change']],
-  ['the target by luck, if it is harmless', sound, under(0, upon('changeLeader', harmless)), []],
+  ['the target by chance, if it is harmless', sound, under(0, upon('changeLeader', harmless)), []],
 ])('an incident of %s', async (_, base, target, expected) => {
   expect(await severities(inspectedAdapter(base), inspectedAdapter(target), [wait, election], [heal])).toEqual(
     expected,

@@ -100,7 +100,7 @@ describe('details', () => {
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', cosmetic: 2 });
   });
 
-  test('a difference that the target shows under no other schedule is luck', async () => {
+  test('a difference that the target shows under no other schedule is due to chance', async () => {
     const target = publishing((schedule) => (schedule === 0 ? 3 : 2));
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', freeChoices: 2 });
   });

@@ -282,13 +282,13 @@ export interface ComparisonOptions extends SearchOptions {
   readonly bail?: boolean | undefined;
   /** Unless false, stepped builds run the first change and the violations again on fresh processes, which log all that they do. */
   readonly confirm?: boolean | undefined;
-  /** Told of each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
+  /** Called for each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
   readonly onFinding?: (finding: Change) => void;
   /** Called at the start with a function that gives the result so far, as if the search had ended early for this reason. */
   readonly onStart?: (soFar: (reason: string) => ComparisonResult) => void;
-  /** Told when other work than the search begins. */
+  /** Called when other work than the search begins. */
   readonly onActivity?: (activity: 'examining' | 'confirming') => void;
-  /** Told in words of each scenario that does not belong to the search, such as `replaying fixture 3 of 28`. */
+  /** Called with a description of each scenario that does not belong to the search, such as `replaying fixture 3 of 28`. */
   readonly onExtra?: (doing: string) => void;
 }
 

@@ -5,7 +5,7 @@ import { mergedTimes, placesFrom, sameLength } from './candidates.ts';
 import { fails, firstFailing, type Shrinking } from './shrink.ts';
 
 /**
- * Shrinks for a stepped system. Its luck and its rounds go by the clock, so commands go first while all others keep their moments. The
+ * Shrinks for a stepped system. Its random numbers and daemon rounds depend on the time, so commands are first removed without shifting the others. The
  * reference places replicas elsewhere, and is not asked which commands make sense. In the end no single step can go.
  */
 export function* shrinkingInSteps(failing: Scenario): Shrinking {

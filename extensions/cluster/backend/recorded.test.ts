@@ -5,7 +5,7 @@ import { bytesOf } from '../../../fixtures/input.ts';
 import { play } from './adapters/play.ts';
 import { SimulatedSession, simulatedGroup } from './adapters/simulated.ts';
 import { knownBackendBugs } from './fixture.ts';
-import { needsLuck, type Sequence } from './model/operations.ts';
+import { dependsOnTiming, type Sequence } from './model/operations.ts';
 import type { Step } from './model/steps.ts';
 import { backendProperties, failuresIn } from './properties/index.ts';
 import { compareWithSimulator } from './search/compare.ts';
@@ -62,7 +62,7 @@ test('only the known bugs that backends show are tolerated on them', async () =>
     simulatedGroup((table) => new SimulatedSession(table)),
     knownBackendBugs(),
   );
-  expect(present.filter(({ sequences }) => !sequences.some(needsLuck)).map(({ kind }) => kind)).toEqual([
+  expect(present.filter(({ sequences }) => !sequences.some(dependsOnTiming)).map(({ kind }) => kind)).toEqual([
     'each clone that is too old leaves files',
   ]);
 });

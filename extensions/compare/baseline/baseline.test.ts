@@ -70,9 +70,9 @@ test.each<[string, string[], Reporting, Reporting]>([
     throwing,
   ],
   ['the target, and the baseline in another scenario', ['new'], upon('heal', nullPointer), throwing],
-  ['the target by luck', ['new'], sound, under(0, throwing)],
+  ['the target by chance', ['new'], sound, under(0, throwing)],
   [
-    'the target by luck, and both in a later scenario',
+    'the target by chance, and both in a later scenario',
     ['old'],
     upon('heal', nullPointer),
     (now) => [upon('heal', nullPointer), under(0, throwing)].flatMap((report) => report(now)),

@@ -9,7 +9,7 @@ import { type Counterexample, unshrunk } from '../../../engine/running/findings.
 import type { EndMs } from '../../../engine/search/pacing/timeLimit.ts';
 import { witnessed } from '../../../engine/shrinking/minimize.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';
-import { type Totals } from '../../../engine/verdict/result.ts';
+import type { Totals } from '../../../engine/verdict/result.ts';
 import type { CampaignResult } from '../../../engine/verdict/types.ts';
 import { exerciseVacuous } from './overtime.ts';
 import { Tracker } from './tracker.ts';
@@ -53,7 +53,7 @@ export class Baseline implements CampaignBaseline {
       if (!this.#counts(key, upheld)) continue;
       keep(this.options, totals, upheld.found);
       shrunk.add(key);
-      totals.counterexamples.push(await this.#told(upheld));
+      totals.counterexamples.push(await this.#traced(upheld));
     }
   }
 
@@ -90,10 +90,10 @@ export class Baseline implements CampaignBaseline {
   }
 
   /** A stepped target tells its steps and its harm later, when a fresh process has confirmed the finding. */
-  async #told({ found, foundCommands, shrinkExecutions }: Upheld): Promise<Counterexample> {
+  async #traced({ found, foundCommands, shrinkExecutions }: Upheld): Promise<Counterexample> {
     const { adapter, profile, properties } = this.#triage.pair.target;
     const isUntold = adapter.stepping !== undefined;
-    const told = await witnessed(found.scenario, found, { adapter, profile, properties, executions: 0, isUntold });
-    return { ...(isUntold ? told : await withHarm(this.options, told)), foundCommands, shrinkExecutions };
+    const traced = await witnessed(found.scenario, found, { adapter, profile, properties, executions: 0, isUntold });
+    return { ...(isUntold ? traced : await withHarm(this.options, traced)), foundCommands, shrinkExecutions };
   }
 }

@@ -25,7 +25,7 @@ interface Case extends Pick<Found, 'scenario' | 'failure'> {
 /** What has become of a failure that the baseline did not match at once, with its shortest scenario. */
 export interface Examined extends Pick<Found, 'scenario' | 'failure'> {
   /**
-   * `rare`: the baseline never shows it, but the target too seldom to rule out luck. `incomparable`: the baseline cannot be brought
+   * `rare`: the baseline never shows it, but the target too seldom to rule out chance. `incomparable`: the baseline cannot be brought
    * to the end of the scenario, or cannot be held at its pause.
    */
   readonly age: 'old' | 'new' | 'rare' | 'incomparable';

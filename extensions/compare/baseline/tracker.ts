@@ -86,10 +86,10 @@ export class Tracker {
     const { evidence: _, goneSince, ...bug } = stored;
     const outcome = this.#isSeen(key) ? stored : (this.#outcomes.get(key) ?? 'not tried');
     const failure = typeof outcome === 'string' ? undefined : { property: outcome.property, kind: outcome.kind };
-    const told = { ...bug, ...(failure && findingKey(failure) !== key && { failsAs: failure }) };
-    if (failure?.property === bug.property) return { ...told, status: statusWhenSeen(stored), lastSeen: today };
+    const updated = { ...bug, ...(failure && findingKey(failure) !== key && { failsAs: failure }) };
+    if (failure?.property === bug.property) return { ...updated, status: statusWhenSeen(stored), lastSeen: today };
     if (goneSince !== undefined) return undefined;
-    return outcome === 'passes' ? { ...bug, status: 'gone', goneSince: today } : { ...told, status: 'not tried' };
+    return outcome === 'passes' ? { ...bug, status: 'gone', goneSince: today } : { ...updated, status: 'not tried' };
   }
 
   /** Whether a failure has no entry under its own kind, but one whose fixture shows it under other words. */

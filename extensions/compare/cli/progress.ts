@@ -4,7 +4,7 @@ import { inert } from '../../../reports/wrapping.ts';
 import type { Change } from '../index.ts';
 import { labels, titleOf } from '../reports/titles.ts';
 
-/** In a pipe, the state is told after so many seconds, and again at this distance. */
+/** In a pipe, the state is printed after so many seconds, and again at this distance. */
 const inPipe = { firstSeconds: 2, everySeconds: 15 };
 
 /** Says how far a comparison has come, and what it has found. */

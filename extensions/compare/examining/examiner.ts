@@ -51,7 +51,7 @@ export interface Examiner {
   accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined>;
   /** What both builds do in a scenario and after its faults; undefined if that cannot be tried. */
   recoveryAfter(scenario: Scenario): Promise<Recovery | undefined>;
-  /** An example of what only the target does not recover from after a run; undefined if that is bad luck. */
+  /** An example of what only the target does not recover from after a run; undefined if that is due to chance. */
   harmOf(run: Run, recovery: Recovery): Promise<Symptom | undefined>;
   /** Undefined if the other build may have the same bug. */
   incidentOf(suspicion: Suspicion): Promise<Upheld | undefined>;
@@ -192,7 +192,7 @@ export class LiveExaminer implements Examiner {
     return isAmong(await fixedIn(this.#pair, { scenario, found }, recovery), promise);
   }
 
-  /** Bad luck can lead either build to a bug that both have. It does not under most schedules of one, and none of the other. */
+  /** Chance can lead either build to a bug that both have. It does not under most schedules of one, and none of the other. */
   async #isUsual(side: Side, promise: Broken, given: Scenario): Promise<boolean> {
     const [pair, scenario] = [this.#pair, this.#pair.settled(given)];
     if (!pair.isStepped) return true;
@@ -225,9 +225,9 @@ function foundIn({ number, source }: Run, symptom: Omit<Symptom, 'run'>): Sympto
   return { ...symptom, run: number, ...(source && { source }) };
 }
 
-/** Examines with a base that was recorded: scenarios are only cut, and ties are told by the model alone. */
+/** Examines with a base that was recorded: scenarios are only cut, and ties are recognised by the model alone. */
 export function recordedExaminer(target: Build): Examiner {
-  const told = (run: Run, scenario: Scenario, found: Divergence | undefined): Symptom =>
+  const asSymptom = (run: Run, scenario: Scenario, found: Divergence | undefined): Symptom =>
     foundIn(run, recordedSymptomIn(target, { scenario, found }, run));
   return {
     expectRepeatable: (run, start) => expectRepeatable(target, start, run.target),
@@ -237,12 +237,12 @@ export function recordedExaminer(target: Build): Examiner {
     recoveryAfter: async () => undefined,
     harmOf: async () => undefined,
     incidentOf: async (suspicion) => asRecorded(suspicion),
-    symptomOf: async (run, found) => told(run, found.scenario, found),
+    symptomOf: async (run, found) => asSymptom(run, found.scenario, found),
     accusationOf: async (run, _, promise) => {
       const scenario = cutAfter(run.scenario, promise.index);
       const found = divergenceOf(scenario, run);
-      const symptom = told(run, scenario, found);
-      // No other schedule can show here that a promise which is broken some steps later is more than bad luck.
+      const symptom = asSymptom(run, scenario, found);
+      // No other schedule can show here that a promise which is broken some steps later is more than chance.
       return isAmong([...symptom.breaks, ...symptom.fixes], promise) ? { symptom, after: 'unknown' } : undefined;
     },
   };

@@ -50,8 +50,8 @@ export class Findings {
     const upheld = this.#accusations.flatMap(({ after, side, promise, symptom }) => {
       if (this.#mayCount(after, side, promise)) return [symptom];
       // What is no fix after all is still a change.
-      const isTold = [...this.#accepted, ...this.#symptoms].some(({ kind }) => kind === symptom.kind);
-      return after === 'change' && !isTold ? [{ ...symptom, fixes: [] }] : [];
+      const isReported = [...this.#accepted, ...this.#symptoms].some(({ kind }) => kind === symptom.kind);
+      return after === 'change' && !isReported ? [{ ...symptom, fixes: [] }] : [];
     });
     return [...this.incidents.symptoms, ...this.#symptoms, ...upheld];
   }
@@ -167,12 +167,12 @@ export class Findings {
     const own = brokenOnlyBy(side, run).filter(({ index }) => index >= from);
     if (own.length === 0 || known.some(({ kind }) => kinds.includes(kind))) return;
     const after = kinds.length > 0 ? 'change' : differsOnlyInWords(run.scenario, run) ? 'unknown' : 'choice';
-    const told = known.flatMap((symptom) => symptom[promisesOf[side]].map(({ property }) => property));
+    const reported = known.flatMap((symptom) => symptom[promisesOf[side]].map(({ property }) => property));
     const keyOf = (promise: Broken): string => `${side} ${findingKey(promise)}`;
     const promise = own.find(
       (each) => this.#mayCount(after, side, each) && (this.#attempts.get(keyOf(each)) ?? 0) < ATTEMPTS,
     );
-    if (promise === undefined || told.includes(promise.property)) return;
+    if (promise === undefined || reported.includes(promise.property)) return;
     this.#attempt(keyOf(promise));
     const accusation = await this.#examiner.accusationOf(run, side, promise);
     if (accusation !== undefined) this.#accusations.push({ ...accusation, side, promise });

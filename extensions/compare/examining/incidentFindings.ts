@@ -18,7 +18,7 @@ interface Finding extends Upheld {
 }
 
 /** The first occurrence of an incident. */
-interface Sighting extends Pick<Run, 'scenario'> {
+interface SeenIncident extends Pick<Run, 'scenario'> {
   readonly incident: StepIncident;
   readonly isRenamed: boolean;
 }
@@ -28,7 +28,7 @@ export class IncidentFindings {
   readonly #examiner: Examiner;
   readonly #findings: Finding[] = [];
   readonly #attempts = new Map<string, number>();
-  readonly #shown = { base: new Map<string, Sighting>(), target: new Map<string, Sighting>() };
+  readonly #shown = { base: new Map<string, SeenIncident>(), target: new Map<string, SeenIncident>() };
   readonly #accepted: readonly Acceptance[];
   /** The runs whose cycles are still to be followed up. */
   readonly #withCycles: Run[] = [];
@@ -50,7 +50,7 @@ export class IncidentFindings {
   /** What only the target has shown, and is no finding all the same. */
   get setAside(): readonly SetAside[] {
     return this.#onlyOfTarget()
-      .filter(({ incident }) => !incident.isHarmless && !this.#isTold(incident) && !this.#isAcceptedCycle(incident))
+      .filter(({ incident }) => !incident.isHarmless && !this.#isReported(incident) && !this.#isAcceptedCycle(incident))
       .map((each) => ({
         incident: failureOf(each.incident),
         scenario: cutAfter(each.scenario, each.incident.index),
@@ -58,15 +58,15 @@ export class IncidentFindings {
       }));
   }
 
-  #onlyOfTarget(): readonly Sighting[] {
+  #onlyOfTarget(): readonly SeenIncident[] {
     return [...this.#shown.target].flatMap(([key, each]) => (this.#shown.base.has(key) ? [] : [each]));
   }
 
-  #reasonFor({ incident, isRenamed }: Sighting): string {
+  #reasonFor({ incident, isRenamed }: SeenIncident): string {
     if (!this.#attempts.has(incidentKey(incident)))
       return isRenamed ? 'the base shows it under other names' : 'it came beside another failure, and was not examined';
-    const luck = isOfThread(incident) ? 'it does not recur' : 'it seldom recurs';
-    return `the base shows it too, later or under another schedule or pause, or ${luck}`;
+    const rarity = isOfThread(incident) ? 'it does not recur' : 'it seldom recurs';
+    return `the base shows it too, later or under another schedule or pause, or ${rarity}`;
   }
 
   /** Follows up the new incidents of each build until one stands. Cycles wait for `followCycles`. */
@@ -75,7 +75,8 @@ export class IncidentFindings {
     if (newCyclesIn(run).length > 0) this.#withCycles.push(run);
     await this.#follow(run, 'target');
     // A race that the target has lost has fixed nothing.
-    if (isPaused(run.scenario) && shownOnlyBy('target', run.scenario, run).some((each) => this.#isTold(each))) return;
+    if (isPaused(run.scenario) && shownOnlyBy('target', run.scenario, run).some((each) => this.#isReported(each)))
+      return;
     await this.#follow(run, 'base');
   }
 
@@ -121,7 +122,7 @@ export class IncidentFindings {
     const [{ scenario, number, source }, key] = [run, incidentKey(incident)];
     const upheld = await this.#examiner.incidentOf({ side, incident, scenario, traces: run });
     this.#attempts.set(key, (this.#attempts.get(key) ?? 0) + 1);
-    if (upheld === undefined || (upheld.symptom.isRare && this.#isTold(incident))) return undefined;
+    if (upheld === undefined || (upheld.symptom.isRare && this.#isReported(incident))) return undefined;
     this.#findings.push({
       ...upheld,
       side,
@@ -138,7 +139,7 @@ export class IncidentFindings {
     const isMinor = incident.isHarmless === true || incident.check === 'cycle';
     if (isMinor && standing.some(({ symptom }) => symptom.breaks.length > 0)) return false;
     const settled = standing.filter(({ symptom }) => !symptom.isRare);
-    return !this.#isAcceptedCycle(incident) && !this.#isTold(incident, settled);
+    return !this.#isAcceptedCycle(incident) && !this.#isReported(incident, settled);
   }
 
   /** The kind of a cycle names its locks, so its acceptance holds in any scenario. */
@@ -146,7 +147,7 @@ export class IncidentFindings {
     return incident.check === 'cycle' && this.#accepted.some(({ kind }) => kind === findingKey(failureOf(incident)));
   }
 
-  #isTold(incident: StepIncident, findings = this.#standing()): boolean {
+  #isReported(incident: StepIncident, findings = this.#standing()): boolean {
     return findings.some(({ incidents }) => incidents.some((each) => covers(each, incident)));
   }
 

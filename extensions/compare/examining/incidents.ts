@@ -39,7 +39,7 @@ export interface Upheld {
   readonly symptom: Omit<Symptom, 'run'>;
   /** All that only this build shows in the example. */
   readonly incidents: readonly StepIncident[];
-  /** It is more than luck, so it counts even if the other build shows the same kind in other scenarios. */
+  /** It is more than chance, so it counts even if the other build shows the same kind in other scenarios. */
   readonly isUsual: boolean;
 }
 
@@ -67,7 +67,7 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   const example = exampleOf(scenario, recovery ?? (await pair.both((build) => build.measure(scenario))), []);
   const isHeldAlike = refusedPauses(traces[opposite[best.side]]).length === 0;
   const doubts: Doubts = { ...(isUnmatched && { baseLacksPoint: true }), ...(isRare && { isRare }) };
-  return { ...told(best, example, doubts), isUsual: times >= RECURRENCES && isHeldAlike };
+  return { ...asSymptom(best, example, doubts), isUsual: times >= RECURRENCES && isHeldAlike };
 }
 
 /** An exception or a wrong use of locks names its place in the code. Other incidents have many causes, of which the base has some. */
@@ -96,7 +96,7 @@ export function asRecorded(suspicion: Suspicion): Upheld | undefined {
   const scenario = cutAfter(suspicion.scenario, incident.index);
   if (suspicion.side === 'base' && stepsAlike(scenario, traces) < incident.index) return undefined;
   return {
-    ...told({ ...suspicion, scenario }, exampleOf(scenario, traces, []), {}),
+    ...asSymptom({ ...suspicion, scenario }, exampleOf(scenario, traces, []), {}),
     isUsual: stepsAlike(scenario, traces) > incident.index,
   };
 }
@@ -171,7 +171,7 @@ async function recoveryFor(pair: Pair, { scenario, incident, traces }: Suspicion
 }
 
 /** A cycle may never hang, so it breaks no promise. */
-function told(
+function asSymptom(
   { side, incident, scenario, traces }: Suspicion,
   example: Example,
   doubts: Doubts,

@@ -7,7 +7,7 @@ import type { Trace } from '../traces/trace.ts';
 import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
 import type { Both, Difference, Side, State } from '../types.ts';
 
-/** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
+/** A difference is due to chance unless the target shows it again under this share of the schedules that begin at its step. */
 const RECURRING_SHARE = 1 / 3;
 
 /** What a build does under this share of the schedules is not left to chance. */
@@ -28,7 +28,7 @@ interface Mark {
  * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again, or if chance decides
  * how many rows have each value and the target often has numbers that the base has too.
  *
- * @param counts after so many schedules the target's luck is weighed. The highest ends the search.
+ * @param counts after so many schedules it is decided whether the difference is due to chance. The highest ends the search.
  */
 export async function isWithinBase(pair: Pair, found: Divergence, ...counts: number[]): Promise<boolean> {
   if (!pair.base.hasSchedulesFor(found.scenario) || found.step === 0) return false;
@@ -55,7 +55,7 @@ export async function isWithinBase(pair: Pair, found: Divergence, ...counts: num
     open = open.filter((mark) => !shown.includes(mark));
     if (open.length === 0) return true;
     if (others !== undefined) repeats.push(shownBy('target', others.target));
-    if (counts.includes(schedule.number) && isLuck(open, repeats, totals)) return true;
+    if (counts.includes(schedule.number) && isByChance(open, repeats, totals)) return true;
     if (isUnanimous(marks, repeats, totals)) break;
   }
   return false;
@@ -63,7 +63,7 @@ export async function isWithinBase(pair: Pair, found: Divergence, ...counts: num
 
 type Repeats = readonly (readonly Mark[])[];
 
-function isLuck(open: readonly Mark[], repeats: Repeats, totals: Both<readonly string[]>): boolean {
+function isByChance(open: readonly Mark[], repeats: Repeats, totals: Both<readonly string[]>): boolean {
   return (repeats.length >= ENOUGH_SAMPLES && overlap(totals)) || open.every((mark) => isSeldom(mark, repeats));
 }
 

@@ -14,7 +14,7 @@ import type { Both, Broken, Side, Symptom } from '../types.ts';
 import { exampleOf } from './example.ts';
 import { brokenOnlyBy, isAmong, recurring } from './promises.ts';
 
-/** Under so many of so many schedules a frontend must break a promise again. Bad luck alone leads it to the bugs that both builds have. */
+/** Under so many of so many schedules a frontend must break a promise again. Chance alone leads it to the bugs that both builds have. */
 const recurrences = { least: 4, of: 8 };
 
 /** A scenario, and where the builds part in it. */

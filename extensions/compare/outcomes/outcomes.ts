@@ -120,8 +120,8 @@ export class Outcomes {
   }
 
   #suspected({ base, target }: Both<Course>): MeasureName[] {
-    const told = this.#isStuck() ? ofRepair : this.symptoms.map(({ regression }) => regression?.measure);
-    return worseMeasures([base], target).filter((measure) => !told.includes(measure));
+    const reported = this.#isStuck() ? ofRepair : this.symptoms.map(({ regression }) => regression?.measure);
+    return worseMeasures([base], target).filter((measure) => !reported.includes(measure));
   }
 
   async #examine(scenario: Scenario, origin: Origin): Promise<void> {

@@ -6,7 +6,7 @@ import type { Both, Regression } from '../types.ts';
 import { type Course, curveOf, isCost, limitOf, totalOf } from './measures.ts';
 import { courseUnder } from './sampling.ts';
 
-/** A result counts if luck would give it to one of two equal builds less often than this. That takes at least eight schedules. */
+/** A result counts if chance would give it to one of two equal builds less often than this. That takes at least eight schedules. */
 const SIGNIFICANCE = 1e-4;
 const MOST_SCHEDULES = 40;
 /** A measure is given up unless the target exceeds its limit once in so many schedules. */
@@ -26,7 +26,7 @@ export function worseMeasures(base: readonly Course[], target: Course): MeasureN
 }
 
 /**
- * Runs a scenario under other schedules until the target proves worse in one of these measures. Undefined if it has only had bad luck.
+ * Runs a scenario under other schedules until the target proves worse in one of these measures. Undefined if the difference is due to chance.
  * @param usual the runs that have raised the suspicion, which are therefore no evidence against the target
  * @param goesOn asked before each schedule
  */

@@ -80,16 +80,16 @@ function isOfStart({ method, atStart }: MethodCoverage): boolean {
 }
 
 function gapsOf({ side, lines, neverRan, atStart, untaken }: MethodCoverage): string[] {
-  const told = (some: readonly number[], what: string): string[] =>
+  const describeLines = (some: readonly number[], what: string): string[] =>
     some.length === 0
       ? []
       : [`${side === 'base' ? 'old' : 'new'} ${some.length === 1 ? 'line' : 'lines'} ${rangesOf(some, lines)} ${what}`];
   return [
-    ...told(
+    ...describeLines(
       untaken.filter((line) => !neverRan.includes(line)),
       'ran with a branch untaken',
     ),
-    ...told(
+    ...describeLines(
       neverRan.filter((line) => !atStart.includes(line)),
       'never ran',
     ),

@@ -34,8 +34,8 @@ const ROWS_SHOWN = 8;
 /** A message often has its reason at the end, so only a runaway one is cut. */
 export const LONGEST_MESSAGE = 4_000;
 
-/** A symptom as every format tells it. All texts may hold what a build has said. */
-export interface Told {
+/** A symptom as every format shows it. All texts may hold what a build has said. */
+export interface SymptomText {
   readonly symptom: Symptom;
   /** `2` for the second change, `2.3` for its third symptom. */
   readonly number: string;
@@ -55,16 +55,16 @@ export interface Told {
   readonly commands: readonly ShellCommand[];
 }
 
-/** A change, told by its clearest symptom. */
-export interface Entry extends Told {
+/** A change, described by its clearest symptom. */
+export interface Entry extends SymptomText {
   readonly severity: Change['severity'];
   readonly heading: string;
-  readonly others: readonly Told[];
+  readonly others: readonly SymptomText[];
 }
 
 /** @param out the report's folder, as commands name it; without one there are no commands */
 export function entriesOf(result: ComparisonResult, out: string | undefined): Entry[] {
-  const told = (symptom: Symptom, number: string): Told => {
+  const describe = (symptom: Symptom, number: string): SymptomText => {
     const name = symptom.example === undefined ? symptom.law && 'law.json' : 'fixture.json';
     const file = name && `changes/${number}/${name}`;
     return {
@@ -76,18 +76,18 @@ export function entriesOf(result: ComparisonResult, out: string | undefined): En
     };
   };
   return result.changes.map(({ severity, symptoms: [first, ...others] }, nth) => {
-    const clearest = told(first, `${nth + 1}`);
+    const clearest = describe(first, `${nth + 1}`);
     const heading = `${labels[severity]} ${clearest.number}: ${clearest.sentence}`;
     return {
       ...clearest,
       severity,
       heading,
-      others: others.map((each, place) => told(each, `${nth + 1}.${place + 2}`)),
+      others: others.map((each, place) => describe(each, `${nth + 1}.${place + 2}`)),
     };
   });
 }
 
-function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 'commands'> {
+function wordsFor(symptom: Symptom): Omit<SymptomText, 'symptom' | 'number' | 'file' | 'commands'> {
   const { example, breaks, fixes, incident } = symptom;
   const promises = [
     ...breaks.map((each) => promiseText('target', each, symptom)),
@@ -116,7 +116,7 @@ function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 
 function upgradeWords(
   { direction, reader, scenario, failure }: Incompatibility,
   isViolation: boolean,
-): Pick<Told, 'steps' | 'promises' | 'stacks'> {
+): Pick<SymptomText, 'steps' | 'promises' | 'stacks'> {
   const handover = scenario.commands.findIndex(allowsHandover);
   const claim = isViolation
     ? `The ${direction} breaks ${failure.property} ("${titleOfPromise(failure)}")`
@@ -184,13 +184,13 @@ function promiseText(side: Side, { property, kind, message, index }: Broken, { e
   return message === incident?.message ? `${claim}.` : `${claim}: ${named(message, example, side)}`;
 }
 
-function tableOf({ step, differences, base, target }: Example, states: Both<State>): Told['table'] {
-  const row = ({ name, column, ...values }: Difference): Told['table'][number] =>
+function tableOf({ step, differences, base, target }: Example, states: Both<State>): SymptomText['table'] {
+  const row = ({ name, column, ...values }: Difference): SymptomText['table'][number] =>
     column === EXISTS
       ? [name, briefOf(states.base.get(name)), briefOf(states.target.get(name))]
       : [`${name}: ${column}`, ...valueTexts(values)];
   const [ofBase, ofTarget] = [base.ending.join('; '), target.ending.join('; ')];
-  const ending: Told['table'] = [['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget]];
+  const ending: SymptomText['table'] = [['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget]];
   return [
     [step === 0 ? 'from the start' : `after step ${step}`, 'base', 'target'],
     ...differences.slice(0, ROWS_SHOWN).map(row),
@@ -215,7 +215,7 @@ function commandsFor(
 }
 
 /** Another symptom of a change in one line. */
-export function otherLine({ number, sentence, steps, symptom }: Told): string {
+export function otherLine({ number, sentence, steps, symptom }: SymptomText): string {
   const broken = [...new Set(symptom.breaks.map(({ property }) => `breaks ${property}`))];
   return steps.length === 0
     ? `${number}: ${sentence}`

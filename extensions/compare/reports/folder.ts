@@ -10,7 +10,7 @@ import { slug } from '../../../reports/report.ts';
 import { plain } from '../../../reports/text.ts';
 import { acceptedText } from '../files/accepted.ts';
 import { type Acceptance, acceptanceOf, type ComparisonResult, comparedPromises, type Example } from '../index.ts';
-import { entriesOf, type Told } from './entries.ts';
+import { entriesOf, type SymptomText } from './entries.ts';
 import { comparisonView } from './view.ts';
 
 /** Where a comparison is written when nothing else is said. */
@@ -50,7 +50,7 @@ export function writeComparison(
       'accept.yaml',
       acceptedText([...result.accepted, ...all.filter(({ symptom }) => symptom.breaks.length === 0).map(proposal)]),
     ],
-    ...all.flatMap((told) => replayFiles(told, result)),
+    ...all.flatMap((described) => replayFiles(described, result)),
     ...more,
   ]);
   replaceFolder(folder, files, {
@@ -60,18 +60,18 @@ export function writeComparison(
   });
 }
 
-function proposal({ symptom, number, sentence }: Told): Acceptance {
+function proposal({ symptom, number, sentence }: SymptomText): Acceptance {
   return { reason: plain(`${number}: ${sentence}`), ...acceptanceOf(symptom) };
 }
 
-function replayFiles(told: Told, result: ComparisonResult): [string, string][] {
+function replayFiles(described: SymptomText, result: ComparisonResult): [string, string][] {
   const {
     file,
     symptom: { example, law },
-  } = told;
+  } = described;
   if (file === undefined) return [];
   const document =
-    example === undefined ? law && caseOf(law, { ...result, properties }) : fixtureOf(told, example, result);
+    example === undefined ? law && caseOf(law, { ...result, properties }) : fixtureOf(described, example, result);
   const named = namedByAdapter(result);
   const replayed: [string, string] = [file, jsonText(document)];
   return named === undefined ? [replayed] : [replayed, [posix.join(file, '..', targetFile), jsonText(named)]];
@@ -79,7 +79,7 @@ function replayFiles(told: Told, result: ComparisonResult): [string, string][] {
 
 /** Where a promise is at stake, any way to keep it passes. Otherwise a build must do what the base did. */
 function fixtureOf(
-  { symptom, sentence }: Told,
+  { symptom, sentence }: SymptomText,
   { scenario, step, differences }: Example,
   { base, target }: ComparisonResult,
 ): Fixture {

@@ -4,7 +4,7 @@ import { pageOf } from '../../../reports/html/page.ts';
 import { stackMarkup } from '../../../reports/stacks.ts';
 import { plain } from '../../../reports/text.ts';
 import { type ComparisonResult, isUnchecked, type SetAside } from '../index.ts';
-import { type Entry, OTHERS, otherLine, stepsOf, type Told } from './entries.ts';
+import { type Entry, OTHERS, otherLine, type SymptomText, stepsOf } from './entries.ts';
 import { regressionPlot } from './outcomes.ts';
 import { timelines } from './timelines.ts';
 import { SCOPE, scopeLines, verdictLine, verdictTone } from './words.ts';
@@ -33,7 +33,7 @@ function body({
   table: [heads, ...rows],
   promises,
   commands,
-}: Told): Markup {
+}: SymptomText): Markup {
   return html`${summary.length > 0 && list(summary)}${steps.length > 0 && html`<h3>Steps</h3>${stepList(steps)}`}
     ${symptom.regression && regressionPlot(symptom.regression)}${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
     ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : symptom.fixes.length > 0 ? 'good' : 'warn'}">${promise}</p>`)}

@@ -103,13 +103,16 @@ function firstDifference(example: Example): string | undefined {
   const first = differences.find(({ column }) => column !== 'Duration') ?? differences[0];
   const state = differences.find(({ subject, column }) => subject === 'task' && column === 'State');
   if (first === undefined) return undefined;
-  const [told, states] = [first.subject === 'task' ? (state ?? first) : first, partedStates(example)];
-  const wasThere = statesOf(example.base.timeline)[step - 1]?.has(told.name) === true;
+  const [leading, states] = [first.subject === 'task' ? (state ?? first) : first, partedStates(example)];
+  const wasThere = statesOf(example.base.timeline)[step - 1]?.has(leading.name) === true;
   const sentence =
-    told.column === EXISTS && wasThere && told.subject !== 'listing' && told.subject !== 'answer'
-      ? removalOf(told, states)
-      : sentenceOf(told, states, scenario.commands[step - 1]);
-  const occasion = occasionOf(example, (states.base.get(told.name) ?? states.target.get(told.name))?.owners ?? []);
+    leading.column === EXISTS && wasThere && leading.subject !== 'listing' && leading.subject !== 'answer'
+      ? removalOf(leading, states)
+      : sentenceOf(leading, states, scenario.commands[step - 1]);
+  const occasion = occasionOf(
+    example,
+    (states.base.get(leading.name) ?? states.target.get(leading.name))?.owners ?? [],
+  );
   return occasion === undefined ? sentence : `${sentence}, following the step: ${occasion}`;
 }
 

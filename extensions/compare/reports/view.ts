@@ -2,7 +2,7 @@ import { join, posix } from 'node:path';
 import { plain } from '../../../reports/text.ts';
 import type { CheckView, FindingView, ReportView, TraceView } from '../../../reports/view.ts';
 import { ANSWER, type ComparisonResult, isUnchecked, statesOf } from '../index.ts';
-import { type Entry, entriesOf, type Told } from './entries.ts';
+import { type Entry, entriesOf, type SymptomText } from './entries.ts';
 import { comparisonMarkdown } from './markdown.ts';
 import { comparisonPage } from './page.ts';
 import { entryText } from './plainText.ts';
@@ -73,7 +73,7 @@ function findingView(entry: Entry, out: string): FindingView {
   };
 }
 
-function targetTrace({ file, sentence, symptom: { example } }: Told): TraceView[] {
+function targetTrace({ file, sentence, symptom: { example } }: SymptomText): TraceView[] {
   if (file === undefined || example === undefined) return [];
   const states = statesOf(example.target.timeline).map((rows, step) => {
     return { step, rows, command: example.scenario.commands[step - 1], outcome: rows.get(ANSWER)?.cells.Outcome };

@@ -15,7 +15,7 @@ export class Build {
   readonly properties: readonly Property[];
   /** Its methods that the other build lacks or has otherwise, once they are known. */
   changed: readonly ChangedMethod[] = [];
-  /** Told what each measured run has hit, unless its caller takes that. */
+  /** Receives what each measured run has hit, unless its caller takes that. */
   onHits: ((hits: Hits) => void) | undefined;
   /** Called before each run. It may throw, to end whatever work has asked for the run. */
   beforeRun: (() => void) | undefined;

@@ -80,7 +80,7 @@ test('it can be accepted only on a way that nobody promises', async () => {
 });
 
 describe('a take-over', () => {
-  test('that fails under every schedule is a violation, and bad luck is none', async () => {
+  test('that fails under every schedule is a violation, and one that fails by chance is none', async () => {
     expect((await upgrade({ stumbles: () => true })).changes).toMatchObject([
       { symptoms: [{ breaks: [{ property: 'UG-3' }] }] },
     ]);

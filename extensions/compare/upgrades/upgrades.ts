@@ -20,7 +20,7 @@ import {
 
 /** Each shorter scenario takes three runs. */
 const MOST_CANDIDATES = 8;
-/** A failure after a take-over must recur under each of these schedules, since bad luck leads to bugs that both builds have. */
+/** A failure after a take-over must recur under each of these schedules, since chance leads to bugs that both builds have. */
 const SCHEDULES = [1, 3, 5, 7];
 
 /** A trial that shows a failure. */

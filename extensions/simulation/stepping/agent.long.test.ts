@@ -34,7 +34,7 @@ test('a JVM that starts from the classes of another behaves alike, and has the s
   const log = join(home, 'loaded');
   const run = async () => {
     const toy = await start('Toy', { options: [...classCacheOptions(home), `-Xlog:class+load:file=${log}`] });
-    const seen = [await play(toy, ['monitor', 'luck', '3']), await toy.order('hits')];
+    const seen = [await play(toy, ['monitor', 'randomness', '3']), await toy.order('hits')];
     await toy.order('saveClasses');
     return seen;
   };
@@ -44,22 +44,22 @@ test('a JVM that starts from the classes of another behaves alike, and has the s
   expect(readFileSync(log, 'utf8')).toMatch(/toy\.Toy source: .*classes\.jar/);
 });
 
-test('luck is the same in another JVM with another past, and is not the same each time', async () => {
+test('randomness is the same in another JVM with another past, and is not the same each time', async () => {
   const [one, other] = [await startToy(), await startToy(12_345)];
-  await play(other, ['pool', 'luck', 'count']);
-  const drawn = await play(one, ['luck', 'luck']);
+  await play(other, ['pool', 'randomness', 'count']);
+  const drawn = await play(one, ['randomness', 'randomness']);
   expect(new Set(drawn).size).toBe(2);
-  expect(await play(other, ['luck', 'luck'])).toEqual(drawn);
+  expect(await play(other, ['randomness', 'randomness'])).toEqual(drawn);
 });
 
-test('another schedule changes luck or the order of hash tables, until the next reset', async () => {
+test('another schedule changes randomness or the order of hash tables, until the next reset', async () => {
   const toy = await startToy();
-  const under = (schedule: number) => play(toy, ['table', 'luck'], 10, schedule);
-  const [, luck] = await under(0);
-  expect(await under(4)).toEqual(['cab', expect.not.stringContaining(luck ?? '')]);
-  expect(await under(2)).toEqual(['abc', luck]);
-  expect(await under(5)).toEqual(['cba', expect.not.stringContaining(luck ?? '')]);
-  expect(await under(0)).toEqual(['cab', luck]);
+  const under = (schedule: number) => play(toy, ['table', 'randomness'], 10, schedule);
+  const [, randomness] = await under(0);
+  expect(await under(4)).toEqual(['cab', expect.not.stringContaining(randomness ?? '')]);
+  expect(await under(2)).toEqual(['abc', randomness]);
+  expect(await under(5)).toEqual(['cba', expect.not.stringContaining(randomness ?? '')]);
+  expect(await under(0)).toEqual(['cab', randomness]);
   expect([await play(toy, ['copy']), await play(toy, ['copy'], 10, 2)]).toEqual([['[16, 1, 3]'], ['[1, 3, 16]']]);
 });
 

@@ -193,7 +193,7 @@ public final class Toy {
             return List.of(new Date().getTime() - startMs, java.time.Clock.systemUTC().instant().toEpochMilli() - startMs);
         }
 
-        static Object luck() {
+        static Object randomness() {
             List<Colour> shuffled = new ArrayList<>(List.of(Colour.values()));
             Collections.shuffle(shuffled);
             Set<Object> hashed = new HashSet<>(List.of(new Toy(), new Toy(), Colour.RED.hashCode()));

@@ -21,7 +21,7 @@ export function failure(message: string): Answer {
   return { status: 'failed', message: message.slice(0, MESSAGE_LENGTH) };
 }
 
-/** What a backend has told of a task. */
+/** What a backend has reported about a task. */
 export function answerOf(on: number, finished: TaskResult & { readonly status: Status }): Answer {
   const { status, tablets, versions = tablets ?? [], failedTablets = [], reportVersion } = finished;
   if (status.code !== statusCodes.ok) return failure(status.messages?.join('; ') ?? '');

@@ -4,7 +4,7 @@ import type { CaseKind, OpenOptions } from '../../../../reports/cases/kind.ts';
 import { counted } from '../../../../reports/text.ts';
 import type { BackendGroup } from '../adapters/session.ts';
 import { type BackendFixture, backendFixtureFile, knownBackendBugs } from '../fixture.ts';
-import { needsLuck } from '../model/operations.ts';
+import { dependsOnTiming } from '../model/operations.ts';
 import { describeSequences } from '../reports/steps.ts';
 import { presentBugs } from '../search/known.ts';
 import { type BackendCase, type BackendCaseFailure, type BackendRun, backendTarget } from '../search/target.ts';
@@ -27,7 +27,7 @@ export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
       usualTimeMs: 300_000,
       // Runs do not repeat exactly, so a kind of failure that the baseline has shown once stays an old bug.
       attempts: 2,
-      replayAttempts: (sequences) => (sequences.some(needsLuck) ? REPLAY_ROUNDS : 1),
+      replayAttempts: (sequences) => (sequences.some(dependsOnTiming) ? REPLAY_ROUNDS : 1),
       close: () => group.close(),
     };
   },

@@ -105,6 +105,6 @@ export function isShared(operation: Operation): boolean {
 }
 
 /** Whether its outcome depends on the moment of a race or a kill. */
-export function needsLuck({ operations }: Sequence): boolean {
+export function dependsOnTiming({ operations }: Sequence): boolean {
   return operations.some((each) => each.do === 'race' || (each.do === 'kill' && each.during !== undefined));
 }

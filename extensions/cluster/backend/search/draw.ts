@@ -39,7 +39,7 @@ class Writer {
   #loads = 0;
   #hasShadow = false;
   /** The backend that is given every load, and from which most clones come. */
-  #keeper = 1;
+  #intactBackend = 1;
   /** The publications and aborts that were not sent yet. */
   #late: BackendTask[] = [];
 
@@ -83,7 +83,7 @@ class Writer {
     const task = this.#task(one);
     const { on } = this.#place(one);
     if (task.do === 'migrate') return { before: this.#late.splice(0), task };
-    if (task.do === 'clone' && other.often && on !== this.#keeper)
+    if (task.do === 'clone' && other.often && on !== this.#intactBackend)
       return { before: [{ do: 'drop', ...this.#place(one), force: other.shadow }], task };
     if (task.do !== 'publish') return { before: [], task };
     const write = this.#write({ ...other, count: 3 });
@@ -96,7 +96,7 @@ class Writer {
   }
 
   #write({ backends, count, keys, deletes, seldom }: Dice): Write {
-    const to = [...new Set([this.#keeper, ...backends.slice(0, count)])];
+    const to = [...new Set([this.#intactBackend, ...backends.slice(0, count)])];
     return { do: 'write', load: ++this.#loads, to, keys, deletes, direct: seldom };
   }
 
@@ -128,7 +128,7 @@ class Writer {
 
   #clone(one: Dice): Clone {
     const place = this.#place(one);
-    const from = one.seldom || place.on === this.#keeper ? (one.backends[1] ?? 1) : this.#keeper;
+    const from = one.seldom || place.on === this.#intactBackend ? (one.backends[1] ?? 1) : this.#intactBackend;
     return { do: 'clone', ...place, from, disk: one.disk, behind: one.count === 1 ? one.behind : undefined };
   }
 
@@ -141,7 +141,7 @@ class Writer {
       { do: 'migrate', ...place, disk: one.disk, asClone: one.often },
       { do: 'compact', ...place },
     ];
-    const drop: BackendTask[] = on === this.#keeper ? [] : [{ do: 'drop', ...place, force: one.often }];
+    const drop: BackendTask[] = on === this.#intactBackend ? [] : [{ do: 'drop', ...place, force: one.often }];
     const rare: readonly BackendTask[] = [
       { do: 'create', ...place },
       this.#hasShadow ? { do: 'alter', on } : { do: 'abort', on, load },
@@ -168,17 +168,17 @@ class Writer {
   /** A replica leaves and comes back, as by balancing. Sometimes it is the source of the others from then on. */
   #replace(one: Dice, other: Dice): readonly Operation[] {
     const [place, clone] = [this.#place(one), this.#clone(one)];
-    if (place.on === this.#keeper) return [];
+    if (place.on === this.#intactBackend) return [];
     const read: Operation[] = other.seldom ? [{ do: 'read', ...place }] : [];
-    if (other.often && clone.from === this.#keeper && !place.shadow) this.#keeper = place.on;
+    if (other.often && clone.from === this.#intactBackend && !place.shadow) this.#intactBackend = place.on;
     return [...this.#late.splice(0), { do: 'drop', ...place, force: one.often }, ...read, clone];
   }
 
   /** A clone fails for its download, or because its source lags. */
   #retry(one: Dice, other: Dice): readonly Operation[] {
-    const [on = 1, third = 1] = one.backends.filter((each) => each !== this.#keeper);
+    const [on = 1, third = 1] = one.backends.filter((each) => each !== this.#intactBackend);
     const drop: Operation[] = other.often ? [{ do: 'drop', on, force: true }] : [];
-    const cause = one.often ? ({ from: this.#keeper, download: 'fails' } as const) : { from: third };
+    const cause = one.often ? ({ from: this.#intactBackend, download: 'fails' } as const) : { from: third };
     return [...this.#load({ ...other, count: 0 }), ...drop, { do: 'retry', clone: { do: 'clone', on, ...cause } }];
   }
 

@@ -1,9 +1,9 @@
 import type { BackendGroup } from '../adapters/session.ts';
-import { backendNumbers, needsLuck, type Operation, type Sequence } from '../model/operations.ts';
-import { isAlike, runRound, type Sighting } from './round.ts';
+import { backendNumbers, dependsOnTiming, type Operation, type Sequence } from '../model/operations.ts';
+import { isAlike, runRound, type SequenceFailure } from './round.ts';
 
 /** A bug that StarRocks is known to have. */
-export interface KnownBackendBug extends Pick<Sighting, 'property' | 'kind' | 'sequences'> {
+export interface KnownBackendBug extends Pick<SequenceFailure, 'property' | 'kind' | 'sequences'> {
   readonly title: string;
 }
 
@@ -11,25 +11,26 @@ export interface KnownBackendBug extends Pick<Sighting, 'property' | 'kind' | 's
  * Whether a failure is of the bug's kind, and its sequence contains one of the bug's: it has the same sort of keys, and one backend gets
  * the same tasks in the same order.
  */
-export function isCaseOf(sighting: Sighting, bug: KnownBackendBug): boolean {
+export function isCaseOf(sequenceFailure: SequenceFailure, bug: KnownBackendBug): boolean {
   return (
-    isAlike(sighting, bug) && sighting.sequences.some((whole) => bug.sequences.some((part) => contains(whole, part)))
+    isAlike(sequenceFailure, bug) &&
+    sequenceFailure.sequences.some((whole) => bug.sequences.some((part) => contains(whole, part)))
   );
 }
 
-/** The bugs whose fixtures fail on these backends. One that needs luck counts as present. */
+/** The bugs whose fixtures fail on these backends. One that depends on timing counts as present. */
 export async function presentBugs(
   group: BackendGroup,
   bugs: readonly KnownBackendBug[],
   isOver = () => false,
 ): Promise<readonly KnownBackendBug[]> {
-  const sequences = bugs.flatMap((bug) => (bug.sequences.some(needsLuck) ? [] : bug.sequences));
+  const sequences = bugs.flatMap((bug) => (bug.sequences.some(dependsOnTiming) ? [] : bug.sequences));
   const { played } = await runRound({ group, isOver }, [...sequences, ...sequences]);
   return bugs.filter(
     (bug) =>
-      bug.sequences.some(needsLuck) ||
+      bug.sequences.some(dependsOnTiming) ||
       played.some(
-        ({ sequence, sightings }) => bug.sequences.includes(sequence) && sightings.some((each) => isAlike(each, bug)),
+        ({ sequence, failures }) => bug.sequences.includes(sequence) && failures.some((each) => isAlike(each, bug)),
       ),
   );
 }

@@ -10,7 +10,7 @@ import { compareWithSimulator } from './compare.ts';
 export const DIFFERENCE = 'difference';
 
 /** A failure or a difference, with what has shown it. */
-export interface Sighting extends Omit<BackendFailure, 'index'> {
+export interface SequenceFailure extends Omit<BackendFailure, 'index'> {
   /** One, up to the failing operation. A crash has all that may have caused it. */
   readonly sequences: readonly Sequence[];
   /** None for a crash. */
@@ -23,35 +23,35 @@ export interface Played {
   readonly steps: readonly Step[];
   /** In so many steps the simulator agrees. */
   readonly alike: number;
-  readonly sightings: readonly Sighting[];
+  readonly failures: readonly SequenceFailure[];
 }
 
 /** What has come of sequences that ran side by side. */
 export interface Round {
   readonly played: readonly Played[];
-  readonly crash?: Sighting;
+  readonly crash?: SequenceFailure;
 }
 
 /** Where sequences run, and for how long. */
-export interface Stage {
+export interface RoundContext {
   readonly group: BackendGroup;
   /** From then on no operation is begun. */
   isOver(): boolean;
   /** Whether a failure ends the round at once. */
-  readonly isEnough?: (failure: Sighting) => boolean;
+  readonly isEnough?: (failure: SequenceFailure) => boolean;
   /** Gets the number of cases that each property has judged. */
   readonly exercised?: Map<string, number>;
 }
 
 /** Runs and judges sequences. Those with the same kills and sweeps run side by side. It ends at a crash. */
-export async function runRound(stage: Stage, sequences: readonly Sequence[]): Promise<Round> {
+export async function runRound(roundContext: RoundContext, sequences: readonly Sequence[]): Promise<Round> {
   const played: Played[] = [];
   const events = sequences.map(eventsOf);
   // A sequence may end before the others.
   const longest = (own: string) => events.reduce((best, each) => (each.startsWith(best) ? each : best), own);
   for (const together of grouped(sequences, (each) => longest(eventsOf(each))).values()) {
-    if (stage.isOver()) break;
-    const round = await runTogether(stage, together);
+    if (roundContext.isOver()) break;
+    const round = await runTogether(roundContext, together);
     played.push(...round.played);
     if (round.crash !== undefined) return { played, crash: round.crash };
   }
@@ -59,12 +59,15 @@ export async function runRound(stage: Stage, sequences: readonly Sequence[]): Pr
 }
 
 /** All that a round has shown. */
-export function sightingsIn({ played, crash }: Round): readonly Sighting[] {
-  return [...played.flatMap(({ sightings }) => sightings), ...(crash ? [crash] : [])];
+export function failuresOfRound({ played, crash }: Round): readonly SequenceFailure[] {
+  return [...played.flatMap(({ failures }) => failures), ...(crash ? [crash] : [])];
 }
 
 /** Whether both have the same property and kind. */
-export function isAlike(one: Pick<Sighting, 'property' | 'kind'>, other: Pick<Sighting, 'property' | 'kind'>): boolean {
+export function isAlike(
+  one: Pick<SequenceFailure, 'property' | 'kind'>,
+  other: Pick<SequenceFailure, 'property' | 'kind'>,
+): boolean {
   return one.property === other.property && one.kind === other.kind;
 }
 
@@ -75,7 +78,7 @@ function eventsOf({ operations }: Sequence): string {
     .join('');
 }
 
-async function runTogether(stage: Stage, sequences: readonly Sequence[]): Promise<Round> {
+async function runTogether(roundContext: RoundContext, sequences: readonly Sequence[]): Promise<Round> {
   const runs = sequences.map((sequence): Sequence & { sequence: Sequence; steps: readonly Step[] } => ({
     ...sequence,
     sequence,
@@ -84,35 +87,36 @@ async function runTogether(stage: Stage, sequences: readonly Sequence[]): Promis
   let crash: BackendCrash | undefined;
   let hasEnough = false;
   try {
-    await stage.group.withSessions(runs, (session, run) =>
+    await roundContext.group.withSessions(runs, (session, run) =>
       play(session, run, (steps) => {
         run.steps = steps;
         hasEnough ||=
-          stage.isEnough !== undefined && sightingsOf(run.sequence, steps, failuresIn(run, steps)).some(stage.isEnough);
-        return crash === undefined && !hasEnough && !stage.isOver();
+          roundContext.isEnough !== undefined &&
+          sequenceFailures(run.sequence, steps, failuresIn(run, steps)).some(roundContext.isEnough);
+        return crash === undefined && !hasEnough && !roundContext.isOver();
       }),
     );
   } catch (error) {
     if (!(error instanceof BackendCrash)) throw error;
     crash = error;
   }
-  const played = await Promise.all(runs.map(({ sequence, steps }) => judged(stage, sequence, [...steps])));
+  const played = await Promise.all(runs.map(({ sequence, steps }) => judged(roundContext, sequence, [...steps])));
   return crash === undefined ? { played } : crashed(played, crash);
 }
 
-async function judged({ group, exercised }: Stage, sequence: Sequence, steps: readonly Step[]): Promise<Played> {
+async function judged({ group, exercised }: RoundContext, sequence: Sequence, steps: readonly Step[]): Promise<Played> {
   const failures = failuresIn(sequence, steps, exercised);
   const { alike, difference } = await compareWithSimulator(sequence, steps, group.version);
   const isExplained = failures.some(({ index }) => index === difference?.index);
   const all = [...failures, ...(difference && !isExplained ? [{ property: DIFFERENCE, ...difference }] : [])];
-  return { sequence, steps, alike, sightings: sightingsOf(sequence, steps, all) };
+  return { sequence, steps, alike, failures: sequenceFailures(sequence, steps, all) };
 }
 
-function sightingsOf(
+function sequenceFailures(
   sequence: Sequence,
   steps: readonly Step[],
   failures: readonly BackendFailure[],
-): readonly Sighting[] {
+): readonly SequenceFailure[] {
   return failures.map(({ index, ...failure }) => ({
     ...failure,
     sequences: [{ ...sequence, operations: sequence.operations.slice(0, index + 1) }],
@@ -130,9 +134,9 @@ function crashed(played: readonly Played[], { message }: BackendCrash): Round {
     ...sequence,
     operations: sequence.operations.slice(0, (steps.at(-1)?.index ?? 0) + 1 + UNDER_WAY),
   }));
-  const isProof = ({ property, mayBeTiming }: Sighting): boolean => property !== DIFFERENCE && !mayBeTiming;
+  const isProof = ({ property, mayBeTiming }: SequenceFailure): boolean => property !== DIFFERENCE && !mayBeTiming;
   return {
-    played: played.map((each) => ({ ...each, sightings: each.sightings.filter(isProof) })),
+    played: played.map((each) => ({ ...each, failures: each.failures.filter(isProof) })),
     crash: { property: CRASH_PROPERTY, kind: frame ? `crash in ${frame}` : 'crash', message, sequences, steps: [] },
   };
 }

@@ -4,7 +4,7 @@ import { grouped } from '../../../../model/util/lists.ts';
 import { backendNumbers, isShared, type Operation, type Sequence } from '../model/operations.ts';
 import type { Exchange, Step } from '../model/steps.ts';
 import type { Played } from './round.ts';
-import { isAlike, runRound, type Sighting, type Stage, sightingsIn } from './round.ts';
+import { failuresOfRound, isAlike, type RoundContext, runRound, type SequenceFailure } from './round.ts';
 
 /** So many copies of a sequence run side by side, since each meets a kill or a race at another moment. */
 export const COPIES = 16;
@@ -19,24 +19,29 @@ export function copiesOf(sequences: readonly Sequence[]): readonly Sequence[] {
 }
 
 /** Runs what has shown a failure again. */
-export async function repeat(stage: Stage, sighting: Sighting): Promise<Repetition> {
-  const round = await runRound(stage, copiesOf(sighting.sequences));
-  const again = round.played.filter(({ sightings }) => sightings.some((each) => isAlike(each, sighting))).length;
-  if (round.crash && isAlike(round.crash, sighting)) return { runs: 1, failures: 1 };
-  const isCut = again === 0 && (stage.isOver() || round.crash !== undefined);
+export async function repeat(roundContext: RoundContext, sequenceFailure: SequenceFailure): Promise<Repetition> {
+  const round = await runRound(roundContext, copiesOf(sequenceFailure.sequences));
+  const again = round.played.filter(({ failures }) => failures.some((each) => isAlike(each, sequenceFailure))).length;
+  if (round.crash && isAlike(round.crash, sequenceFailure)) return { runs: 1, failures: 1 };
+  const isCut = again === 0 && (roundContext.isOver() || round.crash !== undefined);
   return { runs: isCut ? 0 : round.played.length, failures: again };
 }
 
 type Removal = readonly Operation[];
 
 /** A way to a shorter case: groups of sequences that each need the backends to themselves, or removals that can be tried side by side. */
-type Candidate = Sighting & { readonly removals?: readonly Removal[]; readonly pass: number };
+type Candidate = SequenceFailure & { readonly removals?: readonly Removal[]; readonly pass: number };
 
 /**
  * Makes the sequence of a failure short.
  * @param most it begins no round after so many candidates
  */
-export async function shrinkSequences(stage: Stage, found: Sighting, { runs, failures }: Repetition, most: number) {
+export async function shrinkSequences(
+  roundContext: RoundContext,
+  found: SequenceFailure,
+  { runs, failures }: Repetition,
+  most: number,
+) {
   // A failure that seldom occurs needs several copies of each candidate.
   const copies = failures >= runs * RELIABLE ? 1 : Math.min(COPIES, Math.ceil((2 * runs) / failures));
   const start: Candidate = { ...found, pass: -1 };
@@ -44,11 +49,11 @@ export async function shrinkSequences(stage: Stage, found: Sighting, { runs, fai
   const { executions } = await shrink(withoutContext(start), {
     arbitrary: new ShrinkableCase(start, candidatesAfter),
     executions: failures === 0 ? 0 : most,
-    isDone: stage.isOver,
+    isDone: roundContext.isOver,
     attempt: async ([{ value }]) => {
       const { again, executions } = await (value.removals
-        ? tryTogether(stage, value, copies, left)
-        : tryAlone(stage, value));
+        ? tryTogether(roundContext, value, copies, left)
+        : tryAlone(roundContext, value));
       [best, left] = [again ?? best, left - executions];
       return { executions, better: again && withoutContext({ ...again, pass: value.pass }) };
     },
@@ -76,21 +81,23 @@ function* candidatesAfter(best: Candidate): Generator<fc.Value<Candidate>> {
 }
 
 /** A crash does not tell which sequence has caused it, so each candidate has the backends to itself. */
-async function tryAlone(stage: Stage, candidate: Candidate) {
+async function tryAlone(roundContext: RoundContext, candidate: Candidate) {
   const { sequences } = candidate;
-  const again = sightingsIn(await runRound(stage, copiesOf(sequences))).find((each) => isAlike(each, candidate));
+  const again = failuresOfRound(await runRound(roundContext, copiesOf(sequences))).find((each) =>
+    isAlike(each, candidate),
+  );
   return { again: again && { ...again, sequences }, executions: 1 };
 }
 
 /** Tries each removal, and then those that have worked together. */
-async function tryTogether(stage: Stage, candidate: Candidate, copies: number, most: number) {
-  const outcome: { again?: Sighting; executions: number } = { executions: 0 };
+async function tryTogether(roundContext: RoundContext, candidate: Candidate, copies: number, most: number) {
+  const outcome: { again?: SequenceFailure; executions: number } = { executions: 0 };
   const working = async (removals: readonly Removal[]): Promise<readonly Removal[]> => {
-    if (outcome.executions >= most || stage.isOver()) return [];
+    if (outcome.executions >= most || roundContext.isOver()) return [];
     const shorter = removals.flatMap((each) => candidate.sequences.map((sequence) => without(sequence, each)));
     outcome.executions += shorter.length;
-    const { played } = await runRound(stage, Array.from({ length: copies }, () => shorter).flat());
-    const failuresOf = ({ sightings }: Played) => sightings.filter((each) => isAlike(each, candidate)).slice(0, 1);
+    const { played } = await runRound(roundContext, Array.from({ length: copies }, () => shorter).flat());
+    const failuresOf = ({ failures }: Played) => failures.filter((each) => isAlike(each, candidate)).slice(0, 1);
     for (const again of played.flatMap(failuresOf))
       if (lengthOf(again) < lengthOf(outcome.again ?? candidate)) outcome.again = again;
     return removals.filter((_, nth) =>
@@ -104,7 +111,7 @@ async function tryTogether(stage: Stage, candidate: Candidate, copies: number, m
 }
 
 /** How many operations show a failure. */
-export function lengthOf({ sequences }: Pick<Sighting, 'sequences'>): number {
+export function lengthOf({ sequences }: Pick<SequenceFailure, 'sequences'>): number {
   return sequences.reduce((sum, { operations }) => sum + operations.length, 0);
 }
 

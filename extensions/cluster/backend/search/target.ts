@@ -4,7 +4,7 @@ import type { Sequence } from '../model/operations.ts';
 import { backendProperties } from '../properties/index.ts';
 import { rounds } from './draw.ts';
 import { isCaseOf, type KnownBackendBug } from './known.ts';
-import { DIFFERENCE, type Round, runRound, type Sighting, sightingsIn } from './round.ts';
+import { DIFFERENCE, failuresOfRound, type Round, runRound, type SequenceFailure } from './round.ts';
 import { copiesOf, lengthOf, repeat, shrinkSequences } from './shrink.ts';
 
 /** So many tablets share each kill and sweep, which take seconds. */
@@ -24,7 +24,7 @@ export interface BackendSetup {
 export type BackendCase = readonly Sequence[];
 
 /** A failure of backends, as the search loop keeps it. */
-export type BackendCaseFailure = Sighting & CaseFailure;
+export type BackendCaseFailure = SequenceFailure & CaseFailure;
 
 /** What has come of a case. */
 export type BackendRun = Round & { readonly exercised?: ReadonlyMap<string, number> };
@@ -36,10 +36,10 @@ export function backendTarget({
   bail,
   onRound,
 }: BackendSetup): CaseTarget<BackendCase, BackendRun, BackendCaseFailure> {
-  const knownAs = (sighting: Sighting) => known.find((bug) => isCaseOf(sighting, bug))?.title;
+  const knownAs = (sequenceFailure: SequenceFailure) => known.find((bug) => isCaseOf(sequenceFailure, bug))?.title;
   const run = async (sequences: BackendCase, { isOver }: RunOptions): Promise<BackendRun> => {
     const exercised = new Map<string, number>();
-    const ending = bail && { isEnough: (failure: Sighting) => knownAs(failure) === undefined };
+    const ending = bail && { isEnough: (failure: SequenceFailure) => knownAs(failure) === undefined };
     return { ...(await runRound({ group, exercised, isOver, ...ending }, sequences)), exercised };
   };
   return {
@@ -48,7 +48,7 @@ export function backendTarget({
     sizeOf: (sequences) => lengthOf({ sequences }),
     run: (sequences, options) => run(copiesOf(sequences), options),
     check: (_, round) => ({
-      failures: sightingsIn(round).map((each) => ({
+      failures: failuresOfRound(round).map((each) => ({
         ...each,
         ...{ known: knownAs(each), mustRecur: each.mayBeTiming, isNote: each.property === DIFFERENCE },
       })),

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The frontend's chance. A draw depends on the class that draws, the virtual second, and its number within that second.
- * So a scenario that is shrunk keeps most of its luck.
+ * So a scenario that is shrunk keeps most of its random numbers.
  */
 public final class Dice extends Random {
     private static final long serialVersionUID = 1;
@@ -54,7 +54,7 @@ public final class Dice extends Random {
         // A class is initialised once, in whichever scenario comes first.
         Class<?> initialising = Heap.classInInitialiser();
         String key = initialising == null ? site : initialising.getName() + site;
-        // A twin must not use up the leader's luck.
+        // A twin must not use up the leader's random numbers.
         key = Isolation.isEntered() ? "twin " + key : key;
         long second = initialising == null ? Clock.millis() / 1000 : 0;
         Source source = SOURCES.get(key);

@@ -14,9 +14,9 @@ final class Schedule {
     private static final long DRAWS = 1;
     private static final long TABLES = 2;
     private static final long TIMERS = 4;
-    private static final long LUCK = DRAWS | TABLES;
+    private static final long RANDOM = DRAWS | TABLES;
     /** What each varies, in turn. Even ones begin some steps early, which must go as before, so they vary one thing. */
-    private static final long[] VARIED = {TIMERS, LUCK, TABLES, LUCK, DRAWS, LUCK, TABLES, LUCK | TIMERS};
+    private static final long[] VARIED = {TIMERS, RANDOM, TABLES, RANDOM, DRAWS, RANDOM, TABLES, RANDOM | TIMERS};
 
     private static volatile long number = USUAL;
 

@@ -7,7 +7,7 @@ const listingUrl = /file=[^&]*\/(\d+)\/+\d+\/$/;
 /** No disk has room for this file. A broken connection would be tried again for seconds. */
 const HUGE_FILE = `huge.dat|${2 ** 50}`;
 
-/** Told of the data files in the snapshot of a clone. The download waits for the result, and fails if that is false. */
+/** Called with the data files in the snapshot of a clone. The download waits for the result, and fails if that is false. */
 export type Admission = (files: number) => Promise<boolean>;
 
 /** The HTTP port of a backend, through which the kit also passes the downloads of other backends. */
