@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { tuneCompiler } from './compiling.ts';
 import { run } from './program.ts';
+import { exitDespiteStrayHandles } from './strayHandles.ts';
 
 tuneCompiler();
 
@@ -16,3 +17,4 @@ process.exitCode = await run(process.argv.slice(2), {
   stderr: process.stderr,
   env: process.env,
 });
+exitDespiteStrayHandles();

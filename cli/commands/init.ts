@@ -2,6 +2,7 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Command } from 'commander';
+import { driverNames, driverTest } from '../../extensions/systems/cli/init.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
@@ -14,26 +15,39 @@ type InitOptions = OutputOptions & { readonly to?: string };
 /** The comment of an example that names the line to break. */
 const invitation = /^ *\/\/ To see the test fail.*\r?\n/m;
 
-/** `init [SUBJECT]`: writes a small working system, its adapter and its test into the user's project. */
+/** `init [SUBJECT]`: writes a small working system or the driver of a real one, with its test, into the user's project. */
 export function defineInit(command: Command, context: Context): void {
+  const drivers = driverNames(examples('systems'));
   withFormat(command)
-    .argument('[subject]', `one of ${subjectNames.join(', ')}`, 'quorum')
+    .argument('[subject]', `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}`, 'quorum')
     .option('--to <dir>', 'folder of the files (default: conformance/SUBJECT)')
     .action((name: string, { to, format }: InitOptions) => {
       const subject = subjectNames.find((each) => each === name);
-      if (subject === undefined) throw unknownName('subject', name, subjectNames);
-      const folder = to ?? join('conformance', subject);
-      const adapter = join(folder, `${subject}.ts`);
-      const files = writeNew(folder, [...sourcesOf(subject), [`${subject}.test.ts`, testOf(subject, adapter)]]);
-      const next = ['run the test with: npx vitest run', `a comment in ${adapter} names a line that makes it fail`];
+      if (subject === undefined && !drivers.includes(name))
+        throw unknownName('subject', name, [...subjectNames, ...drivers]);
+      const folder = to ?? join('conformance', name);
+      const adapter = join(folder, `${name}.ts`);
+      const path = relative('.', adapter).replaceAll(sep, '/');
+      const sources = sourcesOf(examples(subject ? 'subjects' : 'systems'), name);
+      const test = subject ? testOf(subject, path) : driverTest(name, path);
+      const files = writeNew(folder, [...sources, [`${name}.test.ts`, test]]);
+      const needs = /^\/\/ Needs (.*)/m.exec(sources.get(`${name}.ts`) ?? '')?.[1];
+      const next = [
+        ...(needs === undefined ? [] : [`it needs ${needs}`]),
+        'run the test with: npx vitest run',
+        `a comment in ${adapter} names a line that makes it fail`,
+      ];
       print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
     });
 }
 
+function examples(folder: string): string {
+  return join(dirname(createRequire(import.meta.url).resolve('tabletproof/package.json')), 'examples', folder);
+}
+
 /** The example of a subject and those that it builds on. The test does not watch what the latter invite to break. */
-function sourcesOf(subject: SubjectName): ReadonlyMap<string, string> {
-  const root = dirname(createRequire(import.meta.url).resolve('tabletproof/package.json'));
-  const read = (name: string): string => readFileSync(join(root, 'examples', 'subjects', name), 'utf8');
+function sourcesOf(folder: string, subject: string): ReadonlyMap<string, string> {
+  const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
   const sources = new Map([[`${subject}.ts`, read(`${subject}.ts`)]]);
   // The loop also visits what it adds.
   for (const text of sources.values())
@@ -42,8 +56,7 @@ function sourcesOf(subject: SubjectName): ReadonlyMap<string, string> {
   return sources;
 }
 
-function testOf(subject: SubjectName, adapter: string): string {
-  const path = relative('.', adapter).replaceAll(sep, '/');
+function testOf(subject: SubjectName, path: string): string {
   return `import { conformance } from 'tabletproof/vitest';
 import adapter from './${subject}.ts';
 

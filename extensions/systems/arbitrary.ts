@@ -14,14 +14,15 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
   constructor(
     private readonly kind: AnyKind,
     driver: SystemDriver,
+    maxSteps = kind.maxSteps ?? 10,
   ) {
     super();
-    const { maxSteps = 10 } = kind;
-    this.#steps = fc.array(kind.steps(driver), { minLength: Math.ceil(maxSteps / 2), maxLength: maxSteps });
+    this.#steps = fc.array(kind.steps(driver), { minLength: Math.ceil(maxSteps / 2), maxLength: maxSteps, size: 'max' });
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {
-    return this.#scenario([...(this.kind.prelude ?? []), ...this.#steps.generate(random, undefined).value]);
+    const steps = this.#steps.generate(random, undefined).value;
+    return this.#scenario([...(this.kind.prelude ?? []), ...(this.kind.effective?.(steps) ?? steps)]);
   }
 
   override canShrinkWithoutContext(value: unknown): value is SystemScenario {

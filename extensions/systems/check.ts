@@ -4,17 +4,17 @@ import type { SystemScenario } from './kind.ts';
 import type { Omission, Selection } from './plan.ts';
 import { type SystemFailure, SystemTarget } from './target.ts';
 
-/** How many runs it may cost to shrink a finding. Each failing one needs a new system. */
-export const SHRINK_RUNS = 30;
-
 /** How thoroughly a system is checked. */
 export interface SystemOptions extends Selection {
   /** 1 when absent. */
   readonly seed?: number;
   /** How many random scenarios follow the fixed ones. */
   readonly runs?: number;
+  /** The most steps of a random scenario. */
+  readonly length?: number;
   /** How many runs it may cost to shrink a finding. */
   readonly shrinkExecutions?: number;
+  /** For the whole search, shrinking included. */
   readonly timeLimitMs?: number;
   /** Ends the search at the first violation. */
   readonly bail?: boolean;
@@ -25,17 +25,19 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
   readonly omitted: readonly Omission[];
 }
 
+/** Opens, searches and closes a system. */
+export async function searchSystem(open: OpenSystem, options: SystemOptions) {
+  const target = await SystemTarget.open(open, options);
+  const { seed = 1, runs = target.usualRuns, shrinkExecutions = target.usualShrink } = options;
+  const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions });
+  return { target, seed, result: await searching.finally(() => target.close()) };
+}
+
 /**
  * Checks a system as `certify` does, and writes no files.
  * @throws TargetError if it cannot be opened.
  */
 export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
-  const target = await SystemTarget.open(open, options);
-  try {
-    const usual = { seed: 1, runs: target.usualRuns, shrinkExecutions: SHRINK_RUNS };
-    const result = await searchCases(target, { ...usual, ...options });
-    return { ...result, ...caseVerdict(target.properties, result), omitted: target.omitted };
-  } finally {
-    await target.close();
-  }
+  const { target, result } = await searchSystem(open, options);
+  return { ...result, ...caseVerdict(target.properties, result), omitted: target.plan.omitted };
 }

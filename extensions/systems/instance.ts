@@ -110,6 +110,7 @@ export class Instance {
 
   /** Gives the problem with the driver's `close`, if there was one. */
   close(): Promise<string | undefined> {
+    this.#isHealthy = false;
     this.#attached?.run.stop();
     this.#closing ??= closeDriver(this.driver, this.scope, Math.max(1000, 2 * this.driver.settleMs));
     return this.#closing;

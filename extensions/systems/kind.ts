@@ -56,6 +56,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly runs?: number;
   /** The most random steps in one of them; 10 when absent. */
   readonly maxSteps?: number;
+  /** Random steps without those that would do nothing. */
+  effective?(steps: readonly S[]): readonly S[];
   /** What shrinking tries in the place of a step that it cannot drop. */
   simpler?(step: S): readonly S[];
   /** The steps with which every random scenario begins. */
@@ -86,5 +88,7 @@ export interface SystemScenario {
   readonly system: string;
   /** Only a fixed scenario has one. */
   readonly name?: string;
+  /** The properties that are checked; all when absent. */
+  readonly only?: readonly string[];
   readonly steps: readonly Step[];
 }

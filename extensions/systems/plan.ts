@@ -21,6 +21,8 @@ export interface Omission extends SystemProperty {
 export interface Plan {
   readonly properties: readonly SystemProperty[];
   readonly omitted: readonly Omission[];
+  /** What a stored scenario keeps of the selection. */
+  readonly scope: Pick<SystemScenario, 'only'>;
   readonly goals: readonly Goal<SystemScenario>[];
 }
 
@@ -66,12 +68,13 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
     return reason === undefined || isRequired ? [] : [{ ...property, status: 'not checked', reason }];
   });
   const properties = chosen.filter(({ id }) => !omitted.some((each) => each.id === id));
+  const scope = isAskedFor ? { only: chosen.map(({ id }) => id) } : {};
   const goals = bugs.map((bug) => ({
     bug: bug.title,
     situation: bug.situation,
     decides: bug.properties.filter((id) => properties.some((each) => each.id === id)),
-    cases: bug.scenarios.map(({ name, steps }) => ({ name, scenario: { system: kind.name, name, steps } })),
+    cases: bug.scenarios.map(({ name, steps }) => ({ name, scenario: { system: kind.name, name, ...scope, steps } })),
     obstacle: adviceOn([bug], driver),
   }));
-  return { properties, omitted, goals: goals.filter(({ decides }) => decides.length > 0) };
+  return { properties, omitted, scope, goals: goals.filter(({ decides }) => decides.length > 0) };
 }

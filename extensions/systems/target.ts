@@ -1,13 +1,18 @@
 /** A real system as the search engine sees it. */
 import { TargetError } from '../../adapters/adapter.ts';
-import type { CaseFailure, CaseTarget, Checked, RunOptions } from '../../engine/search/index.ts';
-import { messageOf } from '../../fixtures/errors.ts';
+import type { Check } from '../../adapters/check.ts';
+import type { CaseFailure, Checked, RunOptions } from '../../engine/search/index.ts';
+import type { OpenCaseTarget } from '../../reports/cases/kind.ts';
 import { SystemScenarios } from './arbitrary.ts';
-import type { SystemDriver } from './driver.ts';
+import { doctorChecks } from './doctor.ts';
 import { Instance, type Played } from './instance.ts';
-import type { AnyKind, SystemScenario } from './kind.ts';
+import type { SystemScenario } from './kind.ts';
 import { type Plan, planFor, type Selection } from './plan.ts';
 import { DriverError, noObservations, type TimelineEvent } from './run.ts';
+import { UncaughtErrors } from './uncaught.ts';
+
+/** The time limit unless the user sets one. A sound system ends long before it. */
+export const USUAL_TIME_MS = 900_000;
 
 /** A broken promise, with what led to it. */
 export interface SystemFailure extends CaseFailure {
@@ -16,37 +21,46 @@ export interface SystemFailure extends CaseFailure {
   readonly events: readonly TimelineEvent[];
 }
 
+/** How a target is opened. */
+export interface TargetOptions extends Selection {
+  /** The most steps of a random scenario. */
+  readonly length?: number | undefined;
+  /** The driver's file. */
+  readonly source?: string | undefined;
+  /** Whether to give up opening the first system. */
+  readonly isOver?: () => boolean;
+}
+
 const asTargetError = (error: unknown): unknown =>
   error instanceof DriverError ? new TargetError('unable', error.message) : error;
 
 /** Keeps one system open while its scenarios pass, and opens another after a failure or to confirm one. */
-export class SystemTarget implements CaseTarget<SystemScenario, Played, SystemFailure> {
+export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, SystemFailure> {
   readonly attempts = 3;
-  readonly kind: AnyKind;
-  /** The first that was opened. Only what it declares is used, since it may be closed. */
-  readonly driver: SystemDriver;
-  readonly properties: Plan['properties'];
-  readonly omitted: Plan['omitted'];
-  readonly goals: Plan['goals'];
+  /** Few, since each run that fails costs a new system. */
+  readonly usualShrink = 30;
+  readonly usualTimeMs = USUAL_TIME_MS;
+  readonly usualRuns: number;
+  readonly source?: string;
+  readonly plan: Plan;
   readonly arbitrary: SystemScenarios;
   #instance: Instance;
+  #opening: Promise<Instance> | undefined;
   #slack = 1;
+  #only: readonly string[] | undefined;
   #isClosed = false;
-  #uncaught: TargetError | undefined;
 
   private constructor(
     private readonly openSystem: () => unknown,
+    private readonly uncaught: UncaughtErrors,
     first: Instance,
-    selection: Selection,
+    options: TargetOptions,
   ) {
     this.#instance = first;
-    this.kind = first.kind;
-    this.driver = first.driver;
-    const plan = planFor(first.kind, first.driver, selection);
-    this.properties = plan.properties;
-    this.omitted = plan.omitted;
-    this.goals = plan.goals;
-    this.arbitrary = new SystemScenarios(first.kind, first.driver);
+    this.plan = planFor(first.kind, first.driver, options);
+    this.arbitrary = new SystemScenarios(first.kind, first.driver, options.length);
+    this.usualRuns = first.kind.runs ?? 5;
+    if (options.source !== undefined) this.source = options.source;
   }
 
   /**
@@ -55,20 +69,38 @@ export class SystemTarget implements CaseTarget<SystemScenario, Played, SystemFa
    * @throws TargetError if it cannot be opened.
    * @throws SelectionError
    */
-  static async open(open: () => unknown, selection: Selection = {}, isOver = () => false): Promise<SystemTarget> {
+  static async open(open: () => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
+    const uncaught = new UncaughtErrors();
     let first: Instance | undefined;
     try {
-      first = await Instance.open(open, isOver);
-      return new SystemTarget(open, first, selection);
+      first = await Instance.open(open, () => uncaught.first !== undefined || options.isOver?.() === true);
+      return new SystemTarget(open, uncaught, first, options);
     } catch (error) {
+      const cause = uncaught.first ?? asTargetError(error);
       await first?.close();
-      throw asTargetError(error);
+      uncaught.release();
+      throw cause;
     }
   }
 
-  /** How many random scenarios run by default. */
-  get usualRuns(): number {
-    return this.kind.runs ?? 5;
+  get properties(): Plan['properties'] {
+    return this.plan.properties;
+  }
+
+  get goals(): Plan['goals'] {
+    return this.plan.goals;
+  }
+
+  get notChecked(): NonNullable<OpenCaseTarget['notChecked']> {
+    return this.plan.omitted.map(({ status, reason, ...property }) => ({
+      ...property,
+      reason: status === 'not checked' ? reason : `${status}: ${reason}`,
+    }));
+  }
+
+  get checks(): readonly Check[] {
+    const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
+    return doctorChecks(this.#instance.kind.name, this.plan, play);
   }
 
   sizeOf({ steps }: SystemScenario): number {
@@ -77,60 +109,68 @@ export class SystemTarget implements CaseTarget<SystemScenario, Played, SystemFa
 
   async run(scenario: SystemScenario, options: Pick<RunOptions, 'purpose' | 'isOver'>): Promise<Played> {
     this.#expectPlayable(scenario);
-    const isOver = (): boolean => this.#isClosed || this.#uncaught !== undefined || options.isOver();
+    const isOver = (): boolean => this.#isClosed || this.uncaught.first !== undefined || options.isOver();
     const played = await this.#play(scenario, options.purpose === 'confirm', isOver).catch((error: unknown) => {
       if (!(error instanceof DriverError && isOver())) throw asTargetError(error);
-      return { ...noObservations(), steps: 0, crashes: [], obstacle: 'the run ended first' };
     });
-    if (this.#uncaught !== undefined) throw this.#uncaught;
-    return played;
+    if (this.uncaught.first !== undefined) throw this.uncaught.first;
+    return played ?? { ...noObservations(), steps: 0, crashes: [], obstacle: 'the run ended first' };
   }
 
-  check(_: SystemScenario, played: Played): Checked<SystemFailure> {
-    const { events, steps, obstacle, crashes } = played;
+  check({ name }: SystemScenario, played: Played): Checked<SystemFailure> {
+    const { events, steps, crashes } = played;
     const failures = played.violations.map(({ isLate, message, ...violation }) => ({
       ...violation,
       message: [message, ...crashes].join('; '),
       mustRecur: isLate,
       events,
     }));
+    // Of several alternatives, a sound system may be unable to show the situation in one.
+    const sought = this.goals.filter(({ cases }) => cases.every((each) => each.name === name));
+    const isInVain = sought.length > 0 && !sought.some(({ situation }) => played.situations.has(situation));
+    const obstacle = played.obstacle ?? (isInVain ? `"${name}" ended without showing its situation` : undefined);
     const situations = obstacle === undefined ? [...played.situations] : [];
     return { failures, exercised: Object.fromEntries(played.checks), steps, situations, obstacle };
   }
 
+  /** A finding keeps the user's selection, so that its test does not stay red for another property. */
   cut(scenario: SystemScenario, { step }: SystemFailure): SystemScenario {
-    return scenario.name === undefined ? { ...scenario, steps: scenario.steps.slice(0, step + 1) } : scenario;
+    const steps = scenario.name === undefined ? scenario.steps.slice(0, step + 1) : scenario.steps;
+    return { ...scenario, ...this.plan.scope, steps };
   }
 
-  /** Ends the run as unknown, for an error that the driver has thrown outside its methods. */
-  abort(error: unknown): void {
-    const advice = "catch its promises, and listen to the 'error' events of its clients";
-    this.#uncaught ??= new TargetError('unable', `the driver left an error unhandled: ${messageOf(error)}; ${advice}`);
-  }
-
-  /** Gives the problem with the driver's `close`, if there was one. */
-  async close(): Promise<string | undefined> {
+  async close(): Promise<void> {
     this.#isClosed = true;
-    const problem = await this.#instance.close();
-    return problem && new DriverError('close', problem).message;
+    await this.#opening?.catch(() => {});
+    await this.#instance.close();
+    this.uncaught.release();
   }
 
   /** A failure is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
-  async #play({ steps }: SystemScenario, isConfirming: boolean, isOver: () => boolean): Promise<Played> {
+  async #play(scenario: SystemScenario, isConfirming: boolean, isOver: () => boolean): Promise<Played | undefined> {
     if (!this.#instance.isFresh && (isConfirming || this.#slack > 1 || !this.#instance.isReusable)) {
       const problem = await this.#instance.close();
       if (problem !== undefined) throw new DriverError('close', problem);
-      this.#instance = await Instance.open(this.openSystem, isOver);
+      if (isOver()) return undefined;
+      this.#opening = Instance.open(this.openSystem, isOver);
+      this.#instance = await this.#opening;
     }
+    if (isOver()) return undefined;
     this.#slack = isConfirming ? 2 : 1;
-    const isChecked = (property: string): boolean => this.properties.some(({ id }) => id === property);
-    return this.#instance.play(steps, { isChecked, isOver, slack: this.#slack });
+    this.#only = scenario.only;
+    const isChecked = (property: string): boolean =>
+      this.properties.some(({ id }) => id === property) && this.#only?.includes(property) !== false;
+    return this.#instance.play(scenario.steps, { isChecked, isOver, slack: this.#slack });
   }
 
-  #expectPlayable({ system, steps }: SystemScenario): void {
-    if (system !== this.kind.name)
-      throw new TargetError('unable', `the scenario is for a ${system} driver, and this is a ${this.kind.name} one`);
-    const lacking = new Set(steps.flatMap((step) => this.kind.lacking?.(step, this.driver) ?? []));
+  #expectPlayable({ system, steps, only = [] }: SystemScenario): void {
+    const { kind, driver } = this.#instance;
+    if (system !== kind.name)
+      throw new TargetError('unable', `the scenario is for a ${system} driver, and this is a ${kind.name} one`);
+    const lacking = new Set([
+      ...steps.flatMap((step) => kind.lacking?.(step, driver) ?? []),
+      ...only.filter((id) => !kind.properties.some((each) => each.id === id)),
+    ]);
     if (lacking.size > 0)
       throw new TargetError('unable', `the scenario needs what the driver lacks: ${[...lacking].join(', ')}`);
   }

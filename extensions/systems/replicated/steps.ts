@@ -57,10 +57,10 @@ export function randomStep(driver: Replicated): fc.Arbitrary<ReplicatedStep> {
     [2, fc.constant({ do: 'read' })],
     [3, fc.nat(Math.ceil(Math.min(1000, driver.settleMs / 20))).map((ms) => ({ do: 'wait', ms }))],
     [4, on('stop', few)],
-    [4, on('start', any)],
+    [6, on('start', any)],
     [2, on('restart', few)],
     [driver.freeze ? 2 : 0, on('freeze', few)],
-    [driver.freeze ? 2 : 0, on('resume', any)],
+    [driver.freeze ? 4 : 0, on('resume', any)],
     [driver.compact ? 1 : 0, fc.constant({ do: 'compact' })],
     [driver.replace && driver.readNode && roles.length > 1 ? 1 : 0, fc.constant({ do: 'replace', node: 'follower1' })],
   ];
@@ -103,4 +103,18 @@ export function lackingFor(step: ReplicatedStep, driver: Replicated): readonly s
 export function simplerSteps(step: ReplicatedStep): readonly ReplicatedStep[] {
   if (!('nodes' in step) || step.nodes.length === 1) return [];
   return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
+}
+
+/** The steps without the faults, and the ends of faults, that would change nothing. */
+export function effectiveSteps(steps: readonly ReplicatedStep[]): readonly ReplicatedStep[] {
+  const faults = new Map<NodeRef, string>();
+  const after = { stop: 'stopped', freeze: 'frozen', start: 'running', resume: 'running', restart: 'running' };
+  const before = { stop: 'running', freeze: 'running', start: 'stopped', resume: 'frozen', restart: 'running' };
+  return steps.flatMap((step): ReplicatedStep[] => {
+    if (step.do === 'replace') faults.clear();
+    if (!('nodes' in step)) return [step];
+    const nodes = step.nodes.filter((node) => (faults.get(node) ?? 'running') === before[step.do]);
+    for (const node of nodes) faults.set(node, after[step.do]);
+    return nodes.length === 0 ? [] : [{ ...step, nodes }];
+  });
 }

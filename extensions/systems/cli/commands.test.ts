@@ -1,0 +1,103 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { run } from '../../../cli/program.ts';
+import { replayOn } from '../../../cli/replayOn.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'system-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function file(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+const driver = file(
+  'driver.mjs',
+  `const open = (change) => () => {
+    const ids = [];
+    let isUp = true;
+    const read = async () => (isUp ? [...ids] : Promise.reject(new Error('down')));
+    return {
+      nodes: ['a'], quorum: 1, settleMs: 5000, read, readNode: read, close: async () => {},
+      write: async (id) => (isUp && ids.push(id) ? 'ok' : 'failed'),
+      stop: async () => { isUp = false; change(ids); },
+      start: async () => { isUp = true; },
+    };
+  };
+  export default open(() => {});
+  export const forgetful = open((ids) => ids.splice(0));
+  export const throwing = open(() => { throw new Error('no such process'); });
+  export const constant = 1;`,
+);
+const sound = `system:${driver}`;
+
+async function cli(...words: string[]) {
+  let text = '';
+  const stream = {
+    write: (more: string) => {
+      text += more;
+      return true;
+    },
+  };
+  return { code: await run(words, { stdout: stream, stderr: stream, env: {} }), text };
+}
+
+const out = join(folder, 'report');
+const certify = (target: string, ...more: string[]) =>
+  cli('certify', '--target', target, '--out', out, '--runs', '1', '--length', '1', ...more);
+const saying = (code: number, text: string) => ({ code, text: expect.stringContaining(text) });
+
+test('a finding is promoted to a test that is red until the system is fixed', async () => {
+  const broken = `${sound}#forgetful`;
+  expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash leader'));
+  expect((await cli('promote', 'DU-1', '--from', out, '--to', folder)).code).toBe(0);
+  const kept = join(folder, readdirSync(folder).find((name) => /^du-1/i.test(name)) ?? '');
+  const fixture = join(kept, 'fixture.json');
+  expect(readFileSync(join(kept, 'regression.test.ts'), 'utf8')).toContain(JSON.stringify(broken));
+  expect(JSON.parse(readFileSync(fixture, 'utf8')).scenario.only).toEqual(['DU-1']);
+  expect(await cli('replay', fixture, '--target', broken, '--trace')).toEqual(saying(1, 'crashed'));
+  expect(await replayOn(fixture, broken)).toMatchObject({ verdict: 'fail', failures: [{ property: 'DU-1' }] });
+  expect(await replayOn(fixture, sound)).toEqual({ verdict: 'pass', failures: [] });
+});
+
+test('a certificate says what it would have caught', async () => {
+  expect(await certify(sound, '--property', 'DU-1')).toEqual(saying(0, 'acknowledged writes are only in memory'));
+});
+
+test('certify and doctor name the method that throws', async () => {
+  expect(await certify(`${sound}#throwing`)).toEqual(saying(2, "the driver's stop() threw"));
+  expect(await cli('doctor', '--target', `${sound}#throwing`)).toEqual(saying(1, "the driver's stop() threw"));
+});
+
+test('doctor says what to add', { tags: 'long' }, async () => {
+  expect(await cli('doctor', '--target', sound)).toEqual(saying(0, 'add freeze to the driver'));
+});
+
+test('generate writes valid fixtures', async () => {
+  const to = join(folder, 'generated');
+  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '5 fixtures'));
+  expect((await cli('validate', ...readdirSync(to).map((name) => join(to, name)))).code).toBe(0);
+});
+
+test.each([
+  [{ do: 'freeze', nodes: ['leader'] }, 2, 'the driver lacks: freeze'],
+  [{ do: 'stop', nodes: ['follower1'] }, 2, 'the driver lacks: follower1'],
+  [{ do: 'stpo', nodes: ['leader'] }, 65, 'did you mean stop'],
+])('a fixture with %j does not pass', async (step, code, text) => {
+  const fixture = { kind: 'tabletproof-system-fixture', version: 1, scenario: { system: 'replicated', steps: [step] } };
+  expect(await cli('replay', file('own.json', JSON.stringify(fixture)), '--target', sound)).toEqual(saying(code, text));
+});
+
+test('a wrong export or subject is a usage error', async () => {
+  expect(await certify(`${sound}#constant`)).toEqual(saying(64, 'must be a function'));
+  expect(await certify(sound, '--suite', 'retention')).toEqual(saying(64, 'there are: quorum, clones'));
+});
+
+test.each(['valkey', 'etcd'])('init writes a short driver for %s, and its test', async (name) => {
+  const to = join(folder, name);
+  expect(await cli('init', name, '--to', to)).toEqual(saying(0, 'on the PATH'));
+  expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`]);
+  expect(readFileSync(join(to, `${name}.ts`), 'utf8').split('\n').length).toBeLessThanOrEqual(80);
+});

@@ -1,0 +1,6 @@
+/** `system:FILE` on the command line. */
+import { reporting, type SystemKind } from '../reporting.ts';
+import { openSystem } from './open.ts';
+
+/** Gives `certify`, `doctor`, `generate`, `replay`, `promote` and every report. */
+export const kind: SystemKind = { ...reporting, open: openSystem, options: ['suite', 'property', 'length'] };

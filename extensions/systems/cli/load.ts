@@ -1,0 +1,22 @@
+import { UsageError } from '../../../cli/errors.ts';
+import { loadModule } from '../../../cli/targets/loadModule.ts';
+
+/** The function that opens a system, and the file that has it. */
+export interface LoadedDriver {
+  readonly open: () => unknown;
+  readonly source?: string;
+}
+
+/**
+ * Loads what follows `system:`.
+ *
+ * @throws MissingInputError if there is no such file.
+ * @throws UsageError if it exports no such function.
+ */
+export async function loadDriver(name: string): Promise<LoadedDriver> {
+  const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
+  const open: unknown = Reflect.get(await loadModule(source), exported);
+  if (typeof open !== 'function')
+    throw new UsageError(`the ${exported} export of ${source} must be a function that opens a new system`);
+  return { open: () => open(), source };
+}

@@ -1,0 +1,21 @@
+import { UsageError } from '../../../cli/errors.ts';
+import { expectStrayHandles } from '../../../cli/strayHandles.ts';
+import type { OpenOptions } from '../../../reports/cases/kind.ts';
+import { SelectionError } from '../plan.ts';
+import { SystemTarget } from '../target.ts';
+import { loadDriver } from './load.ts';
+
+/**
+ * Loads a driver and opens its first system.
+ * @throws TargetError if that cannot be opened.
+ */
+export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SystemTarget> {
+  const { suite, property, length, signal, endMs = Number.POSITIVE_INFINITY } = options;
+  expectStrayHandles();
+  const { open, source } = await loadDriver(name);
+  const properties = property?.map((id) => id.toUpperCase());
+  const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
+  return SystemTarget.open(open, { suites: suite, properties, length, source, isOver }).catch((error: unknown) => {
+    throw error instanceof SelectionError ? new UsageError(error.message) : error;
+  });
+}

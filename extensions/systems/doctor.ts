@@ -1,0 +1,39 @@
+/** What `doctor` tries on a real system: each sort of step once, by the shortest fixed scenario that has it. */
+import type { Check, Finding } from '../../adapters/check.ts';
+import type { Played } from './instance.ts';
+import type { SystemScenario } from './kind.ts';
+import type { Plan } from './plan.ts';
+import { seconds } from './run.ts';
+
+type Play = (scenario: SystemScenario) => Promise<Played>;
+
+const START = 'without faults';
+
+function oneForEachStep({ goals }: Plan): readonly SystemScenario[] {
+  const all = goals.flatMap(({ cases, obstacle }) => (obstacle ? [] : cases.slice(0, 1).map((each) => each.scenario)));
+  const shortest = all.toSorted((one, other) => one.steps.length - other.steps.length);
+  const firstWith = (action: string) => shortest.find(({ steps }) => steps.some((step) => step.do === action));
+  return all.filter((scenario) => scenario.steps.some((step) => firstWith(step.do) === scenario));
+}
+
+async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
+  const beganMs = performance.now();
+  const { violations, obstacle } = await play(scenario);
+  const found = violations.map(({ property, message }) => `${property}: ${message}`)[0] ?? obstacle;
+  if (found !== undefined) return { level: 'warning', found, advice: 'certify decides whether that is a violation' };
+  return { level: 'ok', found: `healthy after ${seconds(performance.now() - beganMs)}` };
+}
+
+/** The checks of a driver of this kind, and what keeps properties from passing. */
+export function doctorChecks(system: string, plan: Plan, play: Play): readonly Check[] {
+  const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
+  const blocked = new Map(plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])));
+  return [
+    { name: START, run: () => tried(play, { system, steps: [] }) },
+    ...oneForEachStep(plan).map((each) => ({ name: each.name ?? system, needs: START, run: () => tried(play, each) })),
+    ...[...blocked].map(([ids, advice]) => stated(ids, { level: 'warning', found: 'cannot pass', advice })),
+    ...plan.omitted.map(({ id, status, reason }) =>
+      stated(id, { level: status === 'not checked' ? 'warning' : 'ok', found: `${status}: ${reason}` }),
+    ),
+  ];
+}

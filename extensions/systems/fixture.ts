@@ -1,0 +1,29 @@
+/** Scenarios of real systems as files. */
+import { fixtureFormat } from '../../fixtures/caseFixture.ts';
+import { listOf, optional, type SchemaOf, text, unionOf } from '../../model/util/schema.ts';
+import type { AnyKind, SystemScenario } from './kind.ts';
+import { kinds } from './kinds.ts';
+
+function members({ stepSchema }: AnyKind) {
+  return {
+    name: optional('The name of a fixed scenario.', text(200)),
+    only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
+    steps: listOf(stepSchema),
+  };
+}
+
+/** Kinds may use one name for different steps, so their definitions get the kind's name as a prefix. */
+function withOwnNames(kind: AnyKind): AnyKind {
+  const prefixed = (json: object): object =>
+    JSON.parse(JSON.stringify(json).replaceAll('#/$defs/', () => `#/$defs/${kind.name}.`));
+  const defs = Object.entries(kind.stepSchema.defs ?? {}).map(([name, json]) => [`${kind.name}.${name}`, prefixed(json)]);
+  return { ...kind, stepSchema: { json: prefixed(kind.stepSchema.json), defs: Object.fromEntries(defs) } };
+}
+
+const scenarioSchema: SchemaOf<SystemScenario> = unionOf(
+  'system',
+  kinds.map(withOwnNames).map((kind) => [kind.name, [`A scenario for a ${kind.name} driver.`, members(kind)]]),
+);
+
+/** The format of `schemas/system-fixture.schema.json`. */
+export const systemFixture = fixtureFormat('system', scenarioSchema);

@@ -1,0 +1,44 @@
+/** `tabletproof/systems/vitest`. */
+import { parse } from 'node:path';
+import { test } from 'vitest';
+import { caseRecord } from '../../reports/cases/record.ts';
+import { caseReport } from '../../reports/cases/report.ts';
+import { findingText, listText, scopeLists } from '../../reports/cases/text.ts';
+import { writeCaseReport } from '../../reports/cases/view.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
+import { slug } from '../../reports/report.ts';
+import { plain } from '../../reports/text.ts';
+import { Violation } from '../../reports/vitest/violation.ts';
+import { type SystemOptions, searchSystem } from './check.ts';
+import type { OpenSystem } from './driver.ts';
+import { reporting } from './reporting.ts';
+import { USUAL_TIME_MS } from './target.ts';
+
+/** What a test checks, and how thoroughly. */
+export interface SystemConformanceOptions extends SystemOptions {
+  readonly system: OpenSystem;
+  /** How `replay` and `promote` find the same system, such as `system:conformance/valkey.ts`. */
+  readonly replayTarget: string;
+  /** The folder of the report; `tabletproof-report-` and the name of the driver's file when absent. */
+  readonly out?: string;
+}
+
+/** Declares a test that fails unless a real system conforms. It writes the same report as `certify`. */
+export function conformance({ system, replayTarget, out: given, ...options }: SystemConformanceOptions): void {
+  const { name } = parse(replayTarget.replace(/^system:/, ''));
+  const parts = [name, ...(options.suites ?? []), ...(options.properties ?? [])];
+  const out = given ?? `tabletproof-report-${slug(parts.join('-'))}`;
+  // The kit has its own time limits, and a retry would hide a race.
+  test(`${name} conforms`, { timeout: 0, retry: 0 }, async () => {
+    expectReportFolder(out);
+    const { target, result, seed } = await searchSystem(system, { timeLimitMs: USUAL_TIME_MS, ...options });
+    const record = caseRecord(reporting, target, result, { target: replayTarget, seed });
+    const report = caseReport(reporting, record, { out, complete: true });
+    writeCaseReport(report);
+    const findings = report.findings.filter(({ status }) => status === 'violation').map(findingText);
+    const scope = scopeLists(report).map(([title, lines]) => listText(`${title}:`, lines));
+    const text = [plain(report.verdictLine), ...findings, ...scope, `Report: ${out}`].join('\n\n');
+    if (report.verdict !== 'conforms') throw new Violation(text);
+    console.info(text);
+  });
+}
