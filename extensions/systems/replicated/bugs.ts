@@ -9,6 +9,7 @@ type ReplicatedBug = Bug<Replicated, ReplicatedStep>;
 /** What a session notes when the system's answers show it. */
 export const situations = {
   crashedAfterWrite: 'all nodes crashed after an acknowledged write',
+  leaderCrashed: 'the leader crashed after an acknowledged write',
   unacknowledged: 'a write without a quorum went unacknowledged',
   writtenInOutage: 'a write was acknowledged while a node was down',
   failedOver: 'a write was acknowledged while the former leader was down',
@@ -63,6 +64,12 @@ function quorumBugs(driver: Replicated): readonly ReplicatedBug[] {
       situation: situations.unacknowledged,
       scenarios: scenario('too many nodes crash', stop(...tooMany), patientWrite),
     },
+    ...onlyIf(driver.fixedLeader !== undefined && roles.length > 1, {
+      title: 'writes are lost when only the leader crashes',
+      properties: ['DU-1', 'WQ-3'],
+      situation: situations.leaderCrashed,
+      scenarios: scenario('the leader crashes right after a write', { do: 'countCopies' }),
+    }),
   ];
 }
 

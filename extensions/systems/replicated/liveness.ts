@@ -1,4 +1,5 @@
 /** What a replicated store must do within `settleMs`: take a write, answer a read, and bring its copies level. */
+import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
 import type { Client } from '../client.ts';
 import type { Replicated } from '../driver.ts';
 import { notRead, someOf } from '../history.ts';
@@ -89,6 +90,20 @@ export class Liveness {
     const states = [...behind].map(([node, ids]) => `${node} ${ids ? `still lacks ${someOf(ids)}` : silence}`);
     this.#late({ property, kind: 'node does not catch up', message: `all faults are over, but ${states.join('; ')}` });
     return false;
+  }
+
+  /** WQ-3, while nothing can be replicated. A node may apply late what it has, and a silent one may have anything. */
+  async onQuorum(id: string): Promise<void> {
+    const { nodes, quorum } = this.driver;
+    const running = this.nodes.that('running');
+    let lacking: readonly string[] = [];
+    const mayBe = await this.run.until(async () => {
+      const copies = await Promise.all(running.map((node) => this.nodes.read(node)));
+      lacking = running.filter((_, nth) => copies[nth]?.has(id) === false);
+      return referenceWriteRules.loadSucceeds([{ acknowledged: nodes.length - lacking.length, quorum }]);
+    });
+    const message = `${id} was acknowledged with a quorum of ${quorum}, but is not on ${lacking.join(' or ')}`;
+    if (!mayBe) this.#late({ property: 'WQ-3', kind: 'copies missing', message });
   }
 
   /** CL-4. A write with an unknown outcome may end up on all nodes or on none. */

@@ -21,6 +21,8 @@ const mutants: readonly [Flaw, property: string, ...Freedom[]][] = [
   ['counts connections', 'WQ-3', 'five nodes'],
   ['counts connections', 'WQ-3', 'quorum of all'],
   ['acknowledges after a timeout', 'WQ-3', 'fixed leader'],
+  ['replicates later', 'WQ-3', 'fixed leader'],
+  ['replicates later', 'DU-1'],
   ['lowers its quorum', 'WQ-13'],
   ['timeout is failure', 'WQ-6'],
   ['needs all nodes', 'WQ-12'],
@@ -56,7 +58,8 @@ test.each<Freedom[]>([
   ['five nodes'],
   ['quorum of all'],
   ['slow start'],
-  ['lagging copies'],
+  ['lagging copies', 'fixed leader'],
+  ['hides its last write', 'fixed leader'],
   ['rejects instead of answering'],
   ['silent until joined'],
 ])('a sound cluster conforms: %s', async (...freedoms) => {

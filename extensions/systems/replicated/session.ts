@@ -79,6 +79,8 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
         return this.#nodes.start(this.#nodes.named(step.nodes));
       case 'replace':
         return Promise.all(this.#nodes.named([step.node]).map((node) => this.#replace(node)));
+      case 'countCopies':
+        return this.#countCopies();
       case 'compact':
         return this.#compact();
       default:
@@ -179,6 +181,18 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     await this.#nodes.replace(node);
     await this.#liveness.write();
     if (await this.#liveness.caughtUp('SC-11')) this.run.saw(situations.refilled);
+  }
+
+  /** A follower may hide the latest write until it hears that it is committed, which the second write tells it. */
+  async #countCopies(): Promise<void> {
+    const { fixedLeader } = this.driver;
+    if (fixedLeader === undefined || !this.#nodes.mustTakeWrites) return;
+    await this.#write();
+    const id = this.#client.acknowledged.at(-1);
+    await this.#write();
+    await this.#nodes.stop([fixedLeader]);
+    this.run.saw(situations.leaderCrashed);
+    if (id !== undefined) await this.#liveness.onQuorum(id);
   }
 
   async #compact(): Promise<void> {

@@ -17,6 +17,7 @@ export type ReplicatedStep =
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'stop' | 'start' | 'restart' | 'freeze' | 'resume'; readonly nodes: readonly NodeRef[] }
   | { readonly do: 'replace'; readonly node: NodeRef }
+  | { readonly do: 'countCopies' }
   | { readonly do: 'compact' };
 
 const node = matching('^(leader|(follower|node)[1-9][0-9]?)$');
@@ -37,6 +38,7 @@ export const stepSchema = tagged<ReplicatedStep, 'do'>('do', {
   freeze: ['Suspends those of the nodes that run.', { nodes }],
   resume: ['Resumes those of the nodes that are frozen.', { nodes }],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
+  countCopies: ['Writes twice, crashes a fixed leader, and looks for the first write on its followers.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
 });
 
@@ -80,6 +82,8 @@ export function describeStep(step: ReplicatedStep): string {
       return `wait ${step.ms} ms`;
     case 'replace':
       return `give ${step.node} an empty disk`;
+    case 'countCopies':
+      return 'write twice, crash leader, and count the copies of the first write';
     case 'compact':
       return 'discard the old log';
     case 'stop':

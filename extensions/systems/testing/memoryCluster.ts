@@ -7,6 +7,7 @@ export type Flaw =
   | 'followers keep nothing on disk'
   | 'counts connections'
   | 'acknowledges after a timeout'
+  | 'replicates later'
   | 'lowers its quorum'
   | 'timeout is failure'
   | 'needs all nodes'
@@ -30,6 +31,7 @@ export type Freedom =
   | 'quorum of all'
   | 'slow start'
   | 'lagging copies'
+  | 'hides its last write'
   | 'writes wait for a quorum'
   | 'rejects instead of answering'
   | 'silent until joined';
@@ -58,6 +60,7 @@ class MemoryCluster {
   readonly quorum: number;
   #leader: Member | undefined;
   #term = 0;
+  #replicatesFromMs = 0;
 
   constructor(readonly has: (trait: Flaw | Freedom) => boolean) {
     this.members = [...(has('five nodes') ? 'abcde' : 'abc')].map((name) => ({
@@ -90,6 +93,7 @@ class MemoryCluster {
       this.#term += 1;
     }
     if (this.#leader?.state !== 'running') return undefined;
+    if (performance.now() < this.#replicatesFromMs) return this.#leader;
     for (const each of this.that('running')) this.#copy(this.#leader, each);
     return this.#leader;
   }
@@ -102,6 +106,10 @@ class MemoryCluster {
     if (this.has('hangs without all nodes') && stopped > 0) return never();
     leader.ids.add(id);
     leader.term = this.#term;
+    if (this.has('replicates later') && this.hasMajority) {
+      this.#replicatesFromMs = performance.now() + 1000;
+      return 'ok';
+    }
     for (let tries = 0; tries < (this.has('writes wait for a quorum') ? 100 : 10); tries += 1) {
       if (this.leader() === leader && this.#isStored(id, tries)) return 'ok';
       await pause(500);
@@ -128,7 +136,7 @@ class MemoryCluster {
     if (member.state === 'frozen') return never();
     if (member.state === 'stopped' || (this.has('silent until joined') && !member.hasJoined))
       throw new Error('refused');
-    return [...member.ids];
+    return [...member.ids].slice(0, this.has('hides its last write') && !this.leader() ? -1 : undefined);
   }
 
   stop(member: Member): void {
