@@ -18,6 +18,7 @@ import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
 import { plain } from '../reports/text.ts';
 import { traceBlocks } from '../reports/trace.ts';
+import { caseTargetFor } from './cases/targets.ts';
 import type { Io } from './context.ts';
 import { type CustomOptions, loadCustomProperties } from './customProperties.ts';
 import { UsageError } from './errors.ts';
@@ -60,6 +61,8 @@ export async function replayOn(
   { profile: name, ...treatment }: ReplayOnOptions = {},
 ): Promise<ReplayResult> {
   const path = source instanceof URL ? fileURLToPath(source) : source;
+  const entry = caseTargetFor(target);
+  if (entry !== undefined) return (await import('./cases/regression.ts')).replayCaseOn(entry, path, target);
   const profile = name === undefined ? {} : { profile: expectProfile(name, 'the options of replayOn()', '/profile') };
   const replayable = readReplayable(path);
   if (treatment.allowDestructive !== true) await expectPermission(target, process.env);

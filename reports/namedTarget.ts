@@ -32,7 +32,7 @@ export function namedByAdapter({ target, profile }: NamedTarget): NamedTarget | 
 }
 
 /** Whether showing a failure again changes a system that is not the kit's own, which the user must allow. */
-export function needsPermission({ target }: NamedTarget): boolean {
+export function needsPermission({ target }: Pick<NamedTarget, 'target'>): boolean {
   return /^(?:frontend:)?mysql:/.test(target);
 }
 

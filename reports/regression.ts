@@ -3,6 +3,9 @@ import { type NamedTarget, needsPermission } from './namedTarget.ts';
 /** Names the one target that tests may harm. It is set by whoever runs them, so that no file carries the permission. */
 export const PERMISSION_VARIABLE = 'TABLETPROOF_ALLOW_DESTRUCTIVE';
 
+/** What a test says of its target. One with its own kind of case has no profile. */
+export type TestedTarget = Omit<NamedTarget, 'profile'> & { readonly profile?: string };
+
 /** What a replay of a running system may take, in milliseconds. */
 const TIMEOUT_MS = 600_000;
 
@@ -16,12 +19,12 @@ const TIMEOUT_MS = 600_000;
 export function regressionTest(
   name: string,
   file: 'fixture.json' | 'law.json',
-  named: NamedTarget | undefined,
+  named: TestedTarget | undefined,
 ): string {
   return named === undefined ? testOfAdapter(name, file) : testOfTarget(name, file, named);
 }
 
-function testOfTarget(name: string, file: string, named: NamedTarget): string {
+function testOfTarget(name: string, file: string, named: TestedTarget): string {
   const { profile, tune, faults, customProperties } = named;
   const treatment = Object.entries({ profile, tune, faults, customProperties }).flatMap(([option, value]) =>
     value === undefined ? [] : [`  ${option}: ${literal(value)},\n`],

@@ -23,6 +23,7 @@ import { oldBugSchema, reportSchema } from './schemas/report.ts';
 import { scenarioSchema } from './schemas/scenario.ts';
 import { stdioAnswerSchema } from './schemas/stdioAnswer.ts';
 import { stdioRequestSchema } from './schemas/stdioRequest.ts';
+import { systemFixtureSchema } from './schemas/systemFixture.ts';
 import { watchSchema } from './schemas/watch.ts';
 
 /** One page of the documentation, or a schema, that is made from the code. */
@@ -57,6 +58,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   explanationSchema,
   faultsSchema,
   backendFixtureSchema,
+  systemFixtureSchema,
   fixtureSchema,
   lawSchema,
   lawTypesSchema,

@@ -56,7 +56,8 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     if (options.list) return list(await session.open(name, { ...choices, purpose: 'list' }), options, context);
     expectReportFolder(out);
     if (!options.quiet) context.stderr.write(`starting ${plain(options.target)}\n`);
-    const opened = await session.open(name, { ...choices, purpose: 'search', out, bail });
+    const endMs = options.time && startMs + options.time;
+    const opened = await session.open(name, { ...choices, purpose: 'search', out, bail, endMs });
     const openedBaseline =
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
     const { runs, shrink, time } = limits(options, opened, isGiven);

@@ -39,9 +39,17 @@ export async function generateCases(entry: CaseTargetEntry, command: Command, io
   );
   const cases = [
     ...goals.flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : [])),
-    ...sample(arbitrary, { seed, numRuns }).map((scenario, nth) => ({ name: `seed ${seed} case ${nth + 1}`, scenario })),
+    ...sample(arbitrary, { seed, numRuns }).map((scenario, nth) => ({
+      name: `seed ${seed} case ${nth + 1}`,
+      scenario,
+    })),
   ];
   const files = new Map(cases.map(({ name, scenario }) => [join(out, `${slug(name)}.json`), scenario]));
   for (const [path, scenario] of files) writeFileAtomically(path, jsonText(kind.fixture.write(scenario)));
-  print(io, format, { fixtures: [...files.keys()].map((path) => ({ path })) }, () => `wrote ${counted(files.size, 'fixture')} to ${out}`);
+  print(
+    io,
+    format,
+    { fixtures: [...files.keys()].map((path) => ({ path })) },
+    () => `wrote ${counted(files.size, 'fixture')} to ${out}`,
+  );
 }

@@ -31,7 +31,11 @@ export async function caseRegression(file: string, chosen: string | undefined): 
   const target = chosen ?? targetIn(dirname(file), '')?.target;
   if (target === undefined || caseTargetFor(target) !== entry)
     throw new UsageError(`say what the test of ${file} checks, with --target ${entry.form}`);
-  return { title: plain(found ? `${found.property}: ${found.kind}` : parse(file).name), target, fixture: readTextFile(file) };
+  return {
+    title: plain(found ? `${found.property}: ${found.kind}` : parse(file).name),
+    target,
+    fixture: readTextFile(file),
+  };
 }
 
 /** `replayOn` for such a target. Interrupts are left to the test runner. */
@@ -42,5 +46,9 @@ export async function replayCaseOn(entry: CaseTargetEntry, path: string, target:
   const opened = await kind.open(nameAfterScheme(target, entry), { purpose: 'replay', signal });
   const replayed = await replayCase(kind, opened, stored).finally(() => opened.close?.());
   const { verdict, failures, reason = failures[0]?.message } = replayed;
-  return { verdict, failures, ...(reason !== undefined && { reason }) };
+  return {
+    verdict,
+    failures: failures.map((each) => ({ ...each, index: -1 })),
+    ...(reason !== undefined && { reason }),
+  };
 }

@@ -9,8 +9,9 @@ export interface CaseTargetEntry {
   load(): Promise<{ readonly kind: CaseKind }>;
 }
 
-/** A line here gives a target `certify`, `merge`, `replay`, `validate` and every report. */
+/** A line here gives a target `certify`, `doctor`, `generate`, `merge`, `promote`, `replay`, `validate` and every report. */
 export const caseTargets: CaseTargetEntry[] = [
+  { form: 'system:FILE', load: () => import('../../extensions/systems/cli/kind.ts') },
   { form: 'backend:FOLDER', load: () => import('../../extensions/cluster/backend/cli/kind.ts') },
 ];
 

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check, Finding } from '../../adapters/check.ts';
+import { withSession } from '../cases/session.ts';
+import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { capabilityChecks } from '../doctor/checks.ts';
@@ -23,7 +25,8 @@ type Line = Finding & { readonly check: string };
 export function defineDoctor(command: Command, context: Context): void {
   withFormat(withProfile(withConfiguredTarget(withTarget(command)))).action(async (options: DoctorOptions) => {
     const isProfileGiven = command.getOptionValueSource('profile') !== 'default';
-    const lines = await examine(options, isProfileGiven, context);
+    const entry = caseTargetFor(options.target);
+    const lines = await (entry ? examineCases(entry, options, context) : examine(options, isProfileGiven, context));
     print(context, options.format, { checks: lines }, () => checksText(lines));
     context.exitWith(codeOf(lines));
   });
@@ -56,9 +59,32 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
   }
 }
 
+/** A target with its own kind of case brings its own checks. */
+async function examineCases(
+  entry: CaseTargetEntry,
+  { target }: DoctorOptions,
+  context: Context,
+): Promise<readonly Line[]> {
+  try {
+    return await withSession((await entry.load()).kind, async ({ open, untilInterrupt }): Promise<readonly Line[]> => {
+      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'replay' });
+      const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
+      const lines = await untilInterrupt(runAll(checks, { redact: (text) => text }, context), () => []);
+      return [{ check: CONNECTION, level: 'ok', found }, ...lines];
+    });
+  } catch (error) {
+    if (!(error instanceof TargetError)) throw error;
+    return [{ check: CONNECTION, level: 'failure', found: error.message }];
+  }
+}
+
 const CONNECTION = 'connection';
 
-async function runAll(checks: readonly Check[], { redact }: OpenTarget, { stderr }: Context): Promise<readonly Line[]> {
+async function runAll(
+  checks: readonly Check[],
+  { redact }: Pick<OpenTarget, 'redact'>,
+  { stderr }: Context,
+): Promise<readonly Line[]> {
   const lines: Line[] = [];
   for (const [nth, { name, needs, run }] of checks.entries()) {
     if (isFailed(lines, needs)) continue;

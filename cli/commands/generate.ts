@@ -15,6 +15,7 @@ import { lawExercises } from '../../reports/expectations/exercises/laws.ts';
 import { indexFile, indexText } from '../../reports/expectations/pack.ts';
 import { caseText } from '../../reports/expectations/text.ts';
 import { counted } from '../../reports/text.ts';
+import { caseTargetFor } from '../cases/targets.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
@@ -57,6 +58,8 @@ export function defineGenerate(command: Command, context: Context): void {
     .option('--without <commands>', 'only the cases without these commands, separated by commas', commandsValue);
   withFormat(withProfile(withJobs(withSelection(withDrawing(command))))).action(
     async (names: readonly string[], options: GenerateOptions) => {
+      const entry = caseTargetFor(options.target ?? '');
+      if (entry !== undefined) return (await import('../cases/generate.ts')).generateCases(entry, command, context);
       const searches =
         names.length > 0 ||
         ['runs', 'length', 'shrink'].some((option) => command.getOptionValueSource(option) === 'cli');

@@ -14,10 +14,11 @@ import { findingFolders } from '../../reports/earlier.ts';
 import { withExpected } from '../../reports/expectations/cases.ts';
 import { caseText } from '../../reports/expectations/text.ts';
 import { outcomesIn, targetIn } from '../../reports/kept.ts';
-import { type NamedTarget, needsPermission } from '../../reports/namedTarget.ts';
-import { PERMISSION_VARIABLE, regressionTest } from '../../reports/regression.ts';
+import { needsPermission } from '../../reports/namedTarget.ts';
+import { PERMISSION_VARIABLE, regressionTest, type TestedTarget } from '../../reports/regression.ts';
 import { slug } from '../../reports/report.ts';
 import { plain } from '../../reports/text.ts';
+import { caseRegression } from '../cases/regression.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { defaultReportFolder, type OutputOptions, withFormat } from '../options.ts';
@@ -29,7 +30,7 @@ type PromoteOptions = OutputOptions & { readonly from: string; readonly to: stri
 interface Regression {
   readonly name: string;
   /** What its test judges; undefined when nobody has said. */
-  readonly named: NamedTarget | undefined;
+  readonly named: TestedTarget | undefined;
   readonly files: readonly (readonly [name: string, text: string])[];
 }
 
@@ -40,10 +41,11 @@ export function definePromote(command: Command, context: Context): void {
     .option('--from <dir>', 'folder of the report; without it also those that vitest writes', defaultReportFolder)
     .option('--to <dir>', 'folder of your fixtures', 'regressions')
     .option('--target <target>', 'the system that the test checks (default: the one that showed the finding)')
-    .action((findings: readonly string[], { from, to, target, format }: PromoteOptions) => {
+    .action(async (findings: readonly string[], { from, to, target, format }: PromoteOptions) => {
       const chosen = target === undefined ? undefined : parseTarget(target, context.env).name;
       // All are read before any is written.
-      const regressions = findings.map((finding) => regressionOf(fileOf(finding, from), chosen));
+      const files = findings.map((finding) => fileOf(finding, from));
+      const regressions = await Promise.all(files.map((file) => regressionOf(file, chosen)));
       const folders = regressions.map((each) => keep(each, to));
       for (const note of new Set(regressions.flatMap(({ named }) => notesOn(named))))
         context.stderr.write(`${plain(note)}\n`);
@@ -89,7 +91,22 @@ function folderNamed(name: string, report: string): string {
   return found;
 }
 
-function regressionOf(file: string, chosen: string | undefined): Regression {
+/** The test is an ECMAScript module, also within a project of CommonJS. */
+const packageFile = ['package.json', jsonText({ type: 'module' })] as const;
+
+async function regressionOf(file: string, chosen: string | undefined): Promise<Regression> {
+  const own = await caseRegression(file, chosen);
+  if (own === undefined) return scenarioRegression(file, chosen);
+  const named = { target: own.target };
+  const test = regressionTest(own.title, 'fixture.json', named);
+  return {
+    name: slug(own.title),
+    named,
+    files: [['fixture.json', own.fixture], ['regression.test.ts', test], packageFile],
+  };
+}
+
+function scenarioRegression(file: string, chosen: string | undefined): Regression {
   const replayable = readReplayable(file);
   const [name, fileName, document, properties] =
     replayable.form === 'law'
@@ -109,14 +126,13 @@ function regressionOf(file: string, chosen: string | undefined): Regression {
     files: [
       [fileName, caseText(isBeyondReference ? document : withExpected(document, profile, outcomesIn(dirname(file))))],
       ['regression.test.ts', regressionTest(title, fileName, named)],
-      // The test is an ECMAScript module, also within a project of CommonJS.
-      ['package.json', jsonText({ type: 'module' })],
+      packageFile,
     ],
   };
 }
 
 /** What the user has to do before the test can pass. */
-function notesOn(named: NamedTarget | undefined): readonly string[] {
+function notesOn(named: TestedTarget | undefined): readonly string[] {
   if (named === undefined)
     return [
       'the test fails until it knows what to check: return your adapter in regression.test.ts, or promote with --target',

@@ -17,7 +17,11 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
     maxSteps = kind.maxSteps ?? 10,
   ) {
     super();
-    this.#steps = fc.array(kind.steps(driver), { minLength: Math.ceil(maxSteps / 2), maxLength: maxSteps, size: 'max' });
+    this.#steps = fc.array(kind.steps(driver), {
+      minLength: Math.ceil(maxSteps / 2),
+      maxLength: maxSteps,
+      size: 'max',
+    });
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {

@@ -27,7 +27,9 @@ async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
 /** The checks of a driver of this kind, and what keeps properties from passing. */
 export function doctorChecks(system: string, plan: Plan, play: Play): readonly Check[] {
   const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
-  const blocked = new Map(plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])));
+  const blocked = new Map(
+    plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])),
+  );
   return [
     { name: START, run: () => tried(play, { system, steps: [] }) },
     ...oneForEachStep(plan).map((each) => ({ name: each.name ?? system, needs: START, run: () => tried(play, each) })),

@@ -16,7 +16,10 @@ function members({ stepSchema }: AnyKind) {
 function withOwnNames(kind: AnyKind): AnyKind {
   const prefixed = (json: object): object =>
     JSON.parse(JSON.stringify(json).replaceAll('#/$defs/', () => `#/$defs/${kind.name}.`));
-  const defs = Object.entries(kind.stepSchema.defs ?? {}).map(([name, json]) => [`${kind.name}.${name}`, prefixed(json)]);
+  const defs = Object.entries(kind.stepSchema.defs ?? {}).map(([name, json]) => [
+    `${kind.name}.${name}`,
+    prefixed(json),
+  ]);
   return { ...kind, stepSchema: { json: prefixed(kind.stepSchema.json), defs: Object.fromEntries(defs) } };
 }
 

@@ -17,7 +17,10 @@ function describe({ system, steps }: SystemScenario, failure?: SystemFailure, pl
     const own = events.filter(({ step, lane }) => step === nth && lane === 'client').map(({ text }) => text);
     return [...own.slice(-2), ...(nth === failure?.step ? [`${failure.property} fails`] : [])].join('; ');
   };
-  const moment = { [-1]: 'It failed before any fault.', [steps.length]: 'It failed after the steps, as the kit ended all faults and checked again.' };
+  const moment = {
+    [-1]: 'It failed before any fault.',
+    [steps.length]: 'It failed after the steps, as the kit ended all faults and checked again.',
+  };
   const roles = events.filter(({ text }) => text.startsWith('is ')).map(({ lane, text }) => `${lane} ${text}`);
   const setup = [roles.length > 0 && `At the start, ${roles.join(', ')}.`, failure && moment[failure.step]];
   return {

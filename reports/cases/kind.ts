@@ -1,4 +1,5 @@
 /** What a target with its own kind of case adds to its `CaseTarget` to get the command line and every report. */
+import type { Check } from '../../adapters/check.ts';
 import type { CaseFailure, CaseResult, CaseTarget } from '../../engine/search/index.ts';
 import type { FixtureFormat } from '../../fixtures/caseFixture.ts';
 import type { SubjectName, Suite } from '../../properties/questions/index.ts';
@@ -36,6 +37,8 @@ export interface OpenOptions extends TargetChoices {
   readonly purpose: 'search' | 'baseline' | 'replay' | 'list';
   /** Aborted when the user interrupts the command. */
   readonly signal: AbortSignal;
+  /** When `--time` is over, as `performance.now()` counts. */
+  readonly endMs?: number | undefined;
   /** The folder of the report, in a search. */
   readonly out?: string;
   readonly bail?: boolean | undefined;
@@ -64,6 +67,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly version?: string;
   /** The user's own file, at which SARIF and annotations show findings. */
   readonly source?: string;
+  /** What `doctor` tries once the target is open. */
+  readonly checks?: readonly Check[];
   /** How many chances to fail `replay` gives a case, in place of `attempts`. */
   replayAttempts?(scenario: Case): number;
   /** Ends all that it has started. After an interrupt, a run may still be under way. */

@@ -45,7 +45,7 @@ export interface CaseRecord {
 
 /** Records a result as it is now. The search may go on changing it. */
 export function caseRecord<Case, Run, F extends CaseFailure>(
-  kind: CaseKind<Case, Run, F>,
+  kind: Pick<CaseKind<Case, Run, F>, 'fixture' | 'describe'>,
   opened: OpenCaseTarget<Case, Run, F>,
   { findings, ...totals }: CaseResult<Case, F>,
   { target, baseline, seed }: Pick<CaseRecord, 'target' | 'baseline' | 'seed'>,

@@ -3,6 +3,7 @@ import type { FolderContent } from '../../fixtures/files.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { replaceReport } from '../folder.ts';
 import { junitXml } from '../formats/junit.ts';
+import { targetFile } from '../namedTarget.ts';
 import { printedReport } from '../report.ts';
 import { plain } from '../text.ts';
 import { type CheckView, type FindingView, type ReportView, type TraceView, verdictTones } from '../view.ts';
@@ -50,6 +51,7 @@ export function writeCaseReport(report: CaseReport, more: FolderContent = new Ma
     ['junit.xml', junitXml(caseView(report))],
     ...report.findings.flatMap((each) => [
       [`${each.folder}/fixture.json`, jsonText(each.scenario.fixture)] as const,
+      [`${each.folder}/${targetFile}`, jsonText({ target: report.record.target })] as const,
       [`${each.folder}/trace.md`, `${findingMarkdown(each)}\n`] as const,
     ]),
     ...more,

@@ -1,5 +1,7 @@
 import { UsageError } from '../../../cli/errors.ts';
+import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
+import { stdioSystem } from '../stdio/open.ts';
 
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {
@@ -14,6 +16,7 @@ export interface LoadedDriver {
  * @throws UsageError if it exports no such function.
  */
 export async function loadDriver(name: string): Promise<LoadedDriver> {
+  if (name.startsWith('stdio:')) return { open: stdioSystem(argvOf(name.slice('stdio:'.length))) };
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
   const open: unknown = Reflect.get(await loadModule(source), exported);
   if (typeof open !== 'function')

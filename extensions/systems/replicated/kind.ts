@@ -2,7 +2,15 @@ import type { Replicated } from '../driver.ts';
 import type { Kind } from '../kind.ts';
 import { bugsOf } from './bugs.ts';
 import { ReplicatedSession } from './session.ts';
-import { describeStep, effectiveSteps, lackingFor, type ReplicatedStep, randomStep, simplerSteps, stepSchema } from './steps.ts';
+import {
+  describeStep,
+  effectiveSteps,
+  lackingFor,
+  type ReplicatedStep,
+  randomStep,
+  simplerSteps,
+  stepSchema,
+} from './steps.ts';
 
 /** Stores in which each node holds everything: write quorum and clones. */
 export const replicated: Kind<Replicated, ReplicatedStep> = {

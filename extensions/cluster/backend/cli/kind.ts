@@ -41,8 +41,8 @@ export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
     write: (sequences, found): BackendFixture => ({
       kind: 'tabletproof-backend-fixture',
       version: 1,
-      title: found.kind,
-      found,
+      title: found?.kind ?? 'a generated case',
+      ...(found && { found }),
       sequences,
     }),
   },
