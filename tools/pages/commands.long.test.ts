@@ -1,3 +1,4 @@
 import { testCommands } from './commands.ts';
 
-testCommands((path) => path.startsWith('docs/'));
+// The quickstart runs in a new project, and so has its own test.
+testCommands((path) => path.startsWith('docs/') && path !== 'docs/quickstart.md');

@@ -11,7 +11,7 @@ interface Shown extends Fence {
 }
 
 /** What can be run of a page: all but what needs something that no test has. */
-function commandsOf({ fences }: Page): readonly Shown[] {
+export function commandsOf({ fences }: Page): readonly Shown[] {
   return fences.flatMap((fence, nth) => {
     if (fence.language !== 'sh' || fence.remark.startsWith('needs')) return [];
     const next = fences[nth + 1];
@@ -21,6 +21,11 @@ function commandsOf({ fences }: Page): readonly Shown[] {
 
 function isSlow({ remark }: Fence): boolean {
   return remark === 'slow';
+}
+
+/** The exit code that a block of commands names, or else 0. */
+export function exitCodeOf(commands: string): number {
+  return Number(/# exit code (\d+)/.exec(commands)?.[1] ?? 0);
 }
 
 /** Named and not sampled, since pages differ much in cost, and a page that moves would change the sample. */
@@ -54,7 +59,7 @@ export function testCommands(isWanted: (path: string) => boolean): void {
       'line $line: $text',
       async ({ text, remark, output }) => {
         const { code, said } = remark === 'server' ? await sandbox.serve(text) : await sandbox.run(text);
-        const wanted = remark === 'server' ? null : Number(/# exit code (\d+)/.exec(text)?.[1] ?? 0);
+        const wanted = remark === 'server' ? null : exitCodeOf(text);
         expect([code, firstDifference(output, said)], said).toEqual([wanted, undefined]);
       },
       900_000,

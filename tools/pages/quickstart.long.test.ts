@@ -1,0 +1,46 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text as readAll } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { commandsOf, exitCodeOf } from './commands.ts';
+import { firstDifference } from './output.ts';
+import { pages, root } from './pages.ts';
+
+const hasValkey = spawnSync('valkey-server', ['--version']).status === 0;
+const blocks = pages.filter(({ path }) => path === 'docs/quickstart.md').flatMap(commandsOf);
+
+/** A reader's environment: without the variables that would change the output of vitest or the kit. */
+const env = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:VITEST|GITHUB_|FORCE_COLOR)/.test(name))),
+  NO_COLOR: '1',
+  npm_config_prefer_offline: 'true',
+};
+
+/** The page shows one real run. This leaves open what depends on timing: seconds, counts of checks, and which writes were answered. */
+function withoutTiming(shown: string): string {
+  return shown
+    .replace(/found after \d+ s/, 'found after ...')
+    .replace(/lacks w.*, acknowledged/, 'lacks w..., acknowledged')
+    .replace(/ -> .*/g, '...')
+    .replace(/ {2}\d+ {2,}/g, '  ...');
+}
+
+describe.runIf(hasValkey)('the quickstart, beside a clone (needs valkey-server)', () => {
+  let folder: string;
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'tabletproof-quickstart-'));
+    symlinkSync(root, join(folder, 'tabletproof'));
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test.each(blocks)('line $line: $text', { timeout: 900_000 }, async ({ text, output }) => {
+    const project = join(folder, 'quickstart');
+    const cwd = existsSync(project) ? project : folder;
+    const shell = spawn('bash', ['-ec', `exec 2>&1\n${text}`], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
+    const [said] = await Promise.all([readAll(shell.stdout), once(shell, 'close')]);
+    expect([shell.exitCode, firstDifference(withoutTiming(output), said)], said).toEqual([exitCodeOf(text), undefined]);
+  });
+});
