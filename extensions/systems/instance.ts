@@ -34,10 +34,12 @@ async function watching<T>(isOver: () => boolean, end: () => void, work: () => P
   return await work().finally(() => clearInterval(timer));
 }
 
-/** The scope ends the processes of a driver whose own `close` fails. */
+/** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
 async function closeDriver(driver: unknown, scope: Scope, ms = CLOSE_MS): Promise<string | undefined> {
   const close: unknown = Reflect.get(Object(driver), 'close');
+  const timer = setTimeout(() => scope.close(), ms / 4);
   const outcome = await within(ms, () => typeof close === 'function' && close.call(driver));
+  clearTimeout(timer);
   await scope.close();
   return outcome.is === 'answered' ? undefined : problemOf(outcome, ms);
 }

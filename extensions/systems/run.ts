@@ -189,6 +189,7 @@ export class Run {
   fail(...violations: readonly Violation[]): void {
     const counted = violations.filter(({ property }) => this.isChecked(property));
     if (this.isStopped || counted.length === 0) return;
+    for (const { property, message } of counted) this.log('check', `${property} fails: ${message}`);
     this.#observations.violations.push(...counted.map((each) => ({ ...each, step: this.step })));
     this.stop();
   }

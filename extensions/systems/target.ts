@@ -94,7 +94,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   get notChecked(): NonNullable<OpenCaseTarget['notChecked']> {
     return this.plan.omitted.map(({ status, reason, ...property }) => ({
       ...property,
-      reason: status === 'not checked' ? reason : `${status}: ${reason}`,
+      ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
     }));
   }
 
@@ -139,6 +139,12 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
     return { ...scenario, ...this.plan.scope, steps };
   }
 
+  /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
+  async finish(): Promise<void> {
+    const problem = this.#instance.isReusable ? await this.#instance.close() : undefined;
+    if (problem !== undefined) throw asTargetError(new DriverError('close', problem));
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#opening?.catch(() => {});
@@ -149,8 +155,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   /** A failure is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
   async #play(scenario: SystemScenario, isConfirming: boolean, isOver: () => boolean): Promise<Played | undefined> {
     if (!this.#instance.isFresh && (isConfirming || this.#slack > 1 || !this.#instance.isReusable)) {
-      const problem = await this.#instance.close();
-      if (problem !== undefined) throw new DriverError('close', problem);
+      await this.#instance.close();
       if (isOver()) return undefined;
       this.#opening = Instance.open(this.openSystem, isOver);
       this.#instance = await this.#opening;

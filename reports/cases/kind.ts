@@ -51,12 +51,19 @@ export interface ListedProperty {
   readonly subjects?: readonly SubjectName[] | undefined;
 }
 
+/** A property that a run leaves out. */
+export interface UncheckedProperty extends ListedProperty {
+  readonly reason: string;
+  /** The target does make this promise, so its subjects do not pass. */
+  readonly isPromised?: true;
+}
+
 /** A target that is ready to run cases. */
 export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure>
   extends CaseTarget<Case, Run, F> {
   readonly properties: readonly ListedProperty[];
   /** Promises that it does not make, or that do not apply. Reports show them, and the verdict does not depend on them. */
-  readonly notChecked?: readonly (ListedProperty & { readonly reason: string })[];
+  readonly notChecked?: readonly UncheckedProperty[];
   /** How many cases are generated without `--runs`. */
   readonly usualRuns?: number;
   /** The default of `--shrink`. */

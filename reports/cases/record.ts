@@ -105,7 +105,9 @@ export const caseRecordSchema = open<CaseRecord>({
   version: optional(words),
   source: optional(words),
   properties: listOf(open<ListedProperty>(property)),
-  notChecked: listOf(open<CaseRecord['notChecked'][number]>({ ...property, reason: words })),
+  notChecked: listOf(
+    open<CaseRecord['notChecked'][number]>({ ...property, reason: words, isPromised: optional(exactly(true)) }),
+  ),
   result: open<CaseRecord['result']>({
     runs: count,
     steps: count,

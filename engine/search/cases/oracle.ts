@@ -80,6 +80,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   #isBetter(found: CaseFinding, kept: CaseFinding): boolean {
     if (kept.status === 'old') return (this.#context.target.attempts ?? 1) === 1;
     if (kept.status !== found.status) return kept.status !== 'violation';
+    // A fixed case was made to fail reliably, while a smaller generated one may need its timing.
+    if (kept.run === 0 && found.run > 0 && (this.#context.target.attempts ?? 1) > 1) return false;
     return kept.repetition === undefined && found.foundSize < kept.foundSize;
   }
 }

@@ -35,6 +35,7 @@ export async function searchCases<Case, Run, F extends CaseFailure>(
     budget,
     onProgress,
   });
+  await budget.guard(async () => target.finish?.());
   return result;
 }
 

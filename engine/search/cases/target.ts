@@ -64,6 +64,11 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   /** @throws TargetError if the target breaks off, which ends the search as `unknown` */
   run(scenario: Case, options: RunOptions): Promise<Run>;
   check(scenario: Case, run: Run): Checked<F>;
+  /**
+   * Called after the last run of a search.
+   * @throws TargetError to make the verdict `unknown`
+   */
+  finish?(): Promise<void>;
   /** The part of a case that has led to a failure. */
   cut?(scenario: Case, failure: F): Case;
   /** For a target that runs many cases in the time of one. */

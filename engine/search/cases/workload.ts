@@ -47,6 +47,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #attempts: number;
   /** The runs of each case, by its name. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
+  /** For each bug, the place of the case that has last shown its situation. Its other goals begin there. */
+  readonly #proven = new Map<string, number>();
 
   constructor(context: CaseContext<Case, Run, F>) {
     this.#context = context;
@@ -59,19 +61,24 @@ class FixedCases<Case, Run, F extends CaseFailure> {
       for (let attempt = 0; attempt < this.#attempts; attempt += 1)
         yield* this.#run(`stored case ${nth + 1}`, scenario, attempt);
     for (const [nth, { cases, ...goal }] of (target.goals ?? []).entries()) {
-      const obstacle = goal.obstacle ?? (yield* this.#pursue(goal.situation, cases));
+      const obstacle = goal.obstacle ?? (yield* this.#pursue({ ...goal, cases }));
       if (obstacle === undefined) result.goals[nth] = goal;
       else if (!this.#context.budget.isSearchOver) result.goals[nth] = { ...goal, obstacle };
     }
   }
 
   /** Gives what has kept the cases from showing the situation, if anything. */
-  *#pursue(situation: string, cases: Goal<Case>['cases']): Trials<Case, string | undefined> {
+  *#pursue({ bug, situation, cases }: Goal<Case>): Trials<Case, string | undefined> {
+    const first = this.#proven.get(bug) ?? 0;
+    const ordered = [...cases.slice(first), ...cases.slice(0, first)];
     let obstacle = 'its fixed cases did not bring that about';
     for (let attempt = 0; attempt < this.#attempts; attempt += 1)
-      for (const { name, scenario } of cases) {
-        const checked = yield* this.#run(name, scenario, attempt);
-        if (checked?.situations?.includes(situation)) return undefined;
+      for (const each of ordered) {
+        const checked = yield* this.#run(each.name, each.scenario, attempt);
+        if (checked?.situations?.includes(situation)) {
+          this.#proven.set(bug, cases.indexOf(each));
+          return undefined;
+        }
         const [failure] = checked?.failures ?? [];
         obstacle = checked?.obstacle ?? (failure ? `${failure.property} failed before the case had ended` : obstacle);
       }

@@ -1,9 +1,16 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run } from '../../../cli/program.ts';
 import { replayOn } from '../../../cli/replayOn.ts';
+import { caseRecord } from '../../../reports/cases/record.ts';
+import { caseReport } from '../../../reports/cases/report.ts';
+import { searchSystem } from '../check.ts';
+import { reporting } from '../reporting.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
+import { memoryCluster } from '../testing/memoryCluster.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'system-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -29,6 +36,7 @@ const driver = file(
   export default open(() => {});
   export const forgetful = open((ids) => ids.splice(0));
   export const throwing = open(() => { throw new Error('no such process'); });
+  export const careless = open(() => { setInterval(() => Promise.reject(new Error('lost')), 1); });
   export const constant = 1;`,
 );
 const sound = `system:${driver}`;
@@ -69,6 +77,22 @@ test('a certificate says what it would have caught', async () => {
 test('certify and doctor name the method that throws', async () => {
   expect(await certify(`${sound}#throwing`)).toEqual(saying(2, "the driver's stop() threw"));
   expect(await cli('doctor', '--target', `${sound}#throwing`)).toEqual(saying(1, "the driver's stop() threw"));
+});
+
+test('a subject does not pass while the driver lacks a method for it', async () => {
+  const open = () => ({ ...memoryCluster(), replace: undefined });
+  const { target, result, seed } = await inFakeTime(() => searchSystem(open, { runs: 0 }));
+  const record = caseRecord(reporting, target, result, { target: sound, seed });
+  expect(caseReport(reporting, record, { out, complete: true }).subjects).toMatchObject([
+    { subject: 'quorum', verdict: 'pass' },
+    { subject: 'clones', verdict: 'unknown' },
+  ]);
+});
+
+test('an unhandled error gives unknown, and a stray timer does not keep the kit alive', { tags: 'long' }, () => {
+  const words = ['bin/tabletproof.js', 'certify', '--target', `${sound}#careless`, '--out', out];
+  const { status, stdout } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: 300_000 });
+  expect({ code: status, text: stdout }).toEqual(saying(2, 'left an error unhandled: lost'));
 });
 
 test('doctor says what to add', { tags: 'long' }, async () => {

@@ -68,7 +68,9 @@ function quorumBugs(driver: Replicated): readonly ReplicatedBug[] {
       title: 'writes are lost when only the leader crashes',
       properties: ['DU-1', 'WQ-3'],
       situation: situations.leaderCrashed,
-      scenarios: scenario('the leader crashes right after a write', { do: 'countCopies' }),
+      scenarios: scenario('the leader crashes right after a write', write, write, stop('leader'), {
+        do: 'countCopies',
+      }),
     }),
   ];
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { isWhole } from '../../../adapters/testing/effort.ts';
 import { checkSystem, type SystemOptions, type SystemResult } from '../check.ts';
 import type { OpenSystem, Replicated } from '../driver.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
@@ -63,7 +64,7 @@ test.each<Freedom[]>([
   ['rejects instead of answering'],
   ['silent until joined'],
 ])('a sound cluster conforms: %s', async (...freedoms) => {
-  const result = await check(() => memoryCluster(...freedoms), { runs: 5 });
+  const result = await check(() => memoryCluster(...freedoms), { runs: isWhole ? 5 : 1 });
   expect(result.properties.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
 });
@@ -81,6 +82,20 @@ test('a missed deadline that does not recur on a fresh cluster is no violation',
   const flaws: Flaw[] = ['needs the log'];
   const result = await check(() => memoryCluster(...flaws.splice(0)), { properties: ['SC-24'] });
   expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
+});
+
+test('the alternative that has shown a situation is tried first for the other nodes', async () => {
+  const usual = await check(() => memoryCluster());
+  const silent = await check(() => memoryCluster('silent until joined'));
+  // One scenario of five steps runs in vain, and each of the three alternatives is one step longer.
+  expect(silent.steps - usual.steps).toBe(5 + 3);
+});
+
+test('the finding of a fixed scenario ends its timeline with the failure', async () => {
+  const open = () => memoryCluster('reads any node', 'fixed leader');
+  const { findings } = await check(open, { properties: ['DU-1'] });
+  expect(findings).toMatchObject([{ source: 'node2 starts alone' }]);
+  expect(findings[0]?.failure.events.at(-1)?.text).toContain('DU-1 fails');
 });
 
 test('random scenarios find and shrink what the fixed ones miss', async () => {
@@ -152,6 +167,7 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     'replace',
     'compact',
     'fullCopies',
+    'close',
   ];
 
   test.each(methods)('%s throws', (method) => expectBlamed(method, changed({ [method]: throwing })));

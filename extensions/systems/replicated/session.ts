@@ -183,15 +183,10 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     if (await this.#liveness.caughtUp('SC-11')) this.run.saw(situations.refilled);
   }
 
-  /** A follower may hide the latest write until it hears that it is committed, which the second write tells it. */
+  /** A follower may hide the latest write until it hears that it is committed, which the next write tells it. */
   async #countCopies(): Promise<void> {
-    const { fixedLeader } = this.driver;
-    if (fixedLeader === undefined || !this.#nodes.mustTakeWrites) return;
-    await this.#write();
-    const id = this.#client.acknowledged.at(-1);
-    await this.#write();
-    await this.#nodes.stop([fixedLeader]);
-    this.run.saw(situations.leaderCrashed);
+    const id = this.#client.acknowledged.at(-2);
+    if (this.#nodes.that('stopped', this.#nodes.named(['leader'])).length > 0) this.run.saw(situations.leaderCrashed);
     if (id !== undefined) await this.#liveness.onQuorum(id);
   }
 

@@ -38,7 +38,7 @@ export const stepSchema = tagged<ReplicatedStep, 'do'>('do', {
   freeze: ['Suspends those of the nodes that run.', { nodes }],
   resume: ['Resumes those of the nodes that are frozen.', { nodes }],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
-  countCopies: ['Writes twice, crashes a fixed leader, and looks for the first write on its followers.', {}],
+  countCopies: ['Looks for the last acknowledged write but one on the running nodes.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
 });
 
@@ -83,7 +83,7 @@ export function describeStep(step: ReplicatedStep): string {
     case 'replace':
       return `give ${step.node} an empty disk`;
     case 'countCopies':
-      return 'write twice, crash leader, and count the copies of the first write';
+      return 'count the copies of the last write but one';
     case 'compact':
       return 'discard the old log';
     case 'stop':
