@@ -38,7 +38,7 @@ export async function build() {
   removeAbandoned();
   const fresh = join(root, `${assembled}${process.pid}`);
   try {
-    const status = compile(fresh);
+    const status = writeDeclarations(fresh);
     if (status !== 0) return status;
     await finish(fresh);
     rmSync(stamp, { force: true });
@@ -55,9 +55,9 @@ export async function build() {
  * @param {string} folder
  * @returns {number} the compiler's exit code.
  */
-function compile(folder) {
+function writeDeclarations(folder) {
   const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
-  const options = ['-p', project, '--noCheck', '--outDir', folder];
+  const options = ['-p', project, '--noCheck', '--declaration', '--emitDeclarationOnly', '--outDir', folder];
   // Standard output belongs to the program that is started after the build.
   const { status, error } = spawnSync(process.execPath, [compiler, ...options], { stdio: ['ignore', 2, 2] });
   if (error !== undefined) throw error;
@@ -65,14 +65,16 @@ function compile(folder) {
 }
 
 /**
- * Turns the compiler's output into what is packed. The tools are loaded only now, since most calls have nothing to build.
+ * Adds all that is packed beside the declarations. The tools are loaded only now, since most calls have nothing to build.
  *
  * @param {string} fresh
  */
 async function finish(fresh) {
-  await (await import('./link.js')).link(root, fresh);
+  const sources = sourceFiles();
+  const modules = sources.filter((path) => path.endsWith('.ts') && !path.startsWith(join('fixtures', 'released')));
+  await (await import('./link.js')).link(root, fresh, modules);
   const { bundle } = await import('./bundle.js');
-  for (const path of sourceFiles()) {
+  for (const path of sources) {
     if (basename(path) === 'bundled.ts') await bundle(join(root, path), join(fresh, dirname(path), 'bundled.js'));
     // The user's JDK compiles the Java.
     if (/\.(java|groovy|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
