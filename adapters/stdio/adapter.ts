@@ -1,6 +1,8 @@
+import { isMainThread } from 'node:worker_threads';
 import type { Profile } from '../../model/profile.ts';
 import type { Topology } from '../../model/scenario.ts';
 import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
+import { usableCores } from '../cores.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import { createChecks } from './checks.ts';
 import { Conversation } from './conversation.ts';
@@ -38,7 +40,9 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
   const hello = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
   const { name, capabilities, config, takesSkew } = await conversation.ask('hello', hello, timeoutMs);
   const able = capabilitiesOf(capabilities);
-  const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
+  // Copies in other threads come from `--jobs`, which keeps the cores busy.
+  const overlaps = isMainThread && usableCores() > 1;
+  const connection = { program, conversation, timeoutMs, able, overlaps, confirmed: new Set<string>() };
   return {
     mode: 'async',
     target: `${target} (${name})`,

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../model/scenario.ts';
@@ -23,13 +24,15 @@ interface Script {
   readonly tells: (nth: number) => object;
   /** What differs from an empty cluster after the nth command. */
   readonly has?: (nth: number) => object;
+  readonly overlaps?: boolean;
   readonly able?: readonly Capability[];
 }
 
 /** An open session with a program that follows the script, and all that it was asked. */
-async function opened({ tells, has = () => ({}), able = ['virtualTime'] }: Script) {
+async function opened({ tells, has = () => ({}), able = ['virtualTime'], overlaps = false }: Script) {
   const asked: string[] = [];
   let nth = 0;
+  let isBusy = false;
   const answerTo = (ask: string): object => {
     if (ask === 'open') nth = 0;
     if (ask === 'apply') nth += 1;
@@ -40,13 +43,24 @@ async function opened({ tells, has = () => ({}), able = ['virtualTime'] }: Scrip
     exchange: async (line) => {
       const { id, ask } = JSON.parse(line);
       asked.push(ask);
+      expect(isBusy, 'a request before the last one was answered').toBe(false);
+      isBusy = true;
+      await setImmediate();
+      isBusy = false;
       return JSON.stringify({ id, ...answerTo(ask) });
     },
     giveUp: (fault, message) => new TargetError(fault, message),
     close: async () => undefined,
   };
   const conversation = new Conversation(program, checks);
-  const connection = { program, conversation, timeoutMs: 1, able: new Set(able), confirmed: new Set<string>() };
+  const connection = {
+    program,
+    conversation,
+    timeoutMs: 1,
+    able: new Set(able),
+    overlaps,
+    confirmed: new Set<string>(),
+  };
   const session = new ProgramSession(connection, topology);
   await session.open();
   const steps = async (count: number) => {
@@ -121,17 +135,34 @@ describe('the commands of a scenario that is foreseen', () => {
     expect(asked).toEqual(['open', ...Array(count).fill('apply')]);
   });
 
-  it('are observed one by one, up to the one at which the program breaks off', async () => {
+  it.each([
+    [{ observation: empty }, ['apply', 'apply']],
+    [{}, ['apply', 'observe']],
+    [{ outcome: { kind: 'indefinite', message: 'lost' }, observation: empty }, ['apply']],
+  ])('overlap with the checks only where an answer leaves nothing to ask: case %#', async (told, requests) => {
+    const { session, asked, steps } = await foreseeing({ tells: () => told, overlaps: true });
+    await steps(1);
+    await session.close();
+    expect(asked).toEqual(['open', ...requests, 'close']);
+  });
+
+  it.each([false, true])('are observed one by one until the program breaks off, with overlap %s', async (overlaps) => {
     const { steps } = await foreseeing({
+      overlaps,
       tells: (nth) => (nth < 4 ? { observation: { ...empty, nowMs: nth } } : expect.unreachable('broke off')),
     });
     expect((await steps(3)).map(({ nowMs }) => nowMs)).toEqual([1, 2, 3]);
     await expect(steps(1)).rejects.toThrow('broke off');
   });
 
-  it.each([3, 12])('are compared at the right moment when the scenario ends after %i', async (count) => {
+  it.each([
+    [3, false],
+    [12, false],
+    [3, true],
+    [12, true],
+  ])('are compared at the right moment when the scenario ends after %i, with overlap %s', async (count, overlaps) => {
     const has = (nth: number) => ({ nowMs: nth });
-    const { session, steps } = await foreseeing({ tells: (nth) => ({ changes: has(nth) }), has });
+    const { session, steps } = await foreseeing({ tells: (nth) => ({ changes: has(nth) }), has, overlaps });
     await steps(count);
     await expect(session.confirm(['a finding'])).resolves.toBeUndefined();
   });

@@ -12,6 +12,8 @@ export interface Connection {
   readonly conversation: Conversation;
   readonly timeoutMs: number;
   readonly able: ReadonlySet<Capability>;
+  /** The program has a core of its own, on which it can carry out a command while the answer before is checked. */
+  readonly overlaps?: boolean;
   /** The findings for which a scenario was repeated with a comparison after every command. */
   readonly confirmed: Set<string>;
 }
@@ -60,9 +62,11 @@ export class ProgramSession implements AsyncSession {
   }
 
   async apply(command: Command, choices: readonly number[]): Promise<Outcome> {
-    if (this.#ahead.length === 0) await this.#sendAhead();
+    const { overlaps = false } = this.#connection;
+    if (!overlaps && this.#ahead.length === 0) await this.#sendAhead();
     this.#applied.push({ command, choices });
     const reply = await (this.#ahead.shift() ?? this.#send({ command, choices }));
+    if (overlaps) this.#sendNext(reply);
     const { outcome, observation, changes } = this.#connection.conversation.read('applied', reply, this.#picture.shown);
     if (changes === undefined) this.#see(observation);
     else this.#seeChanges(changes, observation);
@@ -82,6 +86,7 @@ export class ProgramSession implements AsyncSession {
     if (!this.#hasToldChanges) return;
     const { confirmed } = this.#connection;
     const unread = this.#foreseen.slice(this.#applied.length, this.#applied.length + this.#ahead.length);
+    this.#foreseen = [];
     for (const { command, choices } of unread) await this.apply(command, choices);
     if (this.#uncompared > 0) await this.#compare();
     if (findings.every((finding) => confirmed.has(finding))) return;
@@ -91,6 +96,7 @@ export class ProgramSession implements AsyncSession {
 
   async close(): Promise<void> {
     const { conversation, timeoutMs } = this.#connection;
+    await Promise.allSettled(this.#ahead);
     await conversation.ask('done', { ask: 'close' }, timeoutMs);
   }
 
@@ -101,9 +107,20 @@ export class ProgramSession implements AsyncSession {
     return conversation.send({ ask: 'apply', command, choices }, timeoutMs + waitMs);
   }
 
+  /** Sends the foreseen command that follows this answer, before the answer is read. */
+  #sendNext({ line }: Reply): void {
+    const order = this.#foreseen[this.#applied.length];
+    if (order === undefined || !leavesNothingToAsk(line)) return;
+    if (this.#uncompared + 1 >= CHANGES_BETWEEN_COMPARISONS && line.includes('changes"')) return;
+    const replying = this.#send(order);
+    // A failure is told when its turn comes.
+    replying.catch(() => undefined);
+    this.#ahead.push(replying);
+  }
+
   /**
    * Sends the foreseen commands, each after the answer to the one before, and leaves the answers to be read later. Judging many steps in
-   * a row takes half the time of taking turns with the program, because the processor keeps the judge in its caches.
+   * a row takes half the time of taking turns with the program on one core, because the processor keeps the judge in its caches.
    */
   async #sendAhead(): Promise<void> {
     const endMs = performance.now() + MOST_AHEAD_MS;
@@ -145,6 +162,7 @@ export class ProgramSession implements AsyncSession {
 
   async #askForWhole(): Promise<WireShown> {
     const { conversation, timeoutMs } = this.#connection;
+    await Promise.allSettled(this.#ahead);
     const reply = await conversation.send({ ask: 'observe' }, timeoutMs);
     return conversation.read('observed', reply, this.#picture.shown).observation;
   }
@@ -161,7 +179,6 @@ export class ProgramSession implements AsyncSession {
 
   /** A change that came late is no longer seen in the end, but may have caused a finding. */
   async #repeat(): Promise<void> {
-    this.#foreseen = [];
     await this.close();
     await this.open();
     for (const { command, choices } of this.#applied.splice(0)) {
