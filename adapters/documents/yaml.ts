@@ -28,14 +28,18 @@ export const parseVerbatimYaml: Parse = (text) => parseStrictly(text);
 function parseStrictly(text: string, capitalised?: RegExp): ReturnType<Parse> {
   const parsed = treeOf(text, 'failsafe');
   if ('flaws' in parsed) return parsed;
-  visit(parsed.tree, {
-    Scalar: (role, node) => {
-      const word = String(node.value);
-      if (role !== 'key' && node.type === 'PLAIN' && capitalised?.test(word)) node.value = word.toLowerCase();
-    },
-  });
+  if (capitalised !== undefined) lowerCase(parsed.tree, capitalised);
   const { value, flaws } = plainOf(parsed.tree.contents);
   return flaws.length > 0 ? textFlaws(text, flaws) : locating(text, value, parsed.tree);
+}
+
+function lowerCase(tree: Tree, words: RegExp): void {
+  visit(tree, {
+    Scalar: (role, node) => {
+      const word = String(node.value);
+      if (role !== 'key' && node.type === 'PLAIN' && words.test(word)) node.value = word.toLowerCase();
+    },
+  });
 }
 
 /** Parses YAML with all that it offers: anchors and aliases, and numbers in every notation. */

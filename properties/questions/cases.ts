@@ -6,6 +6,7 @@ import type { Say, Watcher } from './property.ts';
  */
 export class CaseCounter implements Say {
   readonly #say: Say;
+  #hasSpoken = false;
   #times = 0;
   #isExcused = false;
   #isViolated = false;
@@ -15,15 +16,18 @@ export class CaseCounter implements Say {
   }
 
   readonly exercised = (): void => {
+    this.#hasSpoken = true;
     this.#times += 1;
   };
 
   readonly skipped = (reason: string): void => {
+    this.#hasSpoken = true;
     this.#isExcused = true;
     this.#say.skipped?.(reason);
   };
 
   readonly violated: Say['violated'] = (kind, message, facts, subject) => {
+    this.#hasSpoken = true;
     this.#isViolated = true;
     this.#say.violated(kind, message, facts, subject);
   };
@@ -34,6 +38,12 @@ export class CaseCounter implements Say {
   }
 
   endCase(): void {
+    // Most properties have nothing to say of most steps. This test is small enough to be inlined.
+    if (this.#hasSpoken) this.#count();
+  }
+
+  #count(): void {
+    this.#hasSpoken = false;
     const times = this.#isExcused && !this.#isViolated ? 0 : this.#times;
     for (let nth = 0; nth < times; nth += 1) this.#say.exercised();
     this.#times = 0;
@@ -59,6 +69,10 @@ function* oneByOne<T>(say: Say, subjects: Iterable<T>): Iterable<T> {
 /** Several watchers as one. */
 export function together<S>(...watchers: readonly Watcher<S>[]): Watcher<S> {
   return (step, say) => {
-    for (const watch of cases(say, watchers)) watch(step, say);
+    say.endCase?.();
+    for (const watch of watchers) {
+      watch(step, say);
+      say.endCase?.();
+    }
   };
 }

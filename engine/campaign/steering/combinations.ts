@@ -29,9 +29,12 @@ export class Combinations {
     if (right.length === 0) return;
     for (const one of left) {
       const partners = this.#partners.get(one) ?? new Set();
-      this.#partners.set(one, partners);
-      for (const other of right) if (!partners.has(other)) this.add(`${one} ${word} ${other}`);
-      for (const other of right) partners.add(other);
+      if (partners.size === 0) this.#partners.set(one, partners);
+      for (const other of right) {
+        if (partners.has(other)) continue;
+        partners.add(other);
+        this.add(`${one} ${word} ${other}`);
+      }
     }
   }
 

@@ -81,8 +81,9 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
   let isPaused = false;
   const isSuspended = ({ id }: Property): boolean => isPaused && !validUnderPauses.has(id);
   const skip: Judge['skip'] = (id, reason) => {
-    const reasons = skipped.get(id) ?? new Map<string, number>();
-    skipped.set(id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
+    const reasons = skipped.get(id);
+    if (reasons === undefined) skipped.set(id, new Map([[reason, 1]]));
+    else reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
   };
   const isFirstOf = (id: string, kind: string): boolean =>
     !failures.some((failure) => failure.property === id && failure.kind === kind);

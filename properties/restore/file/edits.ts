@@ -16,7 +16,7 @@ export function itemsOf(value: unknown): readonly unknown[] {
 
 /** A value as a mapping, a list by its positions; an empty one when it is neither. */
 export function mappingOf(value: unknown): Written {
-  return typeof value === 'object' && value !== null ? Object.fromEntries(Object.entries(value)) : {};
+  return typeof value === 'object' && value !== null ? { ...value } : {};
 }
 
 /** The document with something else at a path, which need not have been there; undefined removes what was. */
