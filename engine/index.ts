@@ -4,6 +4,7 @@ export type { ClientSymptom, Played as PlayedStep } from '../properties/core/ind
 export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
 export { fits } from './campaign/earlier.ts';
+export { fittedToTarget } from './campaign/fitted.ts';
 export { tallyFixedScenarios } from './campaign/fixedScenarios.ts';
 export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
 export {
@@ -24,9 +25,10 @@ export type {
 } from './campaign/options.ts';
 export { wireLawSamples } from './campaign/policy.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
+export { chooserOf, type Generation, type RemoteGenerator } from './campaign/steering/generation.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/walkOptions.ts';
-export { runJob } from './campaign/work.ts';
+export { generationOf, runJob } from './campaign/work.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';

@@ -24,6 +24,7 @@ import {
 import type { ShardFile, Terms } from '../../fixtures/parts/format.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { runCampaign } from '../runCampaign.ts';
+import { withGenerator } from '../threads/generatorThread.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
 import { withShard, writeShard } from './files.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
@@ -127,12 +128,10 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
   return {
     isPart: options.shard !== undefined,
     run: async (campaign) => {
-      const result = await runInThreads(
-        { ...continued(campaign, resumed), shard, onCheckpoint },
-        threads,
-        order,
-        others,
-      );
+      const own = { ...continued(campaign, resumed), shard, onCheckpoint };
+      const run = (each: CampaignOptions) => runInThreads(each, threads, order, others);
+      const hasSpareCore = threads === 1 && threadCount(options, 2) > 1;
+      const result = await (hasSpareCore ? withGenerator(own, run) : run(own));
       const { setAside = [], interrupted } = result;
       const old = result.counterexamples.filter(({ toleratedBy }) => toleratedBy?.rule === 'baseline');
       const counterexamples = [...result.counterexamples, ...setAside].filter((each) => !old.includes(each));

@@ -40,9 +40,13 @@ export interface JobOrder extends CustomOptions {
 let opened: OpenTarget | undefined;
 let custom: readonly Property[] | undefined;
 
-/** Does a job in this thread. An error would lose its class on the way back, so that of a custom property is returned. */
+let latest: Promise<unknown> = Promise.resolve();
+
+/** Does a job in this thread, after those that came before it. An error would lose its class on the way back, so that of a custom property is returned. */
 export function workAsOrdered(order: JobOrder): Promise<Tally | { readonly brokenProperty: string }> {
-  return work(order).catch((error: unknown) => {
+  const done = latest.then(() => work(order));
+  latest = done.catch(() => undefined);
+  return done.catch((error: unknown) => {
     if (error instanceof CustomPropertyError) return { brokenProperty: error.message };
     throw error;
   });

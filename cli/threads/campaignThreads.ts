@@ -2,9 +2,10 @@ import { type CampaignOptions, type CampaignResult, type Pool } from '../../engi
 import { tuneForShortRun } from '../compiling.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { allowedCores, pinTo } from './affinity.ts';
-import { type CampaignOrder, running } from './jobs.ts';
+import { type CampaignOrder, running, runningHere } from './jobs.ts';
 import { type OtherFrontends, otherFrontends } from './otherFrontends.ts';
-import { type Threads, withThreads } from './threads.ts';
+import { dividing, isSplittable, splitPool } from './splitPool.ts';
+import { type Threads, withSecondThread, withThreads } from './threads.ts';
 
 type Size = Pick<CampaignOptions, 'runs' | 'length' | 'shard'>;
 
@@ -48,6 +49,10 @@ export async function runInThreads(
   // Behind a wire most of the time is the target's, and so every copy of it is worth having.
   const isShort = campaign.adapter.mode === 'sync' && worthwhileThreads(campaign) <= size;
   if (!isShort) return withThreads(size, (all) => runCampaign({ ...campaign, pool: { size, run: runOn(all) } }));
+  if (size === 2 && isSplittable(campaign))
+    return withSecondThread((thread) =>
+      runCampaign({ ...campaign, pool: splitPool(campaign, runningHere(campaign, order), runOn(thread)) }),
+    );
   return withThreads(1, (one) =>
     withThreads(size - 1, (rest) =>
       runCampaign({ ...campaign, pool: { size, keepsOneForLaws: true, run: dividing(runOn(one), runOn(rest)) } }),
@@ -66,16 +71,4 @@ function runStepped(campaign: CampaignOptions, others: OtherFrontends): Promise<
   return runCampaign({ ...campaign, onProgress, runElsewhere: others.runWith(campaign.known) })
     .finally(unpin)
     .finally(others.end);
-}
-
-/** Laws go to the one thread and scenarios to the others. All of them shrink. */
-function dividing(one: Pool['run'], others: Pool['run']): Pool['run'] {
-  let isOneBusy = false;
-  return (job, endMs) => {
-    if (job.do === 'scenarios' || isOneBusy) return others(job, endMs);
-    isOneBusy = true;
-    return one(job, endMs).finally(() => {
-      isOneBusy = false;
-    });
-  };
 }

@@ -1,7 +1,7 @@
 /** What a thread can be asked to do. Each function takes plain data and gives plain data. */
 
 export { closeTarget, workAsOrdered } from './campaignOrders.ts';
-export { expectAsOrdered } from './caseOrders.ts';
+export { generateAsOrdered, sampleAsOrdered } from './generatorOrders.ts';
 export { judgeAsOrdered, plantAsOrdered } from './mutantOrders.ts';
 
 /** A task whose module is loaded when it is first asked for, because the threads of a campaign never need it. */
@@ -12,6 +12,7 @@ function lazy<Given extends unknown[], Result>(load: () => Promise<(...given: Gi
 export const searchWithProgress = lazy(
   async () => (await import('../../extensions/explore/cli/order.ts')).searchWithProgress,
 );
+export const expectAsOrdered = lazy(async () => (await import('./caseOrders.ts')).expectAsOrdered);
 export const openBuild = lazy(async () => (await import('./buildOrders.ts')).openBuild);
 export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);
 export const replayOnBuild = lazy(async () => (await import('./buildOrders.ts')).replayOnBuild);

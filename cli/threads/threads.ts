@@ -45,10 +45,35 @@ export async function withThreads<T>(count: number, work: (threads: Threads) => 
   }
 }
 
+/** Lends one thread that is sent each order at once, so that it never waits for this thread to be free. */
+export async function withSecondThread<T>(work: (thread: Threads) => Promise<T>): Promise<T> {
+  const thread = await startThreads(1, Number.MAX_SAFE_INTEGER);
+  try {
+    return await work(thread);
+  } finally {
+    await thread.end();
+  }
+}
+
+/** The same promise, whose failure matters only if somebody comes to wait for it. */
+export function awaitedLater<T>(result: Promise<T>): Promise<T> {
+  result.catch(() => undefined);
+  return result;
+}
+
 /** Starts so many threads, which the caller must end. */
-export async function startThreads(count: number): Promise<Threads & { end(): Promise<void> }> {
+export async function startThreads(
+  count: number,
+  concurrentTasksPerWorker = 1,
+): Promise<Threads & { end(): Promise<void> }> {
   const { Tinypool } = await import('tinypool');
-  const pool = new Tinypool({ filename: tasksFile(), minThreads: count, maxThreads: count, teardown: 'closeTarget' });
+  const pool = new Tinypool({
+    filename: tasksFile(),
+    minThreads: count,
+    maxThreads: count,
+    concurrentTasksPerWorker,
+    teardown: 'closeTarget',
+  });
   return {
     run: (name, order, transferList = []) => pool.run(order, { name, transferList }),
     end: () => pool.destroy(),

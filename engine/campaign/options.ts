@@ -8,6 +8,7 @@ import type { FailureKind } from '../search/finding.ts';
 import type { Position, Shard } from '../search/jobs.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { OldBug, Tally } from '../verdict/types.ts';
+import type { RemoteGenerator } from './steering/generation.ts';
 
 /** What a campaign is told to do. */
 export interface CampaignOptions extends Campaign {
@@ -62,6 +63,8 @@ export interface CampaignOptions extends Campaign {
   readonly pool?: Pool;
   /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */
   readonly runElsewhere?: Pool['run'];
+  /** For a steered target: generates scenarios in another thread. The result is the same. */
+  readonly generator?: RemoteGenerator;
   /** @deprecated Has no effect: the coverage of a target steers no campaign. */
   readonly unsteeredRuns?: number;
   /** The part of the jobs to do; all of them when absent. */
@@ -78,14 +81,17 @@ export interface CampaignOptions extends Campaign {
  */
 export type Job =
   | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
-  | { readonly do: 'scenarios'; readonly first: number; readonly last: number }
+  | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly part?: RunPart }
   | { readonly do: 'shrink'; readonly found: Found };
+
+/** Each run belongs to one of two parts, which execute different code for the most part. A job with a `part` leaves out the other. */
+export type RunPart = 'tablets' | 'sharedData';
 
 /** Threads that do jobs, each on a target of its own. */
 export interface Pool {
   /** How many jobs it does at a time. */
   readonly size: number;
-  /** One of its threads asks about all laws and runs no scenario, so the others can begin with those at once. */
+  /** One of its threads asks about all laws, so the others can begin with scenarios at once. */
   readonly keepsOneForLaws?: true;
   /** @param endMs when the job must end, as `performance.now()` counts in the calling thread. */
   run(job: Job, endMs: number): Promise<Tally>;

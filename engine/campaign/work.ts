@@ -5,6 +5,7 @@ import { inScopeOf } from '../../properties/subjects.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
 import type { Follow } from '../running/execute.ts';
 import { judgeLaw } from '../running/laws.ts';
+import { OPENING_RUNS } from '../scenarios/sources.ts';
 import { type EndMs, never } from '../search/pacing/timeLimit.ts';
 import { testAll, testOnce } from '../search/search.ts';
 import { checked } from '../tolerating/accusations.ts';
@@ -18,9 +19,10 @@ import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
 import { shrinkFinding } from './shrinkFinding.ts';
 import { naming } from './steering/circumstances.ts';
-import { coverageFirst } from './steering/coverageFirst.ts';
+import { chooserOf, type Generation } from './steering/generation.ts';
 import { type Ended, Pausing } from './steering/pauses.ts';
 import { sampleFor } from './steering/sample.ts';
+import { reachAmong } from './steering/steering.ts';
 import { scenarioTester } from './tester.ts';
 import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
 import { walkOptionsOf } from './walkOptions.ts';
@@ -70,28 +72,33 @@ export async function askAboutLaw(
   options.onProgress?.({ phase: 'laws', done: laws.indexOf(law) + 1, of: laws.length, commands: 0, failures });
 }
 
+/** What the scenarios of a campaign are generated from. */
+export function generationOf(options: CampaignOptions): Generation {
+  const { adapter, profile, known = [], ownCommands, seed, runs } = options;
+  const likely = releaseOf(known)?.name ?? adapter.profile;
+  const named = likely === profile.name ? undefined : profileNamed(likely);
+  const behaviour = adapter.stepping === undefined ? named : adapter.behaviour;
+  return { options: { ...walkOptionsOf(options), ownCommands }, seed, runs, behaviour };
+}
+
 /** The scenarios of a job. Each is chosen by what those before it in the job have exercised. */
 export async function* generatedScenarios(
   context: CampaignContext,
-  { first, last }: Extract<Job, { do: 'scenarios' }>,
+  { first, last, part }: Extract<Job, { do: 'scenarios' }>,
 ): AsyncGenerator<readonly ScenarioTrial[]> {
   const { options, judged, totals } = context;
-  const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
-  const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
-  const named = likely === options.profile.name ? undefined : profileNamed(likely);
-  const behaviour = options.adapter.stepping === undefined ? named : options.adapter.behaviour;
-  const chooser = coverageFirst(
-    { ...walkOptionsOf(options), ownCommands: options.ownCommands },
-    options.coverageFirst === false ? [] : judged,
-    options.seed,
-    behaviour,
-    options.runs,
-    sample && ((draw) => sample.choose(draw)),
-  );
+  const {
+    generator,
+    adapter: { isSteered },
+  } = options;
+  const sample = isSteered && !generator ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
+  const chooser = chooserOf(generationOf(options), options.coverageFirst === false ? [] : judged, sample);
   const pausing = new Pausing(options);
   for (let run = first; run <= last && !context.budget.isSearchOver; run += 1) {
+    if (part !== undefined && chooser.hasSharedData(run) !== (part === 'sharedData')) continue;
     const met = new Set<string>();
-    const scenario = inScopeOf(options.suites, chooser.scenarioOf(run));
+    const generated = generator && run > OPENING_RUNS ? await generator.scenarioOf(run) : chooser.scenarioOf(run);
+    const scenario = inScopeOf(options.suites, generated);
     let reached: Ended['reached'];
     const adapter = probed(pausing.adapter, (hits, code) => {
       reached = { hits, code };
@@ -107,8 +114,8 @@ export async function* generatedScenarios(
       chooser.note(judge);
       incidents = judge.incidents;
     };
-    yield [{ origin, adapter, follow: sample && following(met), onChecked }];
-    addReach(totals, sample?.reachOf(met));
+    yield [{ origin, adapter, follow: isSteered ? following(met) : undefined, onChecked }];
+    addReach(totals, generator ? reachAmong(await generator.combinations, met) : sample?.reachOf(met));
     await pausing.after({ ...origin, incidents, reached }, (paused, source) =>
       incidentsOf(context, { scenario: paused, run, source }),
     );

@@ -92,3 +92,9 @@ export function chosenWalk({ options, choose = (draw) => draw() }: Drawing, rand
   const suite = drawSuite(options.suite, options.capabilities, random);
   return choose(() => walk(options, random, suite));
 }
+
+/** Whether a turn of a campaign will have shared data, as far as that is known without generating its scenario. */
+export function isSharedDataTurn({ source }: Turn, options: WalkOptions, random: Random): boolean {
+  if (source.name === 'walk') return isSharedDataSuite(drawSuite(options.suite, options.capabilities, random));
+  return source.name === 'snapshot-drill' || source.name === 'outage-drill';
+}

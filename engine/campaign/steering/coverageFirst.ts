@@ -7,8 +7,15 @@ import type { Judge } from '../../running/checker/judge.ts';
 import { campaignDefaults, EQUAL_RUNS } from '../../scenarios/defaults.ts';
 import { sizedInTurn } from '../../scenarios/edits.ts';
 import type { Random } from '../../scenarios/random.ts';
-import { chanceFor } from '../../scenarios/seeded.ts';
-import { chosenWalk, type Drawing, OPENING_RUNS, sourcesFor, turnOf } from '../../scenarios/sources.ts';
+import { chanceFor, seededFor } from '../../scenarios/seeded.ts';
+import {
+  chosenWalk,
+  type Drawing,
+  isSharedDataTurn,
+  OPENING_RUNS,
+  sourcesFor,
+  turnOf,
+} from '../../scenarios/sources.ts';
 import { walk } from '../../scenarios/walk.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { suitesOf } from '../../scenarios/walking/suites.ts';
@@ -35,6 +42,8 @@ export interface Chooser {
   scenarioOf(run: number): Scenario;
   /** The name of the source that makes it. */
   sourceOf(run: number): string;
+  /** Whether it is known beforehand to have shared data. Never so for an opening run. */
+  hasSharedData(run: number): boolean;
   /** Learns what the latest run has exercised on the target. */
   note(judge: Judge): void;
 }
@@ -89,6 +98,10 @@ export function coverageFirst(
       return run > equalRuns && randomSources.includes(source.name) ? sizedInTurn(value, nth, options) : value;
     },
     sourceOf: (run) => turnOf(sources, run).source.name,
+    hasSharedData: (run) => {
+      const turn = turnOf(sources, run);
+      return isSharedDataTurn(turn, paced, seededFor(seed, turn.source.name, turn.nth));
+    },
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
     },

@@ -27,7 +27,12 @@ export class Steering {
 
   /** The same for a target that has met these. */
   reachOf(met: Pick<ReadonlySet<string>, 'has'>): Reach {
-    return { known: this.#foreseen.size, missed: [...this.#foreseen.keys()].filter((name) => !met.has(name)).sort() };
+    return reachAmong(this.combinations, met);
+  }
+
+  /** What the reference has shown to exist. */
+  get combinations(): readonly string[] {
+    return [...this.#foreseen.keys()];
   }
 
   /** Counts the combinations of a scenario, which makes them worth less. */
@@ -64,4 +69,9 @@ export class Steering {
   #worthOf(name: string): number {
     return 0.5 ** (this.#met.get(name) ?? 0) / (1 + (this.#foreseen.get(name) ?? 0));
   }
+}
+
+/** How many of the known combinations a target has met. */
+export function reachAmong(known: readonly string[], met: Pick<ReadonlySet<string>, 'has'>): Reach {
+  return { known: known.length, missed: known.filter((name) => !met.has(name)).sort() };
 }
