@@ -22,7 +22,17 @@ const json = (path: string) => JSON.parse(read(path));
 const FIXTURE = 'counterexamples/TOY-1/fixture.json';
 const codeOf = async (...words: string[]) => (await tabletproof(words)).code;
 const certify = (target: string, ...more: string[]) =>
-  tabletproof(['certify', '--target', target, '--out', at('report'), '--reporter', reporterNames.join(), ...more]);
+  tabletproof([
+    'certify',
+    '--target',
+    target,
+    '--out',
+    at('report'),
+    '--no-history',
+    '--reporter',
+    reporterNames.join(),
+    ...more,
+  ]);
 
 /** Registers a variant of the toy, and gives its scheme. */
 function variant(changes: Partial<OpenCaseTarget>, ofKind: Partial<CaseKind> = {}): string {
@@ -55,6 +65,15 @@ test('a new target gets shrinking and every report', async () => {
     codeOf('replay', at(`report/${FIXTURE}`), '--target', target),
   );
   expect(await Promise.all(replays)).toEqual([1, 0, 65, 65]);
+});
+
+test('a violation of the last report stays while its case fails', async () => {
+  const again = (...more: string[]) => codeOf('certify', '--target', 'toy:99', '--out', at('report'), ...more);
+  await certify('toy:99');
+  const first = read('report.json');
+  expect([await again(), read('report.json')]).toEqual([1, first]);
+  expect([await again('--runs', '1'), await again('--bail')]).toEqual([1, 1]);
+  expect(await again('--runs', '1', '--no-history')).not.toBe(1);
 });
 
 test("a target's text is only text, in files that pass their schemas", { tags: 'long' }, async () => {

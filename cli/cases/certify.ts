@@ -1,6 +1,6 @@
 /** `certify` on a target with its own kind of case. */
 import type { Command } from 'commander';
-import { type CaseResult, emptyResult, type Shard, searchCases } from '../../engine/search/index.ts';
+import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -11,6 +11,7 @@ import { exits } from '../exits.ts';
 import { expectOnly, UNLIMITED_RUNS } from '../options.ts';
 import { type ReportingOptions, reportingOptions } from '../reporting.ts';
 import { alignedTable } from '../table.ts';
+import { lastViolations, searchAfter } from './history.ts';
 import { followSearch, publishRecord } from './publish.ts';
 import { type Session, withSession } from './session.ts';
 import { caseShards } from './shards.ts';
@@ -25,6 +26,7 @@ interface Options extends ReportingOptions, TargetChoices {
   readonly time?: number | undefined;
   readonly shard?: Shard;
   readonly bail?: boolean;
+  readonly history?: boolean;
   readonly list?: boolean;
 }
 
@@ -104,7 +106,9 @@ async function search(given: Search, session: Session, context: Context): Promis
   const recorded = (result: CaseResult): CaseRecord => caseRecord(kind, opened, result, given);
   const follower = followSearch(kind, recorded, given, context);
   let latest: CaseResult = emptyResult();
-  const searching = searchCases(opened, {
+  const warn = (line: string): void => void context.stderr.write(`${plain(line)}\n`);
+  const earlier = given.history === false || shard ? [] : lastViolations(kind, given.target, given.out, warn);
+  const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     onProgress: (soFar, phase) => {
       latest = soFar;
