@@ -1,4 +1,4 @@
-import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import { UnreliableError } from '../../adapters/adapter.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { OnStep } from '../running/execute.ts';
 import { runOn } from '../running/execute.ts';
@@ -17,7 +17,7 @@ import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
 
 /**
  * Runs a scenario once.
- * @throws UnreliableError if nothing of the run can be trusted. Any other `TargetError` is part of the run.
+ * @throws UnreliableError if nothing of the run can be trusted. Any other error is part of the run.
  */
 export async function runScenario(context: CampaignContext, trial: ScenarioTrial, endMs: EndMs): Promise<ScenarioRun> {
   const { options, policy, judged, totals } = context;
@@ -41,7 +41,7 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
     await runOn(adapter, script ? { ...origin.scenario, script } : origin.scenario, judge, onStep, endMs, true, batch);
     return run;
   } catch (error) {
-    if (error instanceof TargetError && !(error instanceof UnreliableError)) return { ...run, error };
+    if (error instanceof Error && !(error instanceof UnreliableError)) return { ...run, error };
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import type { Adapter, Batch, TargetError } from '../../adapters/adapter.ts';
+import type { Adapter, Batch } from '../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Follow } from '../running/execute.ts';
@@ -43,5 +43,5 @@ export interface ScenarioRun {
   /** Beside a baseline: gives the failures that are not old. */
   readonly newFailures?: (() => Promise<readonly Found[]>) | undefined;
   /** What has ended it early. The steps until then still count. */
-  readonly error?: TargetError;
+  readonly error?: Error;
 }

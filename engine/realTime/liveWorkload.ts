@@ -249,7 +249,7 @@ export class LiveWorkload implements RealTimeWorkload {
   async *#play(source: RealTimeSource, plays: readonly Play[], adapter = this.#context.options.adapter): Trials {
     const trials = plays.slice(0, Math.max(0, this.#runsLeft())).map((play) => this.#begin(source, play, adapter));
     if (trials.length === 0) return;
-    yield trials;
+    yield trials.map((trial) => ({ ...trial, onChecked: () => saveCheckpoint(this.#context) }));
     saveCheckpoint(this.#context);
   }
 

@@ -35,7 +35,8 @@ export function testAll<Trial, Run>(tester: Tester<Trial, Run>, batches: Batches
   return budget.guard(async () => {
     for await (const batch of batches) {
       if (budget.isSearchOver) return;
-      await allEnded(batch.map(decide));
+      await allEnded(batch.map((trial) => budget.guard(() => decide(trial))));
+      if (budget.isInterrupted) return;
       await yieldNowAndThen();
     }
   });

@@ -58,6 +58,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
 
   #add(failure: F, value: fc.Value<Case>, run: number, source: string | undefined): void {
     const { target, result } = this.#context;
+    if (!failure.isNote && !target.properties.some(({ id }) => id === failure.property))
+      throw new RangeError(`the target reports a failure of ${failure.property}, which is not among its properties`);
     const scenario = target.cut?.(value.value, failure) ?? value.value;
     const kept = result.findings.find((each) => isSameKind(each.failure, failure));
     const times = (kept?.times ?? 0) + 1;

@@ -24,8 +24,10 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 /** What became of a goal. It was reached unless it has an obstacle. */
 export type CaseGoalResult = Omit<Goal<never>, 'cases'>;
 
-/** The obstacle of a goal whose cases had no time. */
-export const OUT_OF_TIME = 'the run ended first';
+/** The obstacle of a goal whose case was ended by a failure. */
+export function failedFirst(property: string): string {
+  return `${property} failed before the case had ended`;
+}
 
 /** What a search or one of its shards has shown, as plain JSON. */
 export interface CaseResult<Case = unknown, F extends CaseFailure = CaseFailure> extends EarlyEnd {

@@ -74,6 +74,18 @@ test('a property passes only if a fixed case shows the situation of its goal', a
   expect(await withCases([1], [0])).toMatchObject({ verdict: 'conforms', caught: ['zero is lost'], runs: 40 });
 });
 
+test('a known bug excuses only the goals whose cases it has ended', async () => {
+  const withCase = async (scenario: number[]) => {
+    const goals = [{ situation: 'zero was stored', bug: '', decides: ['P-1'], cases: [{ name: 'one', scenario }] }];
+    return (await searched({ ...failingIf(hasLarge, { known: 'large numbers are lost' }), goals })).verdict;
+  };
+  expect([await withCase([99]), await withCase([1])]).toEqual(['conforms', 'unknown']);
+});
+
+test('a failure of a property that the target does not list is its own defect', async () => {
+  await expect(searched(failingIf(hasLarge, { property: 'P1' }))).rejects.toThrow('P1, which is not among');
+});
+
 test('an old bug does not count, and does not hide a new one of its kind', async () => {
   const baseline = failingIf(hasLarge);
   expect(await searched(baseline, { baseline })).toMatchObject({ verdict: 'conforms', findings: [{ status: 'old' }] });

@@ -5,7 +5,7 @@ import { search } from '../search.ts';
 import type { CaseOptions } from './context.ts';
 import { CaseDriver } from './driver.ts';
 import { CaseOracle } from './oracle.ts';
-import { type CaseResult, emptyResult, type FindingStatus, OUT_OF_TIME } from './result.ts';
+import { type CaseResult, emptyResult, type FindingStatus } from './result.ts';
 import type { CaseFailure, CaseTarget } from './target.ts';
 import { caseWorkload } from './workload.ts';
 
@@ -20,7 +20,7 @@ export async function searchCases<Case, Run, F extends CaseFailure>(
   target: CaseTarget<Case, Run, F>,
   options: CaseOptions<Case, Run, F>,
 ): Promise<CaseResult<Case, F>> {
-  const notRun = isFirstShard(options.shard) ? OUT_OF_TIME : 'the first shard runs its fixed cases';
+  const notRun = isFirstShard(options.shard) ? 'the run ended first' : 'the first shard runs its fixed cases';
   const goals = (target.goals ?? []).map(({ cases: _, ...goal }) => ({ ...goal, obstacle: goal.obstacle ?? notRun }));
   const result: CaseResult<Case, F> = { ...emptyResult(), goals };
   const limits = { ...options, endMs: endAfter(options.timeLimitMs) };

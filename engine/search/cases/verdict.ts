@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
-import { type CaseResult, type FindingStatus, OUT_OF_TIME } from './result.ts';
+import { type CaseResult, type FindingStatus, failedFirst } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
 /** What a search says of one property. */
@@ -33,9 +33,7 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
   );
   const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
   const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
-  // A property that fails by an old bug does not say that its other goals were left out.
-  const isCutShort = result.bailed || result.goals.some(({ obstacle }) => obstacle === OUT_OF_TIME);
-  const conforms = properties.length > 0 && isClean && !has('untried') && !isCutShort;
+  const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
   const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
   return { verdict, properties, caught: [...new Set(reached.map(({ bug }) => bug))] };
 }
@@ -45,12 +43,16 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
     result.findings.find(({ failure, status }) => failure.property === id && statuses.includes(status))?.failure
       .message;
   const [violation, untried, excused] = [messageOf('violation'), messageOf('untried'), messageOf('known', 'old')];
-  const missed = result.goals.find(({ decides, obstacle }) => decides.includes(id) && obstacle !== undefined);
+  // A tolerated failure excuses only the goals whose cases it has ended.
+  const isExcused = (obstacle: string): boolean => excused !== undefined && obstacle === failedFirst(id);
+  const missed = result.goals.find(
+    ({ decides, obstacle }) => decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
+  );
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
   if (untried !== undefined) return { verdict: 'unknown', reason: `seen once, and not run again: ${untried}` };
-  if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
   if (missed !== undefined) return { verdict: 'unknown', reason: `not shown: ${missed.situation}; ${missed.obstacle}` };
+  if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
   if (result.exercised[id]) return { verdict: 'pass' };
   return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
 }

@@ -4,7 +4,7 @@ import { chanceFor } from '../../scenarios/seeded.ts';
 import type { Workload } from '../interfaces.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
-import { isSameKind } from './result.ts';
+import { failedFirst, isSameKind } from './result.ts';
 import type { CaseFailure, Checked, Goal } from './target.ts';
 
 /** One case, or several that the target runs together. */
@@ -80,7 +80,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
           return undefined;
         }
         const [failure] = checked?.failures ?? [];
-        obstacle = checked?.obstacle ?? (failure ? `${failure.property} failed before the case had ended` : obstacle);
+        obstacle = failure ? failedFirst(failure.property) : (checked?.obstacle ?? obstacle);
       }
     return obstacle;
   }
