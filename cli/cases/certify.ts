@@ -14,7 +14,7 @@ import { alignedTable } from '../table.ts';
 import { lastViolations, searchAfter } from './history.ts';
 import { followSearch, publishRecord } from './publish.ts';
 import { type Session, withSession } from './session.ts';
-import { caseShards } from './shards.ts';
+import { writeCaseShard } from './shards.ts';
 import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from './targets.ts';
 
 interface Options extends ReportingOptions, TargetChoices {
@@ -70,9 +70,10 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
       context,
     );
     const code = await publishRecord(kind, record, options, context);
-    return shard === undefined
-      ? code
-      : finishShard(record, { shard, out, choices: { ...choices, runs }, code }, context);
+    if (shard === undefined) return code;
+    writeCaseShard(out, shard, { ...choices, runs }, record, context);
+    // What this shard has not exercised may be the work of another.
+    return code === exits.unknown && record.result.interrupted === undefined ? exits.conforms : code;
   });
 }
 
@@ -119,18 +120,6 @@ async function search(given: Search, session: Session, context: Context): Promis
   return session
     .untilInterrupt(searching.then(recorded), () => recorded({ ...latest, interrupted }))
     .finally(follower.end);
-}
-
-/** What a shard has not exercised may be the work of another, so that alone does not fail it. */
-function finishShard(
-  record: CaseRecord,
-  { shard, out, choices, code }: { shard: Shard; out: string; choices: object; code: number },
-  context: Context,
-): number {
-  const { target, baseline, seed, version, properties, result } = record;
-  const settings = { target, baseline, seed, version, ...choices, properties: properties.map(({ id }) => id) };
-  caseShards.write(out, { shard, settings, content: record }, context);
-  return code === exits.unknown && result.interrupted === undefined ? exits.conforms : code;
 }
 
 function list({ properties: checked, notChecked = [] }: OpenCaseTarget, { format }: Options, context: Context): number {

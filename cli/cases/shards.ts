@@ -1,28 +1,65 @@
 /** Shards of a search on a target with its own kind of case. */
 import type { Command } from 'commander';
-import { mergeResults } from '../../engine/search/index.ts';
+import { parseJson } from '../../adapters/documents/json.ts';
+import { mergeResults, type Shard } from '../../engine/search/index.ts';
+import type { FileForm } from '../../fixtures/fileForm.ts';
+import { checkOf } from '../../fixtures/schemas.ts';
+import { anything, between, described, exactly, type Fitting, mapOf, record } from '../../model/util/schema.ts';
 import { type CaseRecord, caseRecordSchema } from '../../reports/cases/record.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
+import { plain } from '../../reports/text.ts';
+import { version as kit } from '../../reports/version.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { expectOnly } from '../options.ts';
 import { type ReportingOptions, reportingOptions } from '../reporting.ts';
-import { ShardFormat } from '../sharding/files.ts';
+import { readShards, writeShard } from '../sharding/files.ts';
 import { publishRecord } from './publish.ts';
 import { caseTargetFor } from './targets.ts';
 
-/** The `shard.json` of such a search. */
-export const caseShards = new ShardFormat<CaseRecord>('tabletproof-case-shard', caseRecordSchema);
+/** The `kind` of their `shard.json`. */
+export const CASE_SHARD = 'tabletproof-case-shard';
+
+const schema = record({
+  kind: exactly(CASE_SHARD),
+  version: exactly(1),
+  shard: record({ index: between(1, 9_999), count: between(1, 9_999) }),
+  settings: described('What all shards of a run must agree on.', mapOf(anything)),
+  content: caseRecordSchema,
+});
+
+type CaseShard = Fitting<typeof schema>;
+
+/** The form of that file. */
+export const caseShardFile: FileForm<CaseShard> = { parse: parseJson, check: checkOf(schema.json) };
+
+/**
+ * Adds what `merge` needs to the report of a shard.
+ * @param choices the options that have decided its cases.
+ */
+export function writeCaseShard(out: string, shard: Shard, choices: object, content: CaseRecord, io: Io): void {
+  const { target, baseline, seed, version, properties } = content;
+  const settings = { kit, target, baseline, seed, version, ...choices, properties: properties.map(({ id }) => id) };
+  writeShard<CaseShard>(out, { kind: CASE_SHARD, version: 1, shard, settings, content }, io);
+}
 
 /** `merge`: writes one report for all shards, and gives the exit code. It needs no running target. */
 export async function mergeCases(files: readonly string[], command: Command, io: Io): Promise<number> {
   const options = command.opts<ReportingOptions>();
-  const records = caseShards.readAll(files);
-  const [first] = records;
+  const shards = readShards(files, caseShardFile, expectSameSettings);
+  const first = shards[0].content;
   const entry = caseTargetFor(first.target);
   if (entry === undefined) throw new UsageError('the shards are of a kind of target that this kit does not have');
   expectOnly(command, reportingOptions, entry.form);
   expectReportFolder(options.out);
-  const result = mergeResults(records.map((each) => each.result));
+  const result = mergeResults(shards.map(({ content }) => content.result));
   return publishRecord((await entry.load()).kind, { ...first, result }, options, io);
+}
+
+function expectSameSettings(path: string, { settings }: CaseShard, first: CaseShard): void {
+  for (const name of Object.keys({ ...first.settings, ...settings })) {
+    const [own, expected] = [settings, first.settings].map((each) => JSON.stringify(each[name]) ?? 'none');
+    if (own !== expected)
+      throw new UsageError(plain(`${path} is of another run: it has ${name} ${own}, not ${expected}`));
+  }
 }

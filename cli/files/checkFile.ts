@@ -17,7 +17,7 @@ import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
 import { oldBugFile } from '../../reports/oldBugs/entries.ts';
 import { plain } from '../../reports/text.ts';
-import { caseShards } from '../cases/shards.ts';
+import { CASE_SHARD, caseShardFile } from '../cases/shards.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
@@ -69,7 +69,7 @@ async function checkJson(path: string, text: string, options: ReadOptions): Prom
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
   if (kind === 'tabletproof-accepted') return checkYaml(path, text, options);
-  if (kind === caseShards.kind) return checkedAs(caseShards.form, text, 'shard');
+  if (kind === CASE_SHARD) return checkedAs(caseShardFile, text, 'shard');
   const scheme = fixtureScheme(kind) ?? '';
   const owner = await caseTargetFor(scheme)?.load();
   if (owner) return checkedAs({ parse: parseJson, check: owner.kind.fixture.check }, text, `${scheme} fixture`);

@@ -1,15 +1,10 @@
-/** What the shards of all commands have in common: the option, the file, and the checks before a merge. */
+/** What the shards of all kinds of target have in common: the option, the file, and the checks before a merge. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { parseJson } from '../../adapters/documents/json.ts';
 import type { Shard } from '../../engine/index.ts';
 import { type FileForm, readAs } from '../../fixtures/fileForm.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
-import { checkOf } from '../../fixtures/schemas.ts';
-import { anything, between, exactly, mapOf, record, type SchemaOf } from '../../model/util/schema.ts';
-import { plain } from '../../reports/text.ts';
-import { version } from '../../reports/version.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 
@@ -74,43 +69,4 @@ function expectEachOnce(files: readonly { path: string; shard: Shard }[], count:
     if (!missing.delete(shard.index)) throw new UsageError(`${path}: shard ${shard.index}/${count} is there twice`);
   }
   if (missing.size > 0) throw new UsageError(`of ${count} shards, these are missing: ${[...missing].join(', ')}`);
-}
-
-/** A shard with its result. */
-interface Part<Content> {
-  readonly shard: Shard;
-  /** What all shards of a run must agree on. */
-  readonly settings: Readonly<Record<string, unknown>>;
-  readonly content: Content;
-}
-
-/** A kind of `shard.json` that holds a whole result. */
-export class ShardFormat<Content> {
-  readonly kind: string;
-  readonly form: FileForm<Part<Content>>;
-
-  constructor(kind: string, content: SchemaOf<Content>) {
-    const shard = record({ index: between(1, 9_999), count: between(1, 9_999) });
-    const { json } = record({ kind: exactly(kind), version: exactly(1), shard, settings: mapOf(anything), content });
-    this.kind = kind;
-    this.form = { parse: parseJson, check: checkOf(json) };
-  }
-
-  write(out: string, part: Part<Content>, io: Io): void {
-    writeShard(out, { kind: this.kind, version: 1, ...part, settings: { kit: version, ...part.settings } }, io);
-  }
-
-  /** @throws UsageError unless the files are all shards of one run */
-  readAll(paths: readonly string[]): readonly [Content, ...Content[]] {
-    const [first, ...others] = readShards(paths, this.form, expectSameSettings);
-    return [first.content, ...others.map(({ content }) => content)];
-  }
-}
-
-function expectSameSettings(path: string, { settings }: Part<unknown>, first: Part<unknown>): void {
-  for (const name of Object.keys({ ...first.settings, ...settings })) {
-    const [own, expected] = [settings, first.settings].map((each) => JSON.stringify(each[name]) ?? 'none');
-    if (own !== expected)
-      throw new UsageError(plain(`${path} is of another run: it has ${name} ${own}, not ${expected}`));
-  }
 }
