@@ -57,7 +57,7 @@ const certify = (target: string, ...more: string[]) =>
   cli('certify', '--target', target, '--out', out, '--runs', '1', '--length', '1', ...more);
 const saying = (code: number, text: string) => ({ code, text: expect.stringContaining(text) });
 
-test('a finding is promoted to a test that is red until the system is fixed', async () => {
+test('a finding is promoted to a test that is red until the system is fixed', { tags: 'long' }, async () => {
   const broken = `${sound}#forgetful`;
   expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash leader'));
   expect((await cli('promote', 'DU-1', '--from', out, '--to', folder)).code).toBe(0);
@@ -70,7 +70,7 @@ test('a finding is promoted to a test that is red until the system is fixed', as
   expect(await replayOn(fixture, sound)).toEqual({ verdict: 'pass', failures: [] });
 });
 
-test('a certificate says what it would have caught', async () => {
+test('a certificate says what it would have caught', { tags: 'long' }, async () => {
   expect(await certify(sound, '--property', 'DU-1')).toEqual(saying(0, 'acknowledged writes are only in memory'));
 });
 

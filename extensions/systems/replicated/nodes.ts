@@ -102,8 +102,9 @@ export class Nodes {
     return this.#bringUp(this.that('frozen', nodes), 'resumed', resume);
   }
 
+  /** It gets more time than other calls, since it may change the membership twice and copy the data. */
   replace(node: string): Promise<void> {
-    const replace = () => this.run.call('replace', () => this.driver.replace?.(node));
+    const replace = () => this.run.call('replace', () => this.driver.replace?.(node), 5 * this.run.settleMs);
     return this.#bringUp(this.that('stopped', [node]), 'started with an empty disk', replace);
   }
 
