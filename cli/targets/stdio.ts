@@ -57,7 +57,7 @@ async function connected(
 }
 
 /** What the kit was told of other targets is none of the program's business. */
-function withoutOurs(env: Io['env']): Io['env'] {
+export function withoutOurs(env: Io['env']): Io['env'] {
   return Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('TABLETPROOF_')));
 }
 
@@ -66,7 +66,7 @@ const SECRET_NAME = /KEY|TOKEN|SECRET|PASS|CREDENTIAL|AUTH/i;
 const LEAST_SECRET = 6;
 
 /** A program that breaks may print its environment. */
-function secretsIn(env: Io['env']): readonly string[] {
+export function secretsIn(env: Io['env']): readonly string[] {
   return Object.entries(env).flatMap(([name, value = '']) =>
     SECRET_NAME.test(name) && value.length >= LEAST_SECRET ? [value] : [],
   );

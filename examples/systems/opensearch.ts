@@ -39,8 +39,9 @@ export default async function open(): Promise<Sharded> {
     firstOf(nodes, (node) => ask<Reply>(node, method, path, body));
   const waitForLostNodes = (time: string) =>
     call('PUT', 'ids/_settings', { 'unassigned.node_left.delayed_timeout': time });
+  const forget = () => waitForLostNodes('0').then(() => waitForLostNodes('1h'));
 
-  async function start(node: string) {
+  async function launch(node: string) {
     const home = processes.folder(node);
     for (const part of ['config', 'modules/transport-netty4'])
       cpSync(`${installed}/${part}`, `${home}/${part}`, { recursive: true });
@@ -55,6 +56,8 @@ export default async function open(): Promise<Sharded> {
     processes.start(node, 'java', args, { unprivileged: true });
     await retry(() => ask(node, 'GET', '_cluster/health'), 180_000);
   }
+  // OpenSearch would go on waiting for the replicas that a node comes back without.
+  const start = (node: string) => launch(node).then(forget);
 
   async function placement() {
     const rows = await call<Routing[]>('GET', '_cat/shards/ids?format=json&h=shard,state,node');
@@ -72,7 +75,7 @@ export default async function open(): Promise<Sharded> {
     return (await call<{ hits: { hits: { _id: string }[] } }>('GET', path)).hits.hits.map(({ _id }) => _id);
   }
 
-  await Promise.all(nodes.map(start));
+  await Promise.all(nodes.map(launch));
   await call('PUT', 'ids?wait_for_active_shards=all', {
     settings: {
       ...{ number_of_shards: 6, number_of_replicas: 1, 'unassigned.node_left.delayed_timeout': '1h' },
@@ -92,7 +95,7 @@ export default async function open(): Promise<Sharded> {
 
   return {
     ...{ nodes, replicas: 2, limits: { incoming: 1, outgoing: 1 }, settleMs: 60_000 },
-    ...{ start, placement, stop: processes.stop, close: processes.close },
+    ...{ start, placement, forget, stop: processes.stop, close: processes.close },
     write: (id) => call('PUT', `ids/_doc/${id}`, { kit: true }).then(() => 'ok'),
     read: () => search(),
     async readNode(node) {
@@ -112,7 +115,6 @@ export default async function open(): Promise<Sharded> {
     },
     throttle: (on) =>
       call('PUT', '_cluster/settings', { persistent: { 'indices.recovery.max_bytes_per_sec': on ? '2kb' : null } }),
-    forget: () => waitForLostNodes('0').then(() => waitForLostNodes('1h')),
     replace: (node) => processes.wipe(node).then(() => start(node)),
   };
 }

@@ -37,7 +37,7 @@ test('every property has a mutant', () => {
   expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(backups.properties.map(({ id }) => id)));
 });
 
-test.for(freedoms)('a sound job conforms, called or scheduled: %s', async (traits) => {
+test.for(freedoms)('a sound job conforms, called or scheduled (%#)', { tags: 'long' }, async (traits) => {
   expect(complaints(await check(() => memoryBackups(...traits), { runs: 20 }))).toEqual([]);
   expect(complaints(await check(() => memoryBackups(...traits, 'scheduled', 'racy listing'), { runs: 3 }))).toEqual([]);
 });

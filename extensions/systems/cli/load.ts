@@ -1,12 +1,19 @@
 import { UsageError } from '../../../cli/errors.ts';
+import { redactor } from '../../../cli/secrets.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
+import { secretsIn, withoutOurs } from '../../../cli/targets/stdio.ts';
 import { stdioSystem } from '../stdio/open.ts';
 
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {
   readonly open: () => unknown;
   readonly source?: string;
+}
+
+function loadProgram(command: string): LoadedDriver {
+  const options = { env: withoutOurs(process.env), redact: redactor(secretsIn(process.env)) };
+  return { open: stdioSystem(argvOf(command), options) };
 }
 
 /**
@@ -16,7 +23,7 @@ export interface LoadedDriver {
  * @throws UsageError if it exports no such function.
  */
 export async function loadDriver(name: string): Promise<LoadedDriver> {
-  if (name.startsWith('stdio:')) return { open: stdioSystem(argvOf(name.slice('stdio:'.length))) };
+  if (name.startsWith('stdio:')) return loadProgram(name.slice('stdio:'.length));
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
   const open: unknown = Reflect.get(await loadModule(source), exported);
   if (typeof open !== 'function')

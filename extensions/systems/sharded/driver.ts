@@ -39,7 +39,7 @@ export interface Sharded extends Store {
   throttle?(on: boolean): Promise<unknown>;
   /** Tells the system not to wait for a stopped node. Without this method, it must give up by itself. */
   forget?(node: string): Promise<unknown>;
-  /** Starts a stopped node with an empty disk. */
+  /** Starts a stopped node with an empty disk, whether or not it was forgotten. */
   replace?(node: string): Promise<unknown>;
   /** Starts a further, empty node and gives its name. Needed only where replacing a node causes no moves. */
   addNode?(): Promise<string>;

@@ -111,7 +111,7 @@ export class Observer {
     if (known !== undefined && (known.hasEnded || !hasEnded)) return;
     this.#seen.set(keyOf(copy), { sinceMs: performance.now(), hasEnded });
     if (hasEnded) this.ended.push(copy);
-    const what = hasEnded ? `has received ${copy.full ? 'all' : 'the missed writes'} of` : 'is receiving';
+    const what = hasEnded ? `has received ${copy.full ? 'all' : 'the missed writes'} of` : 'receives';
     this.run.log(copy.to, `${what} shard ${copy.shard} from ${copy.from}`);
   }
 

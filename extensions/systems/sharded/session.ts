@@ -23,6 +23,7 @@ export class ShardSession implements Session<ShardStep> {
   #recovery: Recovery;
   /** How many replicas the stopped node had, if its disk is lost. */
   #lostReplicas: number | undefined;
+  #isForgotten = false;
   #isThrottled = false;
 
   constructor(
@@ -73,32 +74,49 @@ export class ShardSession implements Session<ShardStep> {
     return new Recovery(this.driver, this.run, this.#observer, this.#client);
   }
 
+  /** Only a whole batch shows that a stopped node has missed writes: the refused ones may be just those for its shards. */
   async #write(): Promise<void> {
-    const { nodes, down } = this.#observer;
-    const patienceMs = this.run.settleMs / 4;
-    const batch = Array.from({ length: WRITES_PER_NODE * nodes.length }, () => this.#client.write(patienceMs));
-    const acknowledged = countOf(await Promise.all(batch), (answer) => answer === 'ok');
-    this.run.log('client', `${acknowledged} of ${batch.length} writes are acknowledged`);
-    // If some are refused, those may be just the ones for the stopped node.
     const { outage } = this.#recovery;
-    if (outage && down !== undefined && acknowledged === batch.length) outage.hasMissedWrites = true;
+    const patienceMs = this.run.settleMs / 4;
+    let isWhole = await this.#writeBatch(patienceMs);
+    if (outage && this.#observer.down !== undefined) {
+      // The failover may still be under way.
+      for (let pauseMs = patienceMs / 8; !isWhole && pauseMs <= 2 * patienceMs; pauseMs *= 2)
+        isWhole = await this.run.sleep(pauseMs).then(() => this.#writeBatch(patienceMs));
+      outage.hasMissedWrites ||= isWhole;
+    }
     await this.#client.read(patienceMs);
+  }
+
+  async #writeBatch(patienceMs: number): Promise<boolean> {
+    const length = WRITES_PER_NODE * this.#observer.nodes.length;
+    const answers = await Promise.all(Array.from({ length }, () => this.#client.write(patienceMs)));
+    const acknowledged = countOf(answers, (answer) => answer === 'ok');
+    this.run.log('client', `${acknowledged} of ${length} writes are acknowledged`);
+    return acknowledged === length;
   }
 
   async #stop(node: string | undefined, losesDisk: boolean): Promise<void> {
     const [{ driver, run }, observer] = [this, this.#observer];
     if (node === undefined || observer.down !== undefined || !(await observer.until(() => true))) return;
     if (!observer.placement.canSpare(node))
-      return run.log(node, 'is spared: it has the only complete replica of a shard');
+      return run.log(node, 'stays up: it has the only complete replica of a shard');
     this.#recovery.noteStop(node, losesDisk);
     this.#lostReplicas = losesDisk ? observer.placement.shardsOn(node).length : undefined;
     await run.call('stop', () => driver.stop(node));
     observer.down = node;
-    run.log(node, losesDisk ? 'is lost with its disk' : 'crashes', 'begins');
+    run.log(node, losesDisk ? 'loses its disk' : 'crashes', 'begins');
     // Until the system has noticed, its placement would pass for that of a node that has recovered.
     if (!(await observer.until(() => !observer.listsStoppedNode)))
       throw new DriverError('placement', `did not show that ${node} is down`);
-    if (losesDisk) await run.call('forget', () => driver.forget?.(node));
+  }
+
+  /** Not before a step waits for the rebuild: a node that is replaced at once then gets the repairs itself. */
+  async #forgetLostNode(): Promise<void> {
+    const node = this.#observer.down;
+    if (node === undefined || this.#lostReplicas === undefined || this.#isForgotten) return;
+    await this.run.call('forget', () => this.driver.forget?.(node));
+    this.#isForgotten = true;
   }
 
   async #start(): Promise<void> {
@@ -112,6 +130,7 @@ export class ShardSession implements Session<ShardStep> {
     run.log(node, method === 'replace' ? 'starts with an empty disk' : 'starts', 'ends');
     await run.call(method, () => driver[method]?.(node));
     observer.down = undefined;
+    this.#isForgotten = false;
   }
 
   async #addNode(): Promise<void> {
@@ -131,16 +150,23 @@ export class ShardSession implements Session<ShardStep> {
     const observer = this.#observer;
     // A long outage under writers may rightly cost a full copy.
     if (this.#recovery.outage || this.driver.copies === undefined) return this.#write();
-    const { emptyNode } = this.#recovery;
-    const isAwaited = (node: string): boolean =>
-      emptyNode === undefined || observer.down !== undefined || node === emptyNode;
-    await observer.until(() => observer.running.some(({ to }) => isAwaited(to)) || !this.#areCopiesDue());
+    await this.#forgetLostNode();
+    await this.#awaitCopies();
     const copiesBefore = observer.ended.length;
     this.#client.startWriters(this.run.settleMs);
     await observer.until(() => false, 2 * observer.overlapMs);
     this.#client.stopWriters();
     await observer.until(() => observer.steady.length === observer.running.length, 2 * observer.overlapMs);
     this.#recovery.watched = { uses: slotUses(observer.steady, this.driver.limits), copiesBefore };
+  }
+
+  async #awaitCopies(): Promise<void> {
+    const [observer, { emptyNode }] = [this.#observer, this.#recovery];
+    await observer.until(() => observer.running.length > 0 || !this.#areCopiesDue());
+    if (emptyNode === undefined || observer.down !== undefined) return;
+    // The empty node may not have joined yet. The wait is brief, since other copies may hold the slots of its sources.
+    const isFilling = (): boolean => observer.running.some(({ to }) => to === emptyNode);
+    await observer.until(() => isFilling() || observer.running.length === 0, this.run.settleMs / 6);
   }
 
   #areCopiesDue(): boolean {
@@ -159,6 +185,7 @@ export class ShardSession implements Session<ShardStep> {
       await this.#recovery.awaitHealth();
       this.#recovery = this.#newRecovery();
     } else if (this.#mustRebuild()) {
+      await this.#forgetLostNode();
       await this.#recovery.awaitRebuild();
       if (this.#lostReplicas !== 0) this.run.saw(situations.rebuilt);
     }

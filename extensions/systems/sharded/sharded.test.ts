@@ -33,7 +33,7 @@ const freedoms: readonly ShardFreedom[][] = [
   ['wide spread'],
   ['waits for a replacement'],
   ['gives up by itself'],
-  ['slow start'],
+  ['slow start', 'slow failover'],
 ];
 const changed = (change: object) => () => Object.assign(new MemoryShards(), change);
 
@@ -47,20 +47,20 @@ test('every property has a mutant', () => {
   expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(sharded.properties.map(({ id }) => id)));
 });
 
-test.for(freedoms)('a sound cluster conforms: %s', async (traits) => {
+test.for(freedoms)('a sound cluster conforms (%#)', { tags: 'long' }, async (traits) => {
   expect(complaints(await check(() => new MemoryShards(...traits), { runs: 8 }))).toEqual([]);
 });
 
-test('a cluster that never balances is not blamed for its slots', async () => {
+test('a cluster that never balances is not blamed for its slots', { tags: 'long' }, async () => {
   expect(withVerdict('fail', await check(() => new MemoryShards('never balances')))).toEqual(['LB-10']);
 });
 
-test('copies that are too quick to see decide nothing', async () => {
+test('copies that are too quick to see decide nothing', { tags: 'long' }, async () => {
   const result = await check(changed({ throttle: async () => {} }));
   expect(withVerdict('unknown', result)).toEqual(['SL-1', 'SL-4', 'LB-8', 'LB-14']);
 });
 
-test('a limit that is never needed decides nothing', async () => {
+test('a limit that is never needed decides nothing', { tags: 'long' }, async () => {
   expect(withVerdict('unknown', await check(changed({ limits: { incoming: 50, outgoing: 50 } })))).toEqual(['SL-1']);
 });
 

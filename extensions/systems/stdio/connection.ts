@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { createLineReader } from '../../../adapters/stdio/lines.ts';
 import { strayLine } from '../../../adapters/stdio/program.ts';
 import { isObject } from '../../../model/util/json.ts';
+import type { Redact } from '../../../reports/text.ts';
 import { DriverError } from '../run.ts';
 import { endOf, lastLines } from '../support/processes.ts';
 
@@ -20,7 +21,10 @@ export class Connection {
   #errorOutput = '';
   #failure: string | undefined;
 
-  constructor(private readonly child: ChildProcess) {
+  constructor(
+    private readonly child: ChildProcess,
+    private readonly redact: Redact = (text) => text,
+  ) {
     const reader = createLineReader();
     child.stdout?.setEncoding('utf8').on('data', (chunk: string) => {
       if (this.#failure !== undefined) return;
@@ -33,7 +37,7 @@ export class Connection {
     // A broken pipe means that the program has ended, which `close` tells better.
     child.stdin?.on('error', () => undefined);
     child.on('error', ({ message }) => this.#fail(message));
-    child.on('close', () => this.#fail(`the program ${endOf(child)}${lastLines(this.#errorOutput)}`));
+    child.on('close', () => this.#fail(`the program ${endOf(child)}${lastLines(redact(this.#errorOutput))}`));
   }
 
   /** Rejects with the program's own error, or with a `DriverError` once it has ended or broken the protocol. */
@@ -50,9 +54,12 @@ export class Connection {
     const answer = parsed(line);
     const call = this.#calls.get(answer.id);
     this.#calls.delete(answer.id);
-    if (call === undefined) this.#fail(strayLine('answers no request', line));
+    if (call === undefined) this.#fail(strayLine('answers no request', this.redact(line)));
     else if (answer.error === undefined) call.resolve(answer.result);
-    else call.reject(new Error(typeof answer.error === 'string' ? answer.error : JSON.stringify(answer.error)));
+    else
+      call.reject(
+        new Error(this.redact(typeof answer.error === 'string' ? answer.error : JSON.stringify(answer.error))),
+      );
   }
 
   #fail(why: string): void {

@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { count, listOf, open, words } from '../../../model/util/schema.ts';
+import type { Redact } from '../../../reports/text.ts';
 import { answerOf } from '../answers.ts';
 import type { OpenSystem } from '../driver.ts';
 import { Guard } from '../support/guard.ts';
@@ -14,15 +15,25 @@ interface Opened {
   readonly methods: readonly string[];
 }
 
+/** How the program of a driver runs. */
+export interface StdioOptions {
+  readonly env?: NodeJS.ProcessEnv;
+  /** Removes secrets from what the program says, before that enters a report. */
+  readonly redact?: Redact;
+}
+
 const asOpened = answerOf('open', open<Opened>({ settleMs: count, methods: listOf(words) }));
 
 /** A driver in another language. The program is started anew for each system, and ends with all that it has started. */
-export function stdioSystem([program = '', ...args]: readonly string[]): OpenSystem {
+export function stdioSystem(
+  [program = '', ...args]: readonly string[],
+  { env = process.env, redact }: StdioOptions = {},
+): OpenSystem {
   return async () => {
     const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
     const guard = new Guard(folder);
     Scope.adopt(guard);
-    const connection = new Connection(guard.spawn(program, args, ['pipe', 'pipe', 'pipe'], {}));
+    const connection = new Connection(guard.spawn(program, args, ['pipe', 'pipe', 'pipe'], { env }), redact);
     const { methods, ...values } = asOpened(await connection.call('open', [folder]));
     const remote =
       (method: string) =>

@@ -25,6 +25,14 @@ test.each([
   expect(result.interrupted?.message).toContain(`backup() got no answer: ${why}`);
 });
 
+test('the secrets that a program prints are removed', async () => {
+  const options = {
+    env: { PATH: process.env.PATH, KEY: 'hush' },
+    redact: (text: string) => text.replace('hush', '***'),
+  };
+  await expect(checkSystem(stdioSystem(['sh', '-c', 'echo "key $KEY" >&2'], options))).rejects.toThrow('key ***');
+});
+
 test('answers may come in any order', async () => {
   const connection = new Connection(
     spawn('sh', ['-c', `read a; read b; echo '{"id":2,"error":"down"}'; echo '{"id":1,"result":"ok"}'`]),

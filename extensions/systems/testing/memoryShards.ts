@@ -27,6 +27,7 @@ export type ShardFreedom =
   | 'wide spread'
   | 'waits for a replacement'
   | 'gives up by itself'
+  | 'slow failover'
   | 'slow start';
 
 interface Stored {
@@ -62,6 +63,7 @@ export class MemoryShards implements Sharded {
   #stored: Stored[];
   #transfers: Transfer[] = [];
   #isThrottled = false;
+  #electedAtMs = 0;
   #ticker = setTimeout(() => this.#tick(), TICK_MS);
   #givingUp: NodeJS.Timeout | undefined;
 
@@ -79,6 +81,7 @@ export class MemoryShards implements Sharded {
   }
 
   async write(id: string) {
+    if (performance.now() < this.#electedAtMs) return 'failed';
     const holders = this.#complete(String(Number(id.slice(1)) % shards.length));
     for (const each of this.#has('writes to one replica') ? holders.slice(-1) : holders) each.ids = [...each.ids, id];
     return holders.length > 0 ? 'ok' : 'failed';
@@ -96,6 +99,7 @@ export class MemoryShards implements Sharded {
 
   async stop(node: string) {
     this.#up.delete(node);
+    if (this.#has('slow failover')) this.#electedAtMs = performance.now() + 2000;
     for (const each of this.#on(node)) each.complete = false;
     const broken = this.#transfers.filter(({ copy }) => copy.from === node || copy.to === node);
     this.#transfers = this.#transfers.filter((each) => !broken.includes(each));
