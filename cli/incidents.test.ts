@@ -13,7 +13,6 @@ import { readRecordedBase, writeRecordedBase } from '../extensions/compare/repor
 import type { Fixture } from '../fixtures/documents.ts';
 import { checkTally } from '../fixtures/parts/checks.ts';
 import { readFixture } from '../fixtures/read.ts';
-import { replay } from '../fixtures/replay.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
 import { readRecordedLines } from '../fixtures/runs/read.ts';
 import { plainCluster } from '../model/plainCluster.ts';
@@ -27,6 +26,7 @@ import { replayingAdapter } from '../reports/recordings/runs/adapter.ts';
 import { recordedAdapter } from '../reports/recordings/runs/record.ts';
 import { reporterFiles } from '../reports/reporters.ts';
 import { executeFixture } from './executeFixture.ts';
+import { replay } from './library.ts';
 import { saveFailure } from './saveFailure.ts';
 import { tabletproof } from './testing/judging.ts';
 

@@ -11,7 +11,7 @@ import { tabletproof } from '../testing/judging.ts';
 import { caseTargets } from './targets.ts';
 import { kind as toy } from './testing/toy.ts';
 
-caseTargets.push({ form: 'toy:LIMIT', load: () => import('./testing/toy.ts') });
+caseTargets.push({ form: 'toy:LIMIT', load: async () => await import('./testing/toy.ts') });
 
 const folder = mkdtempSync(join(tmpdir(), 'tabletproof-cases-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
