@@ -570,6 +570,7 @@
   cause: scheduler.md#repair-in-place
   fixtures:
     - { name: SC-24-repair-stays-on-a-full-disk, harm: healed }
+    - { name: CK-8-repair-stays-on-a-full-disk, harm: healed }
 
 - title: Every repair goes to a disk that other files have filled
   upstream: Capacity has excluded other files since [#734](https://github.com/StarRocks/starrocks/pull/734)

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { commandsOf, exitCodeOf } from './commands.ts';
 import { firstDifference } from './output.ts';
 import { pages, root } from './pages.ts';
@@ -17,6 +17,8 @@ const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:VITEST|GITHUB_|FORCE_COLOR)/.test(name))),
   NO_COLOR: '1',
   npm_config_prefer_offline: 'true',
+  // If the kit is missing, npx must not install a package of that name.
+  npm_config_yes: 'false',
 };
 
 /** The page shows one real run. This leaves open what depends on timing: seconds, counts of checks, and which writes were answered. */
@@ -28,19 +30,17 @@ function withoutTiming(shown: string): string {
     .replace(/ {2}\d+ {2,}/g, '  ...');
 }
 
-describe.runIf(hasValkey)('the quickstart, beside a clone (needs valkey-server)', () => {
-  let folder: string;
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-quickstart-'));
-    symlinkSync(root, join(folder, 'tabletproof'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true }));
-
-  test.each(blocks)('line $line: $text', { timeout: 900_000 }, async ({ text, output }) => {
-    const project = join(folder, 'quickstart');
+test.runIf(hasValkey)('the quickstart works as printed (needs valkey-server)', { timeout: 1_800_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-quickstart-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  symlinkSync(root, join(folder, 'tabletproof'));
+  const project = join(folder, 'quickstart');
+  expect(blocks).not.toEqual([]);
+  for (const { text, output } of blocks) {
     const cwd = existsSync(project) ? project : folder;
     const shell = spawn('bash', ['-ec', `exec 2>&1\n${text}`], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
     const [said] = await Promise.all([readAll(shell.stdout), once(shell, 'close')]);
-    expect([shell.exitCode, firstDifference(withoutTiming(output), said)], said).toEqual([exitCodeOf(text), undefined]);
-  });
+    expect(shell.exitCode, text + said).toBe(exitCodeOf(text));
+    expect(firstDifference(withoutTiming(output), said), text + said).toBeUndefined();
+  }
 });
