@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { compilerFlags } from './cli/compiling.ts';
+import { compilerFlags, shortRunFlags } from './cli/compiling.ts';
 import { testOnBuild } from './tools/testOnBuild.ts';
 
 function source(path: string): string {
@@ -12,6 +12,9 @@ function source(path: string): string {
 const tests = (name: string): string[] => [
   `{model,properties,engine,adapters,fixtures,reports,extensions,cli,bench,tools}/**/${name}`,
 ];
+
+/** Whether this is `npm test`. Its workers seldom wait, and spend much of their time on loading and compiling the kit. */
+const isQuick = process.argv.some((word) => word.includes('!long'));
 
 /** A long file that began last would leave the other cores idle until it ends. */
 class LongFirst extends BaseSequencer {
@@ -45,7 +48,13 @@ export default defineConfig({
     hookTimeout: 600_000,
     globalSetup: ['tools/testBuild.ts'],
     setupFiles: ['tools/testSetup.ts'],
-    execArgv: [...compilerFlags],
+    // A larger young generation is collected less often.
+    execArgv: [
+      ...compilerFlags,
+      ...(isQuick ? shortRunFlags : []),
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+    ],
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
     sequence: { sequencer: LongFirst },
     retry: 0,
@@ -53,8 +62,10 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,
-    // Some tests wait for real time to pass, during which others can work.
+    // Some long tests wait for real time to pass, during which others can work.
     // Projects inherit this number, and theirs would overrule the command line.
-    ...(process.argv.some((word) => /^--max-?workers/i.test(word)) ? {} : { maxWorkers: availableParallelism() + 1 }),
+    ...(process.argv.some((word) => /^--max-?workers/i.test(word))
+      ? {}
+      : { maxWorkers: availableParallelism() + (isQuick ? 0 : 1) }),
   },
 });

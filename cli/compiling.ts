@@ -19,7 +19,7 @@ export function tuneCompiler(): void {
 }
 
 /** These save about a seventh of a default certificate, and would make a campaign of many minutes a quarter slower. */
-const shortRunFlags: readonly string[] = [
+export const shortRunFlags: readonly string[] = [
   // An inlined `map` or `find` is compiled for one kind of array, and thrown away when an empty one comes.
   '--no-turbo-inline-array-builtins',
   // Most functions of a short run are called too seldom to repay their compilation. Later engines count in another way.

@@ -62,7 +62,9 @@ function pausing(adapter: AsyncAdapter): AsyncAdapter {
   return { ...adapter, capabilities: new Set<Capability>([...adapter.capabilities, 'pause']) };
 }
 
-test('every report of a campaign has the stacks, and its fixture tells the faulty target from the sound one', async () => {
+test('every report of a campaign has the stacks, and its fixture tells the faulty target from the sound one', {
+  tags: 'long',
+}, async () => {
   const result = await runCampaign({ ...search, adapter: faulty, profile, properties, timeLimitMs: undefined });
   const out = join(folder, 'report');
   const findings = findingsOf(result, { out, named: undefined, complete: true });
@@ -81,7 +83,7 @@ test('every report of a campaign has the stacks, and its fixture tells the fault
   expect(await executeFixture(path, sound)).toMatchObject({ verdict: 'pass', notes: [{ property: 'LK-4' }] });
 });
 
-test('so does every report of a comparison with a base from a file', async () => {
+test('so does every report of a comparison with a base from a file', { tags: 'long' }, async () => {
   writeRecordedBase(join(folder, 'base.gz'), await recordBase(sound, search));
   const result = await compareBuilds({ base: readRecordedBase(join(folder, 'base.gz')), target: faulty });
   expect(result.cycles).toBeUndefined();
@@ -188,7 +190,7 @@ test('--save writes the shrunk fixture, and a bug report that tells the pause as
     expect(read('bug.bug-report.md')).toContain(part);
 });
 
-test('spec knows these properties, and --property refuses them on another target', async () => {
+test('spec knows these properties, and --property refuses them on another target', { tags: 'long' }, async () => {
   expect((await tabletproof(['spec', 'lk-3'])).out).toContain('needs: inspection');
   expect(await tabletproof(['certify', '--property', 'EX-1,WQ-3', '--out', join(folder, 'none')])).toMatchObject({
     code: 64,

@@ -36,7 +36,7 @@ class WithoutFailover extends Store {
   }
 }
 
-test('a system without failover conforms only if it declares that', async () => {
+test('a system without failover conforms only if it declares that', { tags: 'long' }, async () => {
   const open: PlainSystem['open'] = (topology) => new WithoutFailover(topology);
   expect(await failuresOf({ open })).toContain('WQ-12');
   expect(await failuresOf({ open, config: { fixed_primary: 1 } })).toEqual(['conforms']);
@@ -73,7 +73,7 @@ function rejoining(IsJoining: boolean): PlainSystem['open'] {
   };
 }
 
-test('nothing is demanded of a replica that is still joining', async () => {
+test('nothing is demanded of a replica that is still joining', { tags: 'long' }, async () => {
   expect(await failuresOf({ open: rejoining(false) })).toContain('violates');
   expect(await failuresOf({ open: rejoining(true) })).toEqual(['conforms']);
 });

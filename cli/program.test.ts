@@ -122,7 +122,7 @@ test('mutants tells who caught what, as a table and as JSON', { tags: 'long' }, 
   });
 });
 
-test('mutants lists a mutant of each core promise, and runs it against that promise', async () => {
+test('mutants lists a mutant of each core promise, and runs it against that promise', { tags: 'long' }, async () => {
   const listed = await tabletproof(['mutants', '--list', '--format', 'json']);
   expect(listed.out.match(/CP-\d/g)?.sort()).toEqual(['CP-1', 'CP-2', 'CP-3', 'CP-4']);
   const { code, out } = await tabletproof([
@@ -136,7 +136,7 @@ test('mutants lists a mutant of each core promise, and runs it against that prom
   expect([code, out]).toEqual([0, expect.stringMatching(/DU-1,CP-2 +yes .*CP-2/)]);
 });
 
-test('spec lists the clauses with their properties, and what the kit has for each', async () => {
+test('spec lists the clauses with their properties, and what the kit has for each', { tags: 'long' }, async () => {
   const spec = await tabletproof(['spec', '--format', 'json']);
   expect(JSON.parse(spec.out).clauses).toContainEqual(
     expect.objectContaining({

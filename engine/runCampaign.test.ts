@@ -52,7 +52,9 @@ describe('campaign', () => {
     expect(evidence.form === 'scenario' && evidence.scenario.commands.length).toBeLessThanOrEqual(4);
   });
 
-  it('calls a property vacuous that never had anything to judge, and certifies nothing then', async () => {
+  it('calls a property vacuous that never had anything to judge, and certifies nothing then', {
+    tags: 'long',
+  }, async () => {
     const result = await runCampaign(options({ runs: 1, length: 1 }));
     expect(result.properties.find((property) => property.id === 'CL-5')?.verdict).toBe('vacuous');
     expect(result.verdict).toBe('unknown');
@@ -80,7 +82,7 @@ describe('campaign', () => {
     });
   });
 
-  it('says what a target cannot do where only that gives a property anything to judge', async () => {
+  it('says what a target cannot do where only that gives a property anything to judge', { tags: 'long' }, async () => {
     const able = memoryAdapter(profile);
     const faults: readonly string[] = ['failStore', 'breakStore'];
     const capabilities = new Set([...able.capabilities].filter((capability) => !faults.includes(capability)));

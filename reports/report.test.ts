@@ -58,7 +58,7 @@ describe('the report of a faulty system', () => {
     expect([...reportFiles(again, true)]).toEqual([...reportFiles(await judged(broken), true)]);
   });
 
-  test('holds nothing that a test runner collects, and no permission to destroy', async () => {
+  test('holds nothing that a test runner collects, and no permission to destroy', { tags: 'long' }, async () => {
     const files = reportFiles({ ...(await judged(broken)), target: 'mysql://root@h:9030/' }, true);
     expect([...files.keys()].filter((name) => /\.[cm]?[jt]s$/.test(name))).toEqual([]);
     expect([...files.values()].filter((text) => /allowDestructive|--target .*--allow-destructive/.test(text))).toEqual(

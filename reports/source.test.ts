@@ -14,7 +14,7 @@ const campaign: CampaignOptions = {
   ...{ timeLimitMs: undefined, shrinkExecutions: 5, conventions: true },
 };
 
-test('a finding says which source has made its scenario, also after shrinking', async () => {
+test('a finding says which source has made its scenario, also after shrinking', { tags: 'long' }, async () => {
   const { counterexamples } = await runCampaign(campaign);
   expect(counterexamples).toContainEqual(expect.objectContaining({ foundRun: 22, foundSource: 'outage-drill' }));
 });

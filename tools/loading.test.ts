@@ -35,7 +35,7 @@ test.each([
   ['index.js', [], 0, [parsing, comparisonFiles, staging]],
   ['cli/threads/tasks.js', [], 0, [parsing]],
   ['cli/main.js', ['certify', '--suite', 'replication', '--runs', '1'], 2, [parsing]],
-])('%s %j loads no extension that it does not use', (file, args, exitCode, needed) => {
+])('%s %j loads no extension that it does not use', { tags: 'long' }, (file, args, exitCode, needed) => {
   expect(loadedBy(file, args, exitCode).filter((name) => !needed.some((each) => each.test(name)))).toEqual([]);
 });
 

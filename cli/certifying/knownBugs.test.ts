@@ -75,7 +75,7 @@ test('a shard has the corrected list from its start', async () => {
   ).toBe(false);
 });
 
-test('a bug whose cause alone leaves a tablet unjudged is replayed before the search', async () => {
+test('a bug whose cause alone leaves a tablet unjudged is replayed before the search', { tags: 'long' }, async () => {
   const plain = inspectedAdapter(
     () => [],
     () => ({ kind: 'refused', message: 'not here' }),

@@ -25,7 +25,7 @@ function folderWith(name = 'entry') {
   return { folder, entry, read, edit, night };
 }
 
-test('a run changes only the day of an entry with notes, in any subfolder', async () => {
+test('a run changes only the day of an entry with notes, in any subfolder', { tags: 'long' }, async () => {
   const { folder, read, edit, night } = folderWith('triaged/ours');
   edit('bug.json', '"version": 1,', '"version": 1,\n  "ticket": 12345678901234567890,');
   edit('bug.json', '"isShrunk": true', '"isShrunk": true,\n    "note": "ask Kim"');
@@ -41,7 +41,7 @@ test('a run changes only the day of an entry with notes, in any subfolder', asyn
   expect(read('bug.json').replace(/(?<="lastSeen": ")[^"]+/, '2020-11-01')).toBe(record);
 });
 
-test('a shorter scenario keeps the story, and the fixture that it replaces', async () => {
+test('a shorter scenario keeps the story, and the fixture that it replaces', { tags: 'long' }, async () => {
   const { entry, read, night } = folderWith();
   const longer = JSON.parse(read('fixture.json'));
   longer.scenario.commands.push({ do: 'advance', seconds: 77 });
@@ -55,7 +55,7 @@ test('a shorter scenario keeps the story, and the fixture that it replaces', asy
   expect(readdirSync(entry).map(read)).toContain(JSON.stringify(longer));
 });
 
-test('an entry whose kind is reworded is neither gone nor made anew', async () => {
+test('an entry whose kind is reworded is neither gone nor made anew', { tags: 'long' }, async () => {
   const { folder, read, edit, night } = folderWith();
   edit('bug.json', 'acknowledged load is gone', 'rows vanish');
   expect((await night()).out).not.toContain('Old bugs');
@@ -63,15 +63,19 @@ test('an entry whose kind is reworded is neither gone nor made anew', async () =
   expect(read('bug.json')).toContain('rows vanish');
 });
 
-test.each(['SL-1', 'DU-99'])('an entry with the wrong property %s is named, and left as it is', async (property) => {
-  const { read, edit, night } = folderWith('DU-1-acknowledged-load-is-gone-7116fa');
-  edit('bug.json', 'DU-1', property);
-  const record = read('bug.json');
-  expect((await night()).out).toMatch(new RegExp(`could not be checked\\s+${property}`));
-  expect(read('bug.json')).toBe(record);
-});
+test.each(['SL-1', 'DU-99'])(
+  'an entry with the wrong property %s is named, and left as it is',
+  { tags: 'long' },
+  async (property) => {
+    const { read, edit, night } = folderWith('DU-1-acknowledged-load-is-gone-7116fa');
+    edit('bug.json', 'DU-1', property);
+    const record = read('bug.json');
+    expect((await night()).out).toMatch(new RegExp(`could not be checked\\s+${property}`));
+    expect(read('bug.json')).toBe(record);
+  },
+);
 
-test('a fixture without its record is named', async () => {
+test('a fixture without its record is named', { tags: 'long' }, async () => {
   const { entry, night } = folderWith();
   rmSync(join(entry, 'bug.json'));
   expect((await night()).err).toMatch(/fixture.json\s+is\s+not\s+replayed/);

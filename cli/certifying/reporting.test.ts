@@ -50,7 +50,7 @@ describe('history', () => {
     expect((await certify(drawn)).out).not.toContain('new note');
   });
 
-  test('skips a broken file, and says so', async () => {
+  test('skips a broken file, and says so', { tags: 'long' }, async () => {
     writeFileSync(join(out, 'counterexamples', 'DU-1', 'fixture.json'), '{');
     expect(await certify()).toMatchObject({ code: 2, err: expect.stringMatching(/^not tried again: .*fixture\.json/) });
   });
@@ -197,7 +197,7 @@ describe('a configuration file', () => {
     expect((await listed(name, text)).out).toMatch(/^(RS|YM)-.* on memory:quorums-swapped\n$/s);
   });
 
-  test('may be empty', async () => {
+  test('may be empty', { tags: 'long' }, async () => {
     expect(await listed('c.yaml', '# nothing yet\n')).toMatchObject({ code: 0, err: '' });
   });
 

@@ -376,7 +376,7 @@ describe('a cluster that has lost one backend of four and decommissions another'
     expect((await documentFor(url(), '--tablet', '5')).code).toBe(2);
   });
 
-  test('is called stuck by watch, with the cause', async () => {
+  test('is called stuck by watch, with the cause', { tags: 'long' }, async () => {
     const { code, out } = await tabletproof(['watch', '--target', url(), '--once']);
     expect(out).toMatch(
       /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 poll/,

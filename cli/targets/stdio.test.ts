@@ -287,7 +287,7 @@ describe('a program that', () => {
     expect(said.out + said.err).not.toMatch(/\n\s+at /);
   });
 
-  it('prints its environment when it breaks does not betray secrets', async () => {
+  it('prints its environment when it breaks does not betray secrets', { tags: 'long' }, async () => {
     const env = { API_TOKEN: 'hush-hush', TABLETPROOF_MYSQL_PASSWORD: 'quite-secret' };
     const { err } = await certify(`stdio:node -e 'console.error(process.env); process.exit(1)'`, [], env);
     expect(err).toMatch(/API_TOKEN: '\*\*\*'/);

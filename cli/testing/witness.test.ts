@@ -9,7 +9,7 @@ const bucket = 'witnessed';
 const volumes = [{ name: 'builtin_storage_volume', location: `s3://${bucket}/cluster` }];
 const topology = { backends: [], sharedData: { volumes, frontends: ['fe1'], computeNodes: ['cn1'] } };
 
-test('a witness notices objects, snapshots and rows that are gone', async () => {
+test('a witness notices objects, snapshots and rows that are gone', { tags: 'long' }, async () => {
   const store = createMemoryStore();
   const server = await startServer('documented-3.4', { topology, objects: { store, bucket } });
   const witness = new Witness(store, bucket, seeded(1));

@@ -21,6 +21,7 @@ function endOf(runs: Recall<State, StepResult>, { topology, commands, choices }:
 
 test.each([0, 45_000])(
   'kept diagnoses change nothing where backends may be silent for %i ms',
+  { tags: 'long' },
   (backendDownToleranceMs) => {
     const profile = { ...documented, backendDownToleranceMs, furtherRepairMs: 30_000 };
     const forgetful = tabletRunsBy({ ...referenceRules, diagnose: (...facts) => referenceRules.diagnose(...facts) });

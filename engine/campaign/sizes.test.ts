@@ -15,24 +15,33 @@ const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
 const suites = ['balancing'] as const;
 
-test.each([false, true])('a target gets unequal tablets only if it takes them (%s), and passes', async (takesSkew) => {
-  let hasHadSkew = false;
-  const open: SyncAdapter['open'] = (topology) => {
-    const session = reference.open(topology);
-    return {
-      observe: () => session.observe(),
-      apply: (command, choices) => {
-        hasHadSkew ||= 'isSkewed' in command;
-        return session.apply(command, choices);
-      },
+test.each([false, true])(
+  'a target gets unequal tablets only if it takes them (%s), and passes',
+  { tags: 'long' },
+  async (takesSkew) => {
+    let hasHadSkew = false;
+    const open: SyncAdapter['open'] = (topology) => {
+      const session = reference.open(topology);
+      return {
+        observe: () => session.observe(),
+        apply: (command, choices) => {
+          hasHadSkew ||= 'isSkewed' in command;
+          return session.apply(command, choices);
+        },
+      };
     };
-  };
-  const { counterexamples } = await runCampaign({
-    ...{ adapter: withUserCode({ ...reference, open, takesSkew }), profile, suites, properties: propertiesOf(suites) },
-    ...{ seed: 1, runs: 30, length: 20, timeLimitMs: undefined, shrinkExecutions: 0, coverageFirst: false },
-  });
-  expect([hasHadSkew, counterexamples]).toEqual([takesSkew, []]);
-});
+    const { counterexamples } = await runCampaign({
+      ...{
+        adapter: withUserCode({ ...reference, open, takesSkew }),
+        profile,
+        suites,
+        properties: propertiesOf(suites),
+      },
+      ...{ seed: 1, runs: 30, length: 20, timeLimitMs: undefined, shrinkExecutions: 0, coverageFirst: false },
+    });
+    expect([hasHadSkew, counterexamples]).toEqual([takesSkew, []]);
+  },
+);
 
 const campaign = { adapter: reference, profile, suites, length: 150 };
 

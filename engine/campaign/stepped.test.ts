@@ -50,7 +50,9 @@ function campaign(jobs: number, crashesAfresh: boolean, onJobElsewhere?: () => v
   return runCampaign({ ...options, ...(onJobElsewhere && { runElsewhere }) });
 }
 
-test('a finding that a fresh process shows counts, has the exceptions of that run, and is the same for any jobs', async () => {
+test('a finding that a fresh process shows counts, has the exceptions of that run, and is the same for any jobs', {
+  tags: 'long',
+}, async () => {
   const result = await campaign(1, true);
   expect(result).toMatchObject({ verdict: 'violates', counterexamples: [{ kind: 'crash', exceptions: ['its own'] }] });
   expect(await campaign(3, true)).toEqual(result);
@@ -70,7 +72,7 @@ test('a finding that only a reset process shows accuses nobody, and leaves no ve
   });
 });
 
-test('jobs that another thread takes give the same result', async () => {
+test('jobs that another thread takes give the same result', { tags: 'long' }, async () => {
   const onJobElsewhere = vi.fn();
   expect(await campaign(2, true, onJobElsewhere)).toEqual(await campaign(1, true));
   expect(onJobElsewhere).toHaveBeenCalled();

@@ -45,16 +45,20 @@ test.each([
 test.each([
   ['the reference', undefined, 'pass'],
   ['a mutant that loses rows', mutantNamed('query-leaves-out-a-tablet'), 'fail'],
-])('beside other properties they judge %s, if it is audited from outside', async (_, mutant, verdict) => {
-  const adapter = { ...running(mutant), isAuditedFromOutside: true };
-  const chosen = allProperties.filter(({ id }) => ['WQ-7', 'EX-1', 'CP-1'].includes(id));
-  const drawing = { seed: 1, runs: 11, length: 20, timeLimitMs: undefined, shrinkExecutions: 5 };
-  const result = await withoutWaiting(() =>
-    runCampaign({ adapter, profile, suites: ['replication'], properties: chosen, ...drawing }),
-  );
-  expect(result.properties).toMatchObject([
-    { id: 'WQ-7', verdict: 'pass' },
-    { id: 'CP-1', verdict },
-  ]);
-  expect(result.counterexamples.filter(({ repetition }) => repetition?.failures === 0)).toEqual([]);
-});
+])(
+  'beside other properties they judge %s, if it is audited from outside',
+  { tags: 'long' },
+  async (_, mutant, verdict) => {
+    const adapter = { ...running(mutant), isAuditedFromOutside: true };
+    const chosen = allProperties.filter(({ id }) => ['WQ-7', 'EX-1', 'CP-1'].includes(id));
+    const drawing = { seed: 1, runs: 11, length: 20, timeLimitMs: undefined, shrinkExecutions: 5 };
+    const result = await withoutWaiting(() =>
+      runCampaign({ adapter, profile, suites: ['replication'], properties: chosen, ...drawing }),
+    );
+    expect(result.properties).toMatchObject([
+      { id: 'WQ-7', verdict: 'pass' },
+      { id: 'CP-1', verdict },
+    ]);
+    expect(result.counterexamples.filter(({ repetition }) => repetition?.failures === 0)).toEqual([]);
+  },
+);

@@ -53,7 +53,7 @@ test('faults and settings never meet another scenario', { tags: 'long' }, async 
   expect([...kinds].sort()).toEqual(['advance', 'createTable', 'load']);
 });
 
-test('a campaign of few runs gives each of them the whole cluster', async () => {
+test('a campaign of few runs gives each of them the whole cluster', { tags: 'long' }, async () => {
   expect(await sharedIn(10)).toEqual([]);
 });
 
@@ -91,7 +91,9 @@ test('a finding does not end the search: what shrinking leaves of the time goes 
   ]);
 });
 
-test('a run that has reached too few situations does not conform, though every property has passed', async () => {
+test('a run that has reached too few situations does not conform, though every property has passed', {
+  tags: 'long',
+}, async () => {
   const adapter = { ...drifting(reference, never), topology: plainCluster(4) };
   const suites = ['replication'] as const;
   const properties = propertiesOf(suites).filter(({ id }) => id === 'WQ-12');
@@ -109,7 +111,9 @@ test('a run that has reached too few situations does not conform, though every p
   expect(await after(8)).toEqual([['pass'], 'conforms', 'conforms']);
 });
 
-test('without a reference, a running cluster still gets the plan, by its own intervals, and needs its situations', async () => {
+test('without a reference, a running cluster still gets the plan, by its own intervals, and needs its situations', {
+  tags: 'long',
+}, async () => {
   const inForce = { ...profile, checkerIntervalMs: 1_000, cloneTimeoutMinMs: 20_000 };
   const still = drifting(memoryAdapter(inForce), never);
   const campaign = {

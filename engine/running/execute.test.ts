@@ -96,7 +96,7 @@ describe('an adapter', () => {
   });
 
   it('that answers laws wrongly is caught by them', async () => {
-    const result = await certify({ ...honest, law: () => 'nonsense' }, 5);
+    const result = await certify({ ...honest, law: () => 'nonsense' }, 0);
     const laws = result.properties.filter(
       (property) => property.exercised > 0 && ['WQ-1', 'TH-1', 'TH-6', 'WQ-17'].includes(property.id),
     );

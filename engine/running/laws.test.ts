@@ -23,7 +23,9 @@ test('a target that answers only some decisions is judged by those, and the rest
   expect(verdicts.get('WQ-17')).toBe('nobody can say updateVersions');
 });
 
-test('a target may diagnose by the table of the releases if it says so, and is then held to that table', async () => {
+test('a target may diagnose by the table of the releases if it says so, and is then held to that table', {
+  tags: 'long',
+}, async () => {
   const reference = memoryAdapter(profile);
   const brokenBy = async (table: string, said: object): Promise<readonly string[]> => {
     const rules = { ...profile, forceRedundantBy: table };

@@ -87,7 +87,7 @@ test('no two sources draw from the same chance', () => {
   expect(new Set(firsts).size).toBe(firsts.length);
 });
 
-test('one more command of stepped targets changes the source of faults and no other', () => {
+test('one more command of stepped targets changes the source of faults and no other', { tags: 'long' }, () => {
   const capabilities = new Set([...stepped.capabilities].filter((each) => each !== 'dropBackendWithoutForce'));
   const [before, after] = [bySource({ ...stepped, capabilities }), bySource(stepped)];
   expect(Object.keys(after).filter((name) => before[name]?.join() !== after[name]?.join())).toEqual(['faults']);

@@ -118,7 +118,7 @@ describe('scenarios', () => {
     expect(kinds.has('crashBackend') || kinds.has('heal')).toBe(false);
   });
 
-  it('shrink without the context in which they were drawn', () => {
+  it('shrink without the context in which they were drawn', { tags: 'long' }, () => {
     const scenario = fc.sample(arbitrary(80), { seed: 8, numRuns: 10 }).find(({ commands }) => commands.some(isLoad));
     const details = fc.check(
       fc.property(arbitrary(80), (candidate) => !candidate.commands.some(isLoad)),

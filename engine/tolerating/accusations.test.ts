@@ -58,7 +58,7 @@ test('the check is off for the reference, and for a property of the user', async
   expect((await judged(stranger, property(toTables))).verdict).toBe('violates');
 });
 
-test('shrinking does not slide from a true finding into a false alarm of the same kind', async () => {
+test('shrinking does not slide from a true finding into a false alarm of the same kind', { tags: 'long' }, async () => {
   const sloppy = objectingTo(
     ({ outcome, index }) => outcome.kind === 'refused' && (outcome.message === '' || index === 0),
   );
@@ -126,7 +126,7 @@ test.each<[string, Partial<CampaignOptions>]>([
   ['under the profile of a release', { profile: { ...profile, name: 'starrocks-main' } }],
   ['with the list of a release', { known: [{ ...entry, property: 'XX-2', habit: 'a-habit' }] }],
   ['where a list names them', { known: [entry] }],
-])('conventions count %s', async (_, more) => {
+])('conventions count %s', { tags: 'long' }, async (_, more) => {
   const { counterexamples } = await judged(silent, property(toSilence, { basis: aHabit }), more);
   expect(counterexamples).toMatchObject([{ kind: 'wrong', basis: aHabit }]);
 });

@@ -152,7 +152,7 @@ test('scenarios that run side by side do not confirm each other', async () => {
   expect([...context.totals.found.values()].map(isUnconfirmed)).toEqual([true]);
 });
 
-test('time is kept to repeat a failure of the last scenario', async () => {
+test('time is kept to repeat a failure of the last scenario', { tags: 'long' }, async () => {
   // Each command takes a second of a clock that nothing else moves.
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);

@@ -71,7 +71,7 @@ const compare = (target: SyncAdapter, more: Partial<ComparisonOptions> = {}) =>
   compareBuilds({ ...search, base: reference, target, shrinkExecutions: 60, ...more });
 const symptomsOf = ({ changes }: ComparisonResult) => changes.flatMap(({ symptoms }) => symptoms);
 
-test('a build does not differ from itself, even if it breaks promises', async () => {
+test('a build does not differ from itself, even if it breaks promises', { tags: 'long' }, async () => {
   const result = await compare(forgetful(reference), { base: forgetful(reference) });
   expect(result).toMatchObject({
     verdict: 'unchanged',
@@ -92,7 +92,7 @@ test('a broken promise is one short entry, and a fix the other way round', { tag
   });
 });
 
-test('a law that only the target breaks is a violation', async () => {
+test('a law that only the target breaks is a violation', { tags: 'long' }, async () => {
   const result = await compare(mutant('majority-of-even-is-half'), { base: memoryAdapter(profile), runs: 1 });
   expect(symptomsOf(result).find(({ law }) => law)?.breaks).toMatchObject([{ property: 'WQ-1' }]);
 });
@@ -101,12 +101,12 @@ describe('harmless differences', () => {
   test.each([
     ['refusals-in-other-words', 'replication'],
     ['job-ids-at-random', 'snapshot'],
-  ] as const)('%s is only counted', async (name, suite) => {
+  ] as const)('%s is only counted', { tags: 'long' }, async (name, suite) => {
     const { verdict, cosmetic } = await compare(variant(name), { suites: [suite] });
     expect([verdict, cosmetic > 0]).toEqual(['unchanged', true]);
   });
 
-  test('a new column is none, and a lost one is a change', async () => {
+  test('a new column is none, and a lost one is a change', { tags: 'long' }, async () => {
     const wider = answering(reference, (outcome) => withColumn(outcome, 'x'));
     expect((await compare(wider, { suites: ['operations'] })).verdict).toBe('unchanged');
     expect((await compare(reference, { base: wider, suites: ['operations'], bail: true })).verdict).toBe('changed');
@@ -121,7 +121,7 @@ describe('harmless differences', () => {
     expect((await compare(forgetful(target), { base })).verdict).toBe('violates');
   });
 
-  test('what the base does under another schedule is free', async () => {
+  test('what the base does under another schedule is free', { tags: 'long' }, async () => {
     const showing = (choice: (choices: readonly number[]) => number) =>
       answering(reference, (outcome, choices) => withColumn(outcome, String(choice(choices))));
     const more = { base: showing(([first = 0]) => first % 2), suites: ['operations'], runs: 3 } as const;
@@ -145,7 +145,7 @@ describe('harmless differences', () => {
 });
 
 describe('no verdict', () => {
-  test('for a target that differs from itself, even if only in free choices', async () => {
+  test('for a target that differs from itself, even if only in free choices', { tags: 'long' }, async () => {
     let opened = 0;
     const result = await compare(choosing(reference, () => opened++));
     expect(result).toMatchObject({

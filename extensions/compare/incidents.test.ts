@@ -179,7 +179,7 @@ describe.each(['running', 'recorded'])('against a %s base', (how) => {
     expect(result.setAside?.[0]?.scenario.commands.at(-1)?.do).toBe('advance');
   });
 
-  test('an old one is none, and a new cycle is a change that can be accepted', async () => {
+  test('an old one is none, and a new cycle is a change that can be accepted', { tags: 'long' }, async () => {
     const [base, target] = [upon('advance', nullPointer), upon('advance', nullPointer, lockCycle)];
     const result = await compare(base, target);
     expect(result).toMatchObject({

@@ -77,12 +77,14 @@ describe('details', () => {
       { name: 'order for b1 to publish l1', column: 'Version', base: '2', target: '3' },
     ],
     ['a column that no observation has', publishing(() => 2, '7', { ErrorReplicasCount: '1' }), { name: 'load l1' }],
-  ])('%s can show a change', async (_, target, difference) => {
+  ])('%s can show a change', { tags: 'long' }, async (_, target, difference) => {
     const { verdict, changes } = await compare(usual, target);
     expect([verdict, changes[0]?.symptoms[0].example?.differences]).toMatchObject(['changed', [difference]]);
   });
 
-  test('a sent field is compared if both builds define it, and its acceptance lapses when it changes again', async () => {
+  test('a sent field is compared if both builds define it, and its acceptance lapses when it changes again', {
+    tags: 'long',
+  }, async () => {
     const sending = (fields: Record<string, string>): Quirks => ({
       details: () => ({ orders: [{ verb: 'clone', terms: {}, fields }] }),
     });
@@ -100,7 +102,7 @@ describe('details', () => {
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', cosmetic: 2 });
   });
 
-  test('a difference that the target shows under no other schedule is due to chance', async () => {
+  test('a difference that the target shows under no other schedule is due to chance', { tags: 'long' }, async () => {
     const target = publishing((schedule) => (schedule === 0 ? 3 : 2));
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', freeChoices: 2 });
   });
@@ -108,7 +110,7 @@ describe('details', () => {
   test.each([
     [4, 'unchanged'],
     [8, 'changed'],
-  ])('builds that agree by chance under one schedule in %i are %s', async (period, verdict) => {
+  ])('builds that agree by chance under one schedule in %i are %s', { tags: 'long' }, async (period, verdict) => {
     const chancy = (usually: number) => publishing((schedule) => (schedule % period === 3 ? 4 : usually));
     expect((await compare(chancy(2), chancy(3))).verdict).toBe(verdict);
   });
@@ -159,7 +161,7 @@ test('a stepped build tries no other schedules where each would boot a JVM', () 
   expect(hasSchedules({ do: 'restore', source: { from: 'meta' } })).toBe(false);
 });
 
-test('with shared data, other ids of a stepped build are not counted', async () => {
+test('with shared data, other ids of a stepped build are not counted', { tags: 'long' }, async () => {
   const target = stepped(
     {},
     variedAdapter(

@@ -51,7 +51,7 @@ describe('search of the reference', () => {
     expect([...pins.keys()].sort()).toEqual([...scopes, ...sharedDataScopes].map(({ name }) => name).sort());
   });
 
-  it('says that it is not complete when there are more states than it may visit', () => {
+  it('says that it is not complete when there are more states than it may visit', { tags: 'long' }, () => {
     const options = { scope: scopeNamed('repair'), profile, rules: referenceRules, properties, maxStates: 100 };
     expect(search(options)).toMatchObject({ complete: false, states: 100 });
   });

@@ -110,7 +110,7 @@ function refusal(sql: string, errno: number, message: string): unknown {
 }
 
 describe('what a live FE was asked', () => {
-  test('is answered here with the same columns, error numbers and words', async () => {
+  test('is answered here with the same columns, error numbers and words', { tags: 'long' }, async () => {
     const different: unknown[] = [];
     let compared = 0;
     for (const recorded of recordedLines) {

@@ -36,7 +36,7 @@ test('no rule hides another', () => {
   expect(all).toEqual([...new Set(all)]);
 });
 
-test('whatever is drawn is derivable', () => {
+test('whatever is drawn is derivable', { tags: 'long' }, () => {
   expect(samples.filter((sql) => !isDerivable(sql))).toEqual([]);
 });
 

@@ -19,7 +19,7 @@ beforeAll(async () => {
   findings = told({ ...(await hostile()), interrupted: { fault: 'timeout', message: 'no <answer>' } });
 });
 
-test('JUnit passes its schema, and nothing that forbids a certificate is green', async () => {
+test('JUnit passes its schema, and nothing that forbids a certificate is green', { tags: 'long' }, async () => {
   const xml = junitXml(campaignView(findings));
   expect((await validateXML({ xml, schema: junitSchema })).errors).toEqual([]);
   const open = findings.result.properties.filter(({ level, verdict }) => level === 'must' && verdict === 'vacuous');

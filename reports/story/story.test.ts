@@ -89,7 +89,7 @@ test('a citation links to the heading of its basis, also as a stored report name
   ]);
 });
 
-test('the first difference is never folded, however few changes are told', async () => {
+test('the first difference is never folded, however few changes are told', { tags: 'long' }, async () => {
   const { stories } = told(await planted('slot-kept-on-timeout', timeout));
   expect(stories).not.toEqual([]);
   for (const story of stories) {
@@ -108,7 +108,7 @@ test('the reports of a leaked slot begin with it, count free slots, and fail onl
   expect(reportMarkdown(findings, 0)).toMatch(/## Failed.*\| subject/s);
 });
 
-test('a leaked slot is one cause, told at the second of the timeout', async () => {
+test('a leaked slot is one cause, told at the second of the timeout', { tags: 'long' }, async () => {
   const { causes, stories } = told(await planted('slot-kept-on-timeout', timeout));
   expect(causes.map(causeText)).toEqual([
     expect.stringMatching(
@@ -122,13 +122,13 @@ test('a leaked slot is one cause, told at the second of the timeout', async () =
   }
 });
 
-test('the cause that does the most harm comes first, however long its scenario is', async () => {
+test('the cause that does the most harm comes first, however long its scenario is', { tags: 'long' }, async () => {
   const { causes } = told(await planted('lagging-replica-read'), await planted('slot-kept-on-timeout', timeout));
   const harms = causes.map((cause) => cause.map(({ counterexample }) => counterexample.harm?.level));
   expect(harms).toEqual([expect.arrayContaining(['stuck']), ['healed']]);
 });
 
-test('two bugs are two causes, and a known finding hides no new one', async () => {
+test('two bugs are two causes, and a known finding hides no new one', { tags: 'long' }, async () => {
   const slots = await planted('slot-kept-on-timeout', timeout);
   expect(told(slots, await planted('lagging-replica-read')).causes).toHaveLength(2);
   const counterexamples = slots.counterexamples.map((each, nth) =>
@@ -140,7 +140,9 @@ test('two bugs are two causes, and a known finding hides no new one', async () =
   ]);
 });
 
-test('a failure that a short scenario shows on its way to another is one finding with it, but a note links none', async () => {
+test('a failure that a short scenario shows on its way to another is one finding with it, but a note links none', {
+  tags: 'long',
+}, async () => {
   const { stories } = told(await planted('slot-kept-on-timeout', timeout));
   const story = stories[0] ?? expect.unreachable();
   const finding = (property: string, ...shown: readonly string[]): Story => {

@@ -47,7 +47,7 @@ test('a key stays when lines are added or wrapped', () => {
   expect(keysOf(`function other() {}\n\n${source.replace(' && ', '\n    && ')}`)).toEqual(keysOf(source));
 });
 
-test('every allowed mutant is still there, and has its reason', () => {
+test('every allowed mutant is still there, and has its reason', { tags: 'long' }, () => {
   const keys = new Set(allSites().map(({ key }) => key));
   expect([...allowedMutants()].filter(([key, reason]) => !keys.has(key) || reason === '')).toEqual([]);
 });

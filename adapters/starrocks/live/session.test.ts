@@ -61,7 +61,7 @@ function holdersIn({ tablets, backends }: Observation): readonly string[] {
 }
 
 describe('a StarRocks that runs', () => {
-  test('is judged as it is, and says what that means', async () => {
+  test('is judged as it is, and says what that means', { tags: 'long' }, async () => {
     const told: string[] = [];
     const adapter = await adapterAt(server, (line) => told.push(line));
     expect(adapter.profile).toBe('starrocks-main');
@@ -76,18 +76,22 @@ describe('a StarRocks that runs', () => {
   test.each([
     [4096, [4, 2, 2, 1]],
     [2 ** 30, [64, 32, 22, 16]],
-  ])('gets unequal tablets of up to %i bytes as %j rows, and shows each load once', async (rowBytes, counts) => {
-    const session = await sessionOn(await adapterAt(server));
-    await does(session, { ...createTable, buckets: 4, rowBytes, isSkewed: true }, load);
-    const databases = (await client.query('SHOW DATABASES')).rows.flat();
-    const home = databases.findLast((name) => /^tabletproof_[^_]+_\d+$/.test(name ?? ''));
-    const buckets = (await client.query(`SELECT k FROM ${home}.t1`)).rows.map(([k]) => bucketOfKey(Number(k), 4));
-    expect(counts.map((_, nth) => buckets.filter((bucket) => bucket === nth).length)).toEqual(counts);
-    const once = { loads: ['l1'] };
-    expect(await does(session, { do: 'query', table: 't1' })).toMatchObject({ contents: counts.map(() => once) });
-    const [backend = ''] = holdersIn(await session.observe());
-    expect(await does(session, { do: 'readReplica', ...place, backend })).toMatchObject({ contents: [once] });
-  });
+  ])(
+    'gets unequal tablets of up to %i bytes as %j rows, and shows each load once',
+    { tags: 'long' },
+    async (rowBytes, counts) => {
+      const session = await sessionOn(await adapterAt(server));
+      await does(session, { ...createTable, buckets: 4, rowBytes, isSkewed: true }, load);
+      const databases = (await client.query('SHOW DATABASES')).rows.flat();
+      const home = databases.findLast((name) => /^tabletproof_[^_]+_\d+$/.test(name ?? ''));
+      const buckets = (await client.query(`SELECT k FROM ${home}.t1`)).rows.map(([k]) => bucketOfKey(Number(k), 4));
+      expect(counts.map((_, nth) => buckets.filter((bucket) => bucket === nth).length)).toEqual(counts);
+      const once = { loads: ['l1'] };
+      expect(await does(session, { do: 'query', table: 't1' })).toMatchObject({ contents: counts.map(() => once) });
+      const [backend = ''] = holdersIn(await session.observe());
+      expect(await does(session, { do: 'readReplica', ...place, backend })).toMatchObject({ contents: [once] });
+    },
+  );
 
   test('repairs in its own time, which is told from the start of the scenario', { tags: 'long' }, async () => {
     const session = await sessionOn(await adapterAt(server));
@@ -129,7 +133,7 @@ describe('a StarRocks that runs', () => {
     }
   });
 
-  test('shows only its own tasks, whatever else the cluster repairs', async () => {
+  test('shows only its own tasks, whatever else the cluster repairs', { tags: 'long' }, async () => {
     const { columns, rows } = await client.query('ADMIN SHOW REPLICA STATUS FROM shop.orders');
     const [tablet, backend] = ['TabletId', 'BackendId'].map((name) => rows[0]?.[columns.indexOf(name)]);
     const history = "SHOW PROC '/cluster_balance/history_tablets'";
@@ -141,7 +145,7 @@ describe('a StarRocks that runs', () => {
     expect(shown).toMatchObject({ kind: 'listed', results: [{ rows: [] }] });
   });
 
-  test('answers about the scenario’s database, whatever its name', async () => {
+  test('answers about the scenario’s database, whatever its name', { tags: 'long' }, async () => {
     const session = await sessionOn(await adapterAt(server));
     const outcome = await does(session, createTable, { do: 'showStatistic' });
     const names = outcome?.kind === 'listed' ? outcome.results[0]?.rows.map((row) => row[1]) : [];
@@ -165,7 +169,7 @@ async function everythingElse(): Promise<unknown> {
 }
 
 describe('what is not the kit’s', () => {
-  test('is the same before and after, and nothing is left', async () => {
+  test('is the same before and after, and nothing is left', { tags: 'long' }, async () => {
     const before = await everythingElse();
     const adapter = await adapterAt(server);
     const session = await sessionOn(adapter);
@@ -176,7 +180,7 @@ describe('what is not the kit’s', () => {
     expect((await client.column('SHOW DATABASES')).filter((name) => name?.startsWith('tabletproof_'))).toEqual([]);
   });
 
-  test('cannot be named by a scenario', async () => {
+  test('cannot be named by a scenario', { tags: 'long' }, async () => {
     const session = await sessionOn(await adapterAt(server));
     await expect(does(session, { do: 'dropTable', table: 'shop.orders' })).rejects.toMatchObject({
       fault: 'unable',
@@ -184,7 +188,7 @@ describe('what is not the kit’s', () => {
     });
   });
 
-  test('is not sent either: what reaches the whole cluster', async () => {
+  test('is not sent either: what reaches the whole cluster', { tags: 'long' }, async () => {
     const session = await sessionOn(await adapterAt(server));
     const reaching: readonly Command[] = [
       { do: 'dropBackend', backend: 'b1' },
@@ -197,7 +201,7 @@ describe('what is not the kit’s', () => {
 });
 
 describe('a backend on the blocklist of the frontend', () => {
-  test('may be why a load is refused, so that it stays open', async () => {
+  test('may be why a load is refused, so that it stays open', { tags: 'long' }, async () => {
     let isBlocked = false;
     const target = await faultyTarget(server, (sql) => {
       if (!isBlocked) return 'pass';
@@ -218,7 +222,7 @@ describe('a backend on the blocklist of the frontend', () => {
 });
 
 describe('a connection that breaks', () => {
-  test('is made again, and what it was to change may or may not have happened', async () => {
+  test('is made again, and what it was to change may or may not have happened', { tags: 'long' }, async () => {
     let isBroken = false;
     const target = await faultyTarget(server, (sql) => {
       if (!isBroken || !sql.startsWith('INSERT')) return 'pass';

@@ -23,7 +23,7 @@ function adapterThere() {
   return connect(`mysql://root@${server.host}:${server.port}/`, { profile, allowDestructive: true, live });
 }
 
-test('a tuned target has its configuration back, whatever scenarios have set', async () => {
+test('a tuned target has its configuration back, whatever scenarios have set', { tags: 'long' }, async () => {
   const before = await config();
   const adapter = await adapterThere();
   expect(adapter.inForce?.repairDelayMs).toBe(1_000);
@@ -41,7 +41,7 @@ test('a tuned target has its configuration back, whatever scenarios have set', a
   expect((await client.column('SHOW DATABASES')).filter((name) => name?.startsWith('tabletproof_'))).toEqual([]);
 });
 
-test('no scenario sets an item that guards data', async () => {
+test('no scenario sets an item that guards data', { tags: 'long' }, async () => {
   const adapter = await adapterThere();
   const session = await adapter.open(adapter.topology ?? expect.fail('no topology'));
   const name = 'tablet_sched_consecutive_full_clone_delay_sec';

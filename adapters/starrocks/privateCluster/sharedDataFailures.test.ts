@@ -104,7 +104,7 @@ describe('a bucket', () => {
     await target.close();
   });
 
-  test('is read once for each content, and what did not change is the same object', async () => {
+  test('is read once for each content, and what did not change is the same object', { tags: 'long' }, async () => {
     let reads = 0;
     const get: ObjectStore['get'] = (key) => {
       reads += 1;
@@ -126,7 +126,9 @@ describe('a bucket', () => {
     await target.close();
   });
 
-  test('shows files that nobody expects, and images that are damaged behind the back of the target', async () => {
+  test('shows files that nobody expects, and images that are damaged behind the back of the target', {
+    tags: 'long',
+  }, async () => {
     const { session, target } = await sessionOn(/nothing/, 'pass');
     await session.apply({ do: 'setConfig', name: 'automated_cluster_snapshot_interval_seconds', value: '60' }, []);
     await session.apply({ do: 'enableSnapshots' }, []);

@@ -80,7 +80,7 @@ describe('a target that', () => {
     expect(outcome).toMatchObject({ kind: 'listed', results: Array(results).fill({ columns: ['DbId', 'DbName'] }) });
   });
 
-  test('reads another tablet than it was asked for', async () => {
+  test('reads another tablet than it was asked for', { tags: 'long' }, async () => {
     const table = { ...smallTable, table: 't2', buckets: 2 };
     const { session } = await sessionWith(/^SELECT/, rows(['p', 'k', 'v'], [['0', '1', 'l1']]));
     await session.apply(table, []);

@@ -121,7 +121,9 @@ test.each([1, 2, 3])(
   },
 );
 
-test('a tablet that stays unhealthy is not excused by a sound system whose clones would all time out', () => {
+test('a tablet that stays unhealthy is not excused by a sound system whose clones would all time out', {
+  tags: 'long',
+}, () => {
   const tuned = { ...profile, cloneTimeoutMinMs: 20_000 };
   const bad = { do: 'setReplicaStatus', table: 'own', partition: 'p1', bucket: 0, status: 'bad' } as const;
   const commands: Scenario['commands'] = [

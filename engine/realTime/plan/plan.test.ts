@@ -98,7 +98,7 @@ test.each<[string, Setting, RegExp]>([
   expect(played(setting).missed.map((each) => each.reason)).toContainEqual(expect.stringMatching(reason));
 });
 
-test('the quorum is put to the test from both sides without any fault', () => {
+test('the quorum is put to the test from both sides without any fault', { tags: 'long' }, () => {
   const { plan } = played({ without: allCapabilities.filter((each) => !ownTableKinds.some((own) => own === each)) });
   const tested = plan.results().filter(({ reason }) => reason === undefined);
   for (const quorum of ['ONE', 'MAJORITY', 'ALL']) {
@@ -134,7 +134,9 @@ test('scenarios that share a cluster touch nothing but their own tables', () => 
   expect([...others].sort()).toEqual(['advance']);
 });
 
-test('a slow scheduler does not excuse a clone that never times out where the checker is tuned to be faster', () => {
+test('a slow scheduler does not excuse a clone that never times out where the checker is tuned to be faster', {
+  tags: 'long',
+}, () => {
   const options = optionsOf({});
   const { scenario } = episodeOf(hangingClones, options, options.topology, seeded(1));
   const checking = { adapter: { ...memoryAdapter(tuned), isSound: false }, profile: tuned, properties: chosen };

@@ -70,7 +70,7 @@ test.each([2, 3])(
   },
 );
 
-test('a default campaign reads a replica that was repaired during a load', () => {
+test('a default campaign reads a replica that was repaired during a load', { tags: 'long' }, () => {
   const sought = properties.filter(({ id }) => id === 'CL-4' || id === 'CL-8');
   const sightings = Array.from({ length: 30 }, (_, turn) => walkDrill({ ...options, length: 25 }, seeded(1), turn)).map(
     (scenario) => {
@@ -113,7 +113,7 @@ test.each<[string, Showing]>([
   expect(kindsFound('CL-15', 161, { rules, shows: () => showing })).toEqual([]);
 });
 
-test('moves that yield to repairs are found although they show no ends', () => {
+test('moves that yield to repairs are found although they show no ends', { tags: 'long' }, () => {
   const rules = mutantNamed('moves-yield-to-repairs')?.rules ?? {};
   expect(kindsFound('SL-9', 166, { rules, shows: showingEndsLate })).toEqual(['move blocked by repairs']);
   expect(kindsFound('SL-9', 166, { shows: showingEndsLate })).toEqual([]);

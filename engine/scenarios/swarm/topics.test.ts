@@ -21,7 +21,7 @@ test('every disturbance belongs to a topic', () => {
   expect(new Set(used)).toEqual(new Set(Object.keys(everyDisturbance)));
 });
 
-test('every unmodelled action is drawn, but only for a target that takes them', () => {
+test('every unmodelled action is drawn, but only for a target that takes them', { tags: 'long' }, () => {
   const actionsFor = (...more: 'unmodelled'[]) => {
     const options = { profile: profiles['starrocks-main'], suite: 'replication', length: 60 };
     const drawing = { ...options, capabilities: new Set([...allCapabilities, ...more]) };

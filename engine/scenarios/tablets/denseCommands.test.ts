@@ -16,7 +16,7 @@ function denseKindsIn(options: Partial<WalkOptions>): ReadonlySet<string> {
   return new Set(scenarios.flatMap(({ commands }) => commands.map((command) => command.do).filter(isDenseKind)));
 }
 
-test('dense scenarios hold each of their commands that has a weight', () => {
+test('dense scenarios hold each of their commands that has a weight', { tags: 'long' }, () => {
   const weighted = denseKinds.filter((kind) => definitionOf(kind).weight !== 0);
   expect(denseKindsIn({ isDense: true, drawsDenseCommands: true })).toEqual(new Set(weighted));
 });

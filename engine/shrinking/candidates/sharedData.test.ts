@@ -135,7 +135,7 @@ describe('repair', () => {
 });
 
 describe('canonical names', () => {
-  it('change nothing about how commands end', () => {
+  it('change nothing about how commands end', { tags: 'long' }, () => {
     for (const drawn of fc.sample(everything, { seed: 1, numRuns: 10 })) {
       const canonical = renamed(drawn);
       expect(outcomes(canonical)).toEqual(outcomes(drawn));

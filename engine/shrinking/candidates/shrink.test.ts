@@ -64,7 +64,7 @@ const noisy = scenario([
 ]);
 
 describe('shrinking', () => {
-  it('ends at the shortest case under canonical names, and says what it cost', async () => {
+  it('ends at the shortest case under canonical names, and says what it cost', { tags: 'long' }, async () => {
     const mutant = mutantNamed('publish-advances-all') ?? expect.unreachable();
     const adapter = memoryAdapter(profile, mutant);
     const judge = newJudge(properties, profile);
@@ -183,7 +183,7 @@ describe('simpler commands', () => {
     ]);
   });
 
-  it('always end', () => {
+  it('always end', { tags: 'long' }, () => {
     for (const drawn of fc.sample(everything, { seed: 1, numRuns: 10 })) {
       for (const command of drawn.commands) expect(stepsToSimplest(command)).toBeLessThan(200);
     }

@@ -38,11 +38,11 @@ async function differencesIn(name: string, version: string) {
 describe.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.gz')))(
   'the real backends of %s',
   (name) => {
-    test('answer as the simulated ones', async () => {
+    test('answer as the simulated ones', { tags: 'long' }, async () => {
       expect(await differencesIn(name, name)).toEqual([]);
     });
 
-    test('exercise every property, and fail only by their known bugs', () => {
+    test('exercise every property, and fail only by their known bugs', { tags: 'long' }, () => {
       const [exercised, bugs] = [new Map<string, number>(), knownBackendBugs()];
       const failures = recorded(name).flatMap(({ sequence, steps }) =>
         failuresIn(sequence, steps, exercised).map((each) => ({ ...each, sequences: [sequence], steps: [] })),
@@ -53,11 +53,11 @@ describe.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.
   },
 );
 
-test('the simulator of a later release differs from 3.4.3 in the drop during a clone', async () => {
+test('the simulator of a later release differs from 3.4.3 in the drop during a clone', { tags: 'long' }, async () => {
   expect(new Set(await differencesIn('3.4.3-a01aa59.json.gz', '4.1.0'))).toEqual(new Set(['status after drop']));
 });
 
-test('only the known bugs that backends show are tolerated on them', async () => {
+test('only the known bugs that backends show are tolerated on them', { tags: 'long' }, async () => {
   const present = await presentBugs(
     simulatedGroup((table) => new SimulatedSession(table)),
     knownBackendBugs(),

@@ -62,7 +62,7 @@ test('a bug is reproduced where tablets lie elsewhere, as soon as its situation 
   expect(run?.remedies.map(({ command }) => command.do)).toContain('addBackend');
 });
 
-test('a system without the bug comes into the situation, and does not reproduce it', async () => {
+test('a system without the bug comes into the situation, and does not reproduce it', { tags: 'long' }, async () => {
   const { scenario, rehearsal } = await rehearsed();
 
   expect(await stage(rotated(sound), scenario, judging, rehearsal)).toMatchObject({
@@ -72,7 +72,7 @@ test('a system without the bug comes into the situation, and does not reproduce 
   });
 });
 
-test('a situation that does not arise is told, and is no pass', async () => {
+test('a situation that does not arise is told, and is no pass', { tags: 'long' }, async () => {
   const { scenario, rehearsal } = await rehearsed();
   const keeping = mishearing(faulty, (command) =>
     command.do === 'alterReplicationNum' ? replicate('t1', 2) : command,

@@ -37,7 +37,9 @@ async function symptomsIn(name: string, target: SyncAdapter, base = reference) {
   return outcomes.symptoms;
 }
 
-test('always to choose the failing source is a violation, although all is repaired once the fault ends', async () => {
+test('always to choose the failing source is a violation, although all is repaired once the fault ends', {
+  tags: 'long',
+}, async () => {
   const pair = new Pair(buildOf(reference), buildOf(choosing(() => 0)));
   const [outcomes, scenario] = [
     new Outcomes(pair),
@@ -54,12 +56,12 @@ test.each([
   ['never-balances', 'a scale-out', 'replicaSpread'],
   ['never-balances', 'a scale-out by bytes', 'diskSpread'],
   ['leaving-backend-never-emptied', 'a decommission', 'unrepaired'],
-])('%s shows with %s as %s, and its fix does not', async (name, given, measure) => {
+])('%s shows with %s as %s, and its fix does not', { tags: 'long' }, async (name, given, measure) => {
   expect(await symptomsIn(given, mutant(name))).toMatchObject([{ regression: { measure } }]);
   expect(await symptomsIn(given, reference, mutant(name))).toEqual([]);
 });
 
-test('another tie-break is no worse', async () => {
+test('another tie-break is no worse', { tags: 'long' }, async () => {
   for (const { name } of workloadsFor(buildOf(reference), 1))
     expect(
       await symptomsIn(
@@ -69,7 +71,9 @@ test('another tie-break is no worse', async () => {
     ).toEqual([]);
 });
 
-test('a build is not blamed for being unlucky with one backend, if the base is with another', async () => {
+test('a build is not blamed for being unlucky with one backend, if the base is with another', {
+  tags: 'long',
+}, async () => {
   const neglecting = (place: number): SyncAdapter => ({
     ...reference,
     open: (topology) =>

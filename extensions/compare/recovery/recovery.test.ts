@@ -65,7 +65,9 @@ function forgettingAfter(kind: Command['do'], adapter = reference): SyncAdapter 
   return { ...adapter, open };
 }
 
-test('a promise that falls due only after the scenario is a violation, and the example goes on to it', async () => {
+test('a promise that falls due only after the scenario is a violation, and the example goes on to it', {
+  tags: 'long',
+}, async () => {
   const [
     {
       severity,
@@ -80,7 +82,9 @@ test('a promise that falls due only after the scenario is a violation, and the e
   expect(example?.scenario.commands.length).toBe(1 + Math.max(...breaks.map(({ index }) => index)));
 });
 
-test('the worst consequence leads, even if it needs later steps and no property knows it', async () => {
+test('the worst consequence leads, even if it needs later steps and no property knows it', {
+  tags: 'long',
+}, async () => {
   const [change] = await changesIn(
     [...decommission, { do: 'changeLeader' }],
     reference,
@@ -92,7 +96,7 @@ test('the worst consequence leads, even if it needs later steps and no property 
 });
 
 describe('where no property is checked', () => {
-  test('what stays stuck is a violation, and what is only slower is a change', async () => {
+  test('what stays stuck is a violation, and what is only slower is a change', { tags: 'long' }, async () => {
     const faster = variedAdapter(
       profile,
       soundVariants.filter(({ name }) => name === 'clones-take-1-second'),
@@ -102,7 +106,9 @@ describe('where no property is checked', () => {
     expect(await changesIn(decommission, faster, reference, [])).toMatchObject([{ severity: 'change' }]);
   });
 
-  test('a table is lost, unless the target has accepted a command that the base refuses', async () => {
+  test('a table is lost, unless the target has accepted a command that the base refuses', {
+    tags: 'long',
+  }, async () => {
     const drop: Command = { do: 'dropTable', table: 't1' };
     const doing = (instead: Command): SyncAdapter => ({
       ...reference,
@@ -127,21 +133,21 @@ describe('a promise that only the base breaks', () => {
       ({ symptoms }) => symptoms.flatMap(({ fixes }) => fixes),
     );
 
-  test('is fixed by a target that keeps it in the same state', async () => {
+  test('is fixed by a target that keeps it in the same state', { tags: 'long' }, async () => {
     expect(await fixesBy(reference)).toContainEqual(expect.objectContaining({ property: 'DU-1' }));
   });
 
-  test('is fixed by one that leaves the state in which the base stays', async () => {
+  test('is fixed by one that leaves the state in which the base stays', { tags: 'long' }, async () => {
     const [change] = await changesIn([...decommission, { do: 'advance', seconds: 3_000 }], stuck, reference);
     expect(change?.severity).toBe('fix');
   });
 
-  test('is not fixed by one that has taken another way, even if it ends better', async () => {
+  test('is not fixed by one that has taken another way, even if it ends better', { tags: 'long' }, async () => {
     const faster = soundVariants.filter(({ name }) => name === 'clones-take-1-second');
     expect(await fixesBy(variedAdapter(profile, faster))).toEqual([]);
   });
 
-  test('is not fixed by one that is stuck before', async () => {
+  test('is not fixed by one that is stuck before', { tags: 'long' }, async () => {
     expect(await fixesBy(stuck)).toEqual([]);
   });
 });

@@ -26,13 +26,15 @@ async function timed(options: Partial<ComparisonOptions>) {
   return { verdict, remarks, seconds: clock.seconds, firstFound: foundAt[0] ?? Number.NaN };
 }
 
-test('with bail, the examination ends half a minute after the first change, and says so', async () => {
+test('with bail, the examination ends half a minute after the first change, and says so', {
+  tags: 'long',
+}, async () => {
   const { verdict, remarks, seconds, firstFound } = await timed({ bail: true, runs: 1 });
   expect([verdict, seconds - firstFound]).toEqual(['changed', 30]);
   expect(remarks).toContainEqual(expect.stringContaining('not examined to its end'));
 });
 
-test('once something stands, the time limit holds', async () => {
+test('once something stands, the time limit holds', { tags: 'long' }, async () => {
   expect(await timed({ timeLimitMs: 60_000 })).toMatchObject({ verdict: 'changed', seconds: 58 });
 });
 

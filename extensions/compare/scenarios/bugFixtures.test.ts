@@ -29,14 +29,18 @@ function build(report: Reporting = () => []): Adapter {
   return { ...adapter, stepping };
 }
 
-test('the fixture of a bug that the base lacks is a regression test, however few runs there are', async () => {
+test('the fixture of a bug that the base lacks is a regression test, however few runs there are', {
+  tags: 'long',
+}, async () => {
   expect(await compareBuilds({ ...search, base: build(), target: build(buggy) })).toMatchObject({
     ...{ verdict: 'violates', runs: 22, replayed: 21 },
     changes: [{ symptoms: [{ run: 0, source: 'known' }] }],
   });
 });
 
-test('it is left out if the base has that bug, but not for another of the same property', async () => {
+test('it is left out if the base has that bug, but not for another of the same property', {
+  tags: 'long',
+}, async () => {
   const replayedOn = async (report: Reporting) =>
     (await compareBuilds({ ...search, base: build(report), target: build(report) })).replayed;
   expect(await replayedOn(buggy)).toBe(20);

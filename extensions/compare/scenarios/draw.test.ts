@@ -47,7 +47,7 @@ test('the first scenario is aimed at the changed method', () => {
   expect(first?.scenario.commands.map((command) => command.do)).toContain('decommissionBackend');
 });
 
-test('variations repeat with the seed, and give no load a name twice', () => {
+test('variations repeat with the seed, and give no load a name twice', { tags: 'long' }, () => {
   const prefixes = drawn(6).map(({ scenario }) => ({ scenario, length: 20, weight: 1 }));
   const variations = () =>
     drawn(60, { changed: [], otherFiles: [], prefixes: () => prefixes }).filter(({ source }) => source === 'variation');
@@ -68,7 +68,7 @@ function statementsFrom(source: string, guide: Partial<Guide>): string[] {
     .flatMap((each) => (each.do === 'statement' ? each.sql : []));
 }
 
-test('every statement is sent while a changed method has not been entered, and only then', () => {
+test('every statement is sent while a changed method has not been entered, and only then', { tags: 'long' }, () => {
   const sent = statementsFrom(EVERY_STATEMENT, { hasUnentered: () => true });
   const patterns = subjectsToCompare.flatMap(({ statements }) => statements).map(patternOf);
   expect(patterns.filter((pattern) => !sent.some((sql) => derives(pattern, sql)))).toEqual([]);
@@ -76,7 +76,7 @@ test('every statement is sent while a changed method has not been entered, and o
   expect(statementsFrom(EVERY_STATEMENT, { hasUnentered: () => false })).toEqual([]);
 });
 
-test('a statement that has reached the change is sent in its other forms', () => {
+test('a statement that has reached the change is sent in its other forms', { tags: 'long' }, () => {
   const commands = [{ do: 'statement', sql: 'TRUNCATE TABLE g_db.r' }] as const;
   const prefixes = drawn(1).map(({ scenario }) => ({ scenario: { ...scenario, commands }, length: 1, weight: 1 }));
   const sent = statementsFrom('variation', { prefixes: () => prefixes });

@@ -59,7 +59,7 @@ function frontend({ version = '3.4.3', key = 'v', holdings = '', stumbles, refus
 const upgrade = (target: Quirks, base?: Quirks, more?: Partial<ComparisonOptions>) =>
   compareBuilds({ base: frontend(base), target: frontend(target), upgrade: true, runs: 1, ...more });
 
-test('a renamed field of the image is one violation, in both directions', async () => {
+test('a renamed field of the image is one violation, in both directions', { tags: 'long' }, async () => {
   const breaks = [{ property: 'UG-2' }];
   expect((await upgrade({ key: 'w' })).changes).toMatchObject([
     {
@@ -71,7 +71,7 @@ test('a renamed field of the image is one violation, in both directions', async 
   ]);
 });
 
-test('it can be accepted only on a way that nobody promises', async () => {
+test('it can be accepted only on a way that nobody promises', { tags: 'long' }, async () => {
   const { verdict, changes } = await upgrade({ key: 'w', version: '4.0.1' });
   const accepted = changes.flatMap(({ symptoms }) => symptoms.map(acceptanceOf));
   expect([verdict, accepted.length]).toEqual(['changed', 1]);
@@ -80,7 +80,9 @@ test('it can be accepted only on a way that nobody promises', async () => {
 });
 
 describe('a take-over', () => {
-  test('that fails under every schedule is a violation, and one that fails by chance is none', async () => {
+  test('that fails under every schedule is a violation, and one that fails by chance is none', {
+    tags: 'long',
+  }, async () => {
     expect((await upgrade({ stumbles: () => true })).changes).toMatchObject([
       { symptoms: [{ breaks: [{ property: 'UG-3' }] }] },
     ]);

@@ -5,7 +5,7 @@ import { profiles } from '../../../model/profile.ts';
 
 const profile = profiles['documented-3.4'];
 
-test('a violation fails the first of the two tests, with its story', async () => {
+test('a violation fails the first of the two tests, with its story', { tags: 'long' }, async () => {
   const declared: (() => unknown)[] = [];
   vi.doMock('vitest', () => ({
     describe: (_name: string, declare: () => void) => declare(),

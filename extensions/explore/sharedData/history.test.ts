@@ -11,31 +11,35 @@ import { entered } from './world.ts';
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
 describe('stories that branch', () => {
-  it.each(sharedDataScopes)("tell in '$name' what one story tells, and are never changed", (scope) => {
-    const { prologue = [], commandGroups, topology } = scope;
-    const allowed = commandGroups.flatMap(({ commands }) => commands);
-    fc.assert(
-      fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 25 }), (commands) => {
-        const plain = newStory();
-        let story: Story = newStory();
-        let state = initialSharedDataState(profile, topology);
-        let look = lookAt(referenceSnapshotRules, state);
-        for (const [index, command] of [...prologue, ...commands].entries()) {
-          const result = sharedDataStep(referenceSnapshotRules, state, command, () => 0);
-          const after = lookAt(referenceSnapshotRules, result.state, { state, look });
-          const times = { beforeMs: state.nowMs, afterMs: result.state.nowMs };
-          const step = { index, command, outcome: result.outcome, before: look, after, ...times, profile };
-          const before = structuredClone(story);
-          const next = entered(story, { ...step, story });
-          expect(story).toEqual(before);
-          enterStory(plain, { ...step, story: plain });
-          expect(next).toEqual(plain);
-          [story, state, look] = [next, result.state, after];
-        }
-      }),
-      { numRuns: 10 },
-    );
-  });
+  it.each(sharedDataScopes)(
+    "tell in '$name' what one story tells, and are never changed",
+    { tags: 'long' },
+    (scope) => {
+      const { prologue = [], commandGroups, topology } = scope;
+      const allowed = commandGroups.flatMap(({ commands }) => commands);
+      fc.assert(
+        fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 25 }), (commands) => {
+          const plain = newStory();
+          let story: Story = newStory();
+          let state = initialSharedDataState(profile, topology);
+          let look = lookAt(referenceSnapshotRules, state);
+          for (const [index, command] of [...prologue, ...commands].entries()) {
+            const result = sharedDataStep(referenceSnapshotRules, state, command, () => 0);
+            const after = lookAt(referenceSnapshotRules, result.state, { state, look });
+            const times = { beforeMs: state.nowMs, afterMs: result.state.nowMs };
+            const step = { index, command, outcome: result.outcome, before: look, after, ...times, profile };
+            const before = structuredClone(story);
+            const next = entered(story, { ...step, story });
+            expect(story).toEqual(before);
+            enterStory(plain, { ...step, story: plain });
+            expect(next).toEqual(plain);
+            [story, state, look] = [next, result.state, after];
+          }
+        }),
+        { numRuns: 10 },
+      );
+    },
+  );
 
   it('share what a step leaves alone', () => {
     const state = initialSharedDataState(profile, sharedDataScopes[0]?.topology ?? expect.fail('no scope'));

@@ -28,13 +28,13 @@ test.each([
   ['prepared-load-stuck', 'problem', /10001 has not published.*decommission its backend/],
   ['prepared-load-stuck-as-monitor', 'problem', /10001 has not published.*decommission its backend/],
   ['table-recovered-as-monitor', 'unknown', /the table is stuck.*copy its rows into a new one.*SCHEMA_CHANGE/],
-])('%s has the verdict %s, with the advice that has helped', async (name, verdict, advice) => {
+])('%s has the verdict %s, with the advice that has helped', { tags: 'long' }, async (name, verdict, advice) => {
   const document = await inquired(name);
   expect(document.verdict).toBe(verdict);
   expect(JSON.stringify(document)).toMatch(advice);
 });
 
-test('the only replica that has stored a load is not to be replaced', async () => {
+test('the only replica that has stored a load is not to be replaced', { tags: 'long' }, async () => {
   expect(JSON.stringify(await inquired('partition-recovered'))).not.toContain('decommission its backend');
 });
 

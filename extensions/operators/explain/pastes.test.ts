@@ -497,7 +497,7 @@ test('a full disk counts although the list of disks lacks it', () => {
   });
 });
 
-test('a thousand tablets with one cause are one problem', () => {
+test('a thousand tablets with one cause are one problem', { tags: 'long' }, () => {
   const rows = Array.from({ length: 1_000 }, (_, nth) =>
     [ok(1), ok(2), dead(3)].map((row) => row.replace('50', `${100 + nth}`)),
   );

@@ -53,7 +53,7 @@ describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
   });
 });
 
-test('the trial notices a wrong cause and a remedy that does not help', async () => {
+test('the trial notices a wrong cause and a remedy that does not help', { tags: 'long' }, async () => {
   const state = played(filled('documented-3.4', 3), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
   const right = await inquired(state);
   const changed = (change: object): Explanation => ({
@@ -68,7 +68,7 @@ test('the trial notices a wrong cause and a remedy that does not help', async ()
   ).toHaveLength(1);
 });
 
-test('the trial of distorted texts notices each of its three offences', async () => {
+test('the trial of distorted texts notices each of its three offences', { tags: 'long' }, async () => {
   const state = played(filled('documented-3.4', 3), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
   const [right, truth] = [await inquired(state), { ...truthAt(state), text: '', isUnwell: true }];
   const wrong = {
@@ -110,7 +110,7 @@ function causesOf({ problems }: Explanation): readonly Cause[] {
 
 const bothKinds = ['documented-3.4', 'starrocks-main'] as const;
 
-test.each(bothKinds)('a healthy cluster of %s is called healthy', async (profile) => {
+test.each(bothKinds)('a healthy cluster of %s is called healthy', { tags: 'long' }, async (profile) => {
   for (const state of [filled(profile, 3), filled(profile, 5)])
     expect(await inquired(state)).toMatchObject({ verdict: 'healthy', doubts: [] });
   for (const state of [filled(profile, 3), filled(profile, 5, {}, [plainDisk, plainDisk])])

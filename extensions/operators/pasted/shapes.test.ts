@@ -83,14 +83,18 @@ function twice(column: string): (exchange: Exchange) => Exchange {
       : exchange;
 }
 
-test.each(planted)('%s is found in every shape, and nothing else than in the clean one', async (failure, exchanges) => {
-  const expected = failuresOf(await judged(pasted(exchanges, clean)));
-  expect(expected).toContain(failure);
-  const isSame = async (as: Shape) => {
-    expect(failuresOf(await judged(pasted(exchanges, as)))).toEqual(expected);
-  };
-  await fc.assert(fc.asyncProperty(shape, isSame), { numRuns: 6 });
-});
+test.each(planted)(
+  '%s is found in every shape, and nothing else than in the clean one',
+  { tags: 'long' },
+  async (failure, exchanges) => {
+    const expected = failuresOf(await judged(pasted(exchanges, clean)));
+    expect(expected).toContain(failure);
+    const isSame = async (as: Shape) => {
+      expect(failuresOf(await judged(pasted(exchanges, as)))).toEqual(expected);
+    };
+    await fc.assert(fc.asyncProperty(shape, isSame), { numRuns: 6 });
+  },
+);
 
 test('of a sound system every shape is read whole, and as much is judged as in the clean one', {
   tags: 'long',

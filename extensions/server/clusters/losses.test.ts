@@ -48,7 +48,7 @@ async function endsOf(client: TestClient, sql: string): Promise<readonly string[
 const collect = (seconds: number) => `ADMIN SET FRONTEND CONFIG ("tablet_collect_interval_seconds" = "${seconds}")`;
 const report = "UPDATE information_schema.be_configs SET VALUE = '2' WHERE NAME = 'report_tablet_interval_seconds'";
 
-test('queries and loads fail now and then until the second report has lacked the replica', () =>
+test('queries and loads fail now and then until the second report has lacked the replica', { tags: 'long' }, () =>
   afterLoss('starrocks-main', async ({ client, replicas }) => {
     expect(await endsOf(client, 'SELECT k FROM d.t')).toEqual(['Error: failed to get tablet. tablet_id=N', 'ok']);
     expect(await endsOf(client, 'INSERT INTO d.t VALUES (1)')).toEqual([
@@ -61,7 +61,8 @@ test('queries and loads fail now and then until the second report has lacked the
     await wait(3_000);
     expect(await replicas()).toBe(2);
     expect(await endsOf(client, 'INSERT INTO d.t VALUES (1)')).toEqual(['ok']);
-  }));
+  }),
+);
 
 test('a frontend that asks for reports does not care for the interval of a backend', { tags: 'long' }, () =>
   afterLoss('starrocks-3.5', async ({ client, replicas }) => {
@@ -82,7 +83,7 @@ test('in 3.4 backends report by themselves, and wait out the interval that they 
   }),
 );
 
-test('a backend that does not answer holds up the reports of the others', () =>
+test('a backend that does not answer holds up the reports of the others', { tags: 'long' }, () =>
   afterLoss('starrocks-main', async ({ client, backend, replicas, fault }) => {
     const other = (await client.column('SHOW BACKENDS')).find((id) => id !== backend);
     await fault(`crash_backend/${other}`);
@@ -92,9 +93,10 @@ test('a backend that does not answer holds up the reports of the others', () =>
     await fault(`restart_backend/${other}`);
     await wait(4_000);
     expect(await replicas()).toBe(2);
-  }));
+  }),
+);
 
-test('a restart brings back what the script has dropped', () =>
+test('a restart brings back what the script has dropped', { tags: 'long' }, () =>
   afterLoss('starrocks-main', async ({ client, backend, replicas, fault }) => {
     await wait(1_000);
     await fault(`crash_backend/${backend}`);
@@ -102,4 +104,5 @@ test('a restart brings back what the script has dropped', () =>
     await client.query(collect(1));
     await wait(5_000);
     expect([await replicas(), await endsOf(client, 'SELECT k FROM d.t')]).toEqual([3, ['ok']]);
-  }));
+  }),
+);

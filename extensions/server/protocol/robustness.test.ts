@@ -256,7 +256,7 @@ test('prepared statements: long data, types kept from the first run, reset, clos
   ]);
 });
 
-test('a client that does not read its replies is made to wait', async () => {
+test('a client that does not read its replies is made to wait', { tags: 'long' }, async () => {
   let answered = 0;
   const cell = 'x'.repeat(512 * 1024);
   const server = await start(() => {

@@ -126,7 +126,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
       expect(used).toContain('db1');
     });
 
-    test('refuses a wrong password, an unknown user and an unknown database', async () => {
+    test('refuses a wrong password, an unknown user and an unknown database', { tags: 'long' }, async () => {
       const denied = { errno: 1045, code: 'ER_ACCESS_DENIED_ERROR', sqlState: '28000' };
       const connect = (more: ConnectionOptions) => connected(async () => 'connected', more);
       await expect(connect({ password: 'no' })).rejects.toMatchObject(denied);
@@ -135,7 +135,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
       await expect(connect({ database: 'none' })).rejects.toMatchObject({ errno: 1049, sqlState: '42000' });
     });
 
-    test('text rows of every type', async () => {
+    test('text rows of every type', { tags: 'long' }, async () => {
       expect(await query('ONE')).toEqual([{ 1: 1 }]);
       expect(await query('EMPTY')).toEqual([]);
       expect(await query('TYPES')).toEqual(typedRows());

@@ -61,7 +61,7 @@ describe('requests', () => {
     expect(text).not.toContain(rigKeys.secretKey);
   });
 
-  test('with a signed URL are served until it expires', async () => {
+  test('with a signed URL are served until it expires', { tags: 'long' }, async () => {
     const get = { method: 'GET', url: urlOf('a'), expiresS: 60 };
     const answer = await fetch(presign(get));
     expect([answer.status, await answer.text()]).toEqual([200, 'hello']);

@@ -54,7 +54,7 @@ describe('ListObjectsV2', () => {
     expect(lines).toEqual(['dl/x1/', 'dl/x2/', 'dl/x3/', 'dl/z']);
   });
 
-  test('tells awkward keys, in XML and in the encoding of URLs', async () => {
+  test('tells awkward keys, in XML and in the encoding of URLs', { tags: 'long' }, async () => {
     for (const key of awkwardKeys) await rig.put(`odd/${key}`, 'x');
     const expected = awkwardKeys.map((key) => `odd/${key}`).toSorted();
     const plain = await list({ Prefix: 'odd/' });
@@ -89,7 +89,7 @@ describe('ListObjects', () => {
 });
 
 describe('DeleteObjects', () => {
-  test('answers for every key, or for none when quiet', async () => {
+  test('answers for every key, or for none when quiet', { tags: 'long' }, async () => {
     const { client, s3 } = rig;
     const remove = (keys: readonly string[], Quiet: boolean) =>
       client.send(new s3.DeleteObjectsCommand({ Bucket, Delete: { Objects: keys.map((Key) => ({ Key })), Quiet } }));
@@ -105,7 +105,9 @@ describe('DeleteObjects', () => {
 });
 
 describe('pages', () => {
-  test('together are what a walk over all keys finds, whatever the size, the prefix and the delimiter', () => {
+  test('together are what a walk over all keys finds, whatever the size, the prefix and the delimiter', {
+    tags: 'long',
+  }, () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\u{1f600}', '\uff21'), minLength: 1, maxLength: 5 });
     const query = fc.record({
       prefix: fc.constantFrom('', 'a', 'a/', '/'),

@@ -38,7 +38,7 @@ const md5 = (...contents: (string | Buffer)[]) => {
 };
 
 describe('multipart uploads', () => {
-  test('appear as one object when they are complete', async () => {
+  test('appear as one object when they are complete', { tags: 'long' }, async () => {
     const { client, s3 } = rig;
     const upload = await start('whole');
     const second = await upload.part(2, 'tail');

@@ -85,7 +85,7 @@ describe('blanks and comments', () => {
     { minLength: 1, maxLength: 3 },
   );
 
-  test('they separate tokens and mean nothing', () => {
+  test('they separate tokens and mean nothing', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...tokens), fc.array(gap, { minLength: 20, maxLength: 20 }), (statement, gaps) => {
         const spread = statement.map((token, i) => `${token}${(gaps[i] ?? [' ']).join('')}`).join('');

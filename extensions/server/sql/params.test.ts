@@ -100,7 +100,7 @@ describe('bound values', () => {
     expect(countPlaceholders("select '?")).toBe(0);
   });
 
-  test('a bound number equals the same number written out', () => {
+  test('a bound number equals the same number written out', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.oneof(fc.bigInt(), fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true })), (value) => {
         const written = parseStatement(`call a.b(${argumentText(value)})`, []);

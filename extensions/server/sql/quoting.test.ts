@@ -34,7 +34,7 @@ describe('strings', () => {
     });
   });
 
-  test('any text survives quoting and parsing', () => {
+  test('any text survives quoting and parsing', { tags: 'long' }, () => {
     fc.assert(
       fc.property(anyText, anyText, (a, b) => {
         expect(parseStatement(`insert into t values (${single(a)},${double(b)})`, [])).toMatchObject({

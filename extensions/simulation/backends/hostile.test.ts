@@ -39,7 +39,7 @@ async function expectAlive(): Promise<void> {
   expect(await send(heartbeat, heartbeat.bytes)).toEqual({ answers: 1, error: undefined });
 }
 
-test('random bytes get no answer, and leave the backends alive', async () => {
+test('random bytes get no answer, and leave the backends alive', { tags: 'long' }, async () => {
   await fc.assert(
     fc.asyncProperty(messages, fc.uint8Array({ minLength: 1, size: 'medium' }), async (to, bytes) => {
       expect((await send(to, bytes)).answers).toBe(0);
@@ -61,7 +61,9 @@ test('messages with some bytes changed leave the backends alive', { tags: 'long'
   await expectAlive();
 });
 
-test('a message that is cut anywhere is answered when its rest has come, and not before', async () => {
+test('a message that is cut anywhere is answered when its rest has come, and not before', {
+  tags: 'long',
+}, async () => {
   const whole = fc.constantFrom(...['heartbeat', 'submit_tasks', 'get_tablets_info', 'exec_'].map(named));
   await fc.assert(
     fc.asyncProperty(whole, fc.nat(), async ({ bytes, ...to }, place) => {

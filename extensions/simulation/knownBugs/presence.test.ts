@@ -56,7 +56,7 @@ test.each<[string, Presence, AsyncAdapter]>([
   expect(await askerOf(adapter)(BUG)).toBe(presence);
 });
 
-test('a symptom is not ruled out while another of the same bug shows', async () => {
+test('a symptom is not ruled out while another of the same bug shows', { tags: 'long' }, async () => {
   const [symptom, other] = ['tablet-without-replicas-has-no-size', 'tablet-without-replicas-not-sorted'];
   expect(await askerOf(showing(other, () => true))(symptom)).toBe('present');
   expect(await askerOf(sound)(symptom)).toBe('absent');

@@ -63,7 +63,9 @@ test.each<[string, ProfileName, Reporting, string[]]>([
   expect((await replayed(release, report, [], folder)).map(({ habit }) => habit)).toEqual(expected);
 });
 
-test('a frontend with shared data can replay each fixture with shared data, however small its cluster', () => {
+test('a frontend with shared data can replay each fixture with shared data, however small its cluster', {
+  tags: 'long',
+}, () => {
   const adapter = { ...inspectedAdapter(() => []), ...sharedDataAbilities };
   const fixtures = knownBugs()
     .flatMap((bug) => bug.fixtures)

@@ -17,7 +17,7 @@ test('scenarios keep to the length, and to what the target can do', () => {
   }
 });
 
-test('some loads fail, but most find a cluster that works', () => {
+test('some loads fail, but most find a cluster that works', { tags: 'long' }, () => {
   const outcomes = scenarios.flatMap(({ topology, commands }) => {
     const session = memoryAdapter(profile).open(topology);
     return commands.map((command) => session.apply(command, []).kind).filter((_, nth) => commands[nth]?.do === 'load');

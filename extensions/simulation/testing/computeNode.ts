@@ -1,11 +1,13 @@
 import { onTestFinished } from 'vitest';
 import type { Order } from '../../../adapters/adapter.ts';
+import { createMemoryStore } from '../../../adapters/objects/memoryStore.ts';
 import { startObjectEndpoint } from '../../server/s3/endpoint.ts';
 import { s3Bucket } from '../backends/computeNodes/bucket.ts';
 import { LakeService } from '../backends/computeNodes/lakeService.ts';
 import { storeRows } from '../backends/computeNodes/load.ts';
 import { PublicationQueue } from '../backends/computeNodes/publicationQueue.ts';
 import { Worker } from '../backends/computeNodes/worker.ts';
+import { bucketOn } from '../sharedData/stepped/protocols.ts';
 import { VirtualClock } from '../stepping/virtualClock.ts';
 import { callGrpc, type GrpcHandler, grpcServer } from '../wire/grpc.ts';
 import * as Lake from '../wire/messages/lake.ts';
@@ -23,9 +25,9 @@ export function transaction(id: number, more: Partial<Lake.Transaction> = {}): L
   return { id, commitSeconds: 100 * id, globalId: 2n ** 60n + BigInt(id), ...more };
 }
 
-/** A compute node with a store and a star manager, all on the loopback and for one test. Its tablets are empty. */
-export async function computeNode(isBundled = false) {
-  const { worker, ...parts } = await startedWorker();
+/** A compute node with a store and a star manager, for one test. Its tablets are empty. */
+export async function computeNode(isBundled = false, store: 'memory' | 's3' = 'memory') {
+  const { worker, ...parts } = await startedWorker(store === 's3' ? s3Bucket : inMemory());
   const orders: Order[] = [];
   const service = new LakeService(worker, { ...parts.listeners, onOrder: (order) => orders.push(order) });
   const ask = async (method: string, body: Buffer) => (await service.answer(method, body)) ?? Buffer.of();
@@ -56,11 +58,16 @@ export async function computeNode(isBundled = false) {
   return { ...parts, service, orders, one, other, own, ask, write, publish, load, stored };
 }
 
-async function startedWorker() {
+function inMemory(): typeof s3Bucket {
+  const bucket = bucketOn(createMemoryStore());
+  return () => bucket;
+}
+
+async function startedWorker(bucket: typeof s3Bucket) {
   const [notOffered, clock] = [[] as string[], new VirtualClock()];
   const listeners = { log: () => undefined, onNotOffered: (what: string) => notOffered.push(what) };
   const publications = new PublicationQueue(clock);
-  const protocols = { serve: grpcServer, call: callGrpc, bucket: s3Bucket, publications };
+  const protocols = { serve: grpcServer, call: callGrpc, bucket, publications };
   const worker = new Worker(HOST, { ...listeners, network: tcp, protocols });
   const port = await serving((method, request) => worker.answer(method, request));
   const call = (method: string, request: Buffer) =>

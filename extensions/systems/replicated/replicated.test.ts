@@ -63,7 +63,7 @@ test.each<Freedom[]>([
   ['hides its last write', 'fixed leader'],
   ['rejects instead of answering'],
   ['silent until joined'],
-])('a sound cluster conforms: %s', async (...freedoms) => {
+])('a sound cluster conforms: %s', { tags: 'long' }, async (...freedoms) => {
   const result = await check(() => memoryCluster(...freedoms), { runs: isWhole ? 5 : 1 });
   expect(result.properties.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
@@ -84,7 +84,7 @@ test('a missed deadline that does not recur on a fresh cluster is no violation',
   expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
 });
 
-test('the alternative that has shown a situation is tried first for the other nodes', async () => {
+test('the alternative that has shown a situation is tried first for the other nodes', { tags: 'long' }, async () => {
   const usual = await check(() => memoryCluster());
   const silent = await check(() => memoryCluster('silent until joined'));
   // One scenario of five steps runs in vain, and each of the three alternatives is one step longer.
@@ -98,7 +98,7 @@ test('the finding of a fixed scenario ends its timeline with the failure', async
   expect(findings[0]?.failure.events.at(-1)?.text).toContain('DU-1 fails');
 });
 
-test('random scenarios find and shrink what the fixed ones miss', async () => {
+test('random scenarios find and shrink what the fixed ones miss', { tags: 'long' }, async () => {
   const open = (): Replicated => {
     const sound = memoryCluster('fixed leader');
     let wasLeaderFrozen = false;
@@ -131,7 +131,7 @@ describe('what a driver declares', () => {
     expect(properties.find((each) => each.verdict === 'unknown')?.reason).toContain(`add ${method} to the driver`);
   });
 
-  test('without replace, clones are not certified', async () => {
+  test('without replace, clones are not certified', { tags: 'long' }, async () => {
     const open = changed({ replace: undefined });
     expect(await check(open)).toMatchObject({ verdict: 'conforms', omitted: [{ id: 'SC-11', status: 'not checked' }] });
     expect((await check(open, { suites: ['clones'] })).verdict).toBe('unknown');

@@ -27,7 +27,7 @@ test('a request arrives as it was signed', async () => {
   expect(`http://${await (await fetch(url, { method: 'PUT', body: 'data' })).text()}`).toBe(`${url} data`);
 });
 
-test('only the denied kind of request is refused, and no spared key', async () => {
+test('only the denied kind of request is refused, and no spared key', { tags: 'long' }, async () => {
   const { faults, refusedOf } = await open();
   const kinds = {
     put: ['PUT a', 'POST a?uploads'],

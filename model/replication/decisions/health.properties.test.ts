@@ -106,7 +106,7 @@ describe('diagnose', () => {
     );
   });
 
-  it('does not depend on the order of records or of backends', () => {
+  it('does not depend on the order of records or of backends', { tags: 'long' }, () => {
     fc.assert(
       fc.property(apart, rules, (facts, judge) => {
         const turned = { ...facts, replicas: facts.replicas.toReversed(), backends: facts.backends.toReversed() };
@@ -128,7 +128,7 @@ describe('diagnose', () => {
     );
   });
 
-  it('never makes room at the expense of the only replica that is wanted', () => {
+  it('never makes room at the expense of the only replica that is wanted', { tags: 'long' }, () => {
     fc.assert(
       fc.property(crowded, rules, (facts, judge) => {
         expect(diagnose({ ...facts, replicationNum: 1 }, judge).status).not.toBe('FORCE_REDUNDANT');

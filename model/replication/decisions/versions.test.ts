@@ -46,7 +46,7 @@ describe('updateVersions', () => {
     );
   });
 
-  it('never loses a version, and leaves a failure only above the version', () => {
+  it('never loses a version, and leaves a failure only above the version', { tags: 'long' }, () => {
     fc.assert(
       fc.property(reached, update, (current, numbers) => {
         const after = updateVersions(current, ...numbers);

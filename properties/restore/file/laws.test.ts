@@ -41,10 +41,13 @@ const others = Object.values(profiles).filter((profile) => profile !== documente
 describe.each([documented, ...sampled(others, 1)].map((profile) => [profile.name, profile] as const))(
   'in the profile %s',
   (_, profile) => {
-    const tags = profile === documented ? [] : ['long'];
-    test.each(restoreFileLaws.map((law) => [law.id, law] as const))('the reference keeps %s', { tags }, (_id, law) => {
-      expect(alarm(law, referenceRestoreFileRules, profile, 50)).toBe(undefined);
-    });
+    test.each(restoreFileLaws.map((law) => [law.id, law] as const))(
+      'the reference keeps %s',
+      { tags: 'long' },
+      (_id, law) => {
+        expect(alarm(law, referenceRestoreFileRules, profile, 50)).toBe(undefined);
+      },
+    );
   },
 );
 

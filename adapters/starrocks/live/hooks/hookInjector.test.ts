@@ -49,7 +49,7 @@ test('every word in braces stands for something, and nothing is left to a shell'
   expect(noted()).toEqual(['stop be2.example.com be2:9050 {{.State}} $HOME;', 'start 10002 b2']);
 });
 
-test('the next run ends what a run has left, the latest first', async () => {
+test('the next run ends what a run has left, the latest first', { tags: 'long' }, async () => {
   const disk: FaultHook = { run: noting('break {disk}'), heal: noting('replace {disk}') };
   const hooks = { crashBackend: crashing(), failDisk: disk };
   const killed = injector(hooks);
@@ -60,7 +60,7 @@ test('the next run ends what a run has left, the latest first', async () => {
   expect(readdirSync(join(folder, 'state'))).toEqual([]);
 });
 
-test('a program that fails is told with what it printed, without what it must not say', async () => {
+test('a program that fails is told with what it printed, without what it must not say', { tags: 'long' }, async () => {
   const failing = [process.execPath, '-e', 'console.error("no: " + process.env.HOOK_TOKEN); process.exit(3)'];
   const hooks = hookInjector(
     {

@@ -62,7 +62,7 @@ test('snapshots of a running cluster are seen as they come, and all is off and g
   expect(await client.query('ADMIN SHOW FRONTEND CONFIG')).toEqual(before);
 });
 
-test('a run that ends in the middle of a scenario leaves no automated snapshots behind', async () => {
+test('a run that ends in the middle of a scenario leaves no automated snapshots behind', { tags: 'long' }, async () => {
   const live = { isTuned: true, memoryFolder };
   const adapter = await connect(url(), { profile, allowDestructive: true, bucket, live });
   const session = await adapter.open(adapter.topology ?? expect.fail('no topology'));
@@ -72,7 +72,7 @@ test('a run that ends in the middle of a scenario leaves no automated snapshots 
   await expect(session.apply({ do: 'enableSnapshots' }, [])).rejects.toThrow('the run is over');
 });
 
-test('dropped tables are seen in the recycle bin, and come back from it', async () => {
+test('dropped tables are seen in the recycle bin, and come back from it', { tags: 'long' }, async () => {
   const live = { isTuned: true, memoryFolder };
   const adapter = await connect(url(), { profile, allowDestructive: true, bucket, live });
   const session = await adapter.open(adapter.topology ?? expect.fail('no topology'));

@@ -12,7 +12,7 @@ const certify = (target: string, ...more: string[]) =>
   tabletproof(['certify', '--target', target, '--out', out, ...more]);
 const codeOf = async (...words: string[]) => (await tabletproof(words)).code;
 
-test('a finding is a fixture that fails on its backends alone', async () => {
+test('a finding is a fixture that fails on its backends alone', { tags: 'long' }, async () => {
   const [mutant, fixture] = ['backend:memory:clone-forgets-deletes', join(out, 'counterexamples/BE-1/fixture.json')];
   expect(await certify(mutant, '--runs', '16')).toMatchObject({
     code: 1,
@@ -25,7 +25,7 @@ test('a finding is a fixture that fails on its backends alone', async () => {
   expect(await codeOf('replay', fixture)).toBe(65);
 });
 
-test('a known bug is tolerated, unless the user says otherwise', async () => {
+test('a known bug is tolerated, unless the user says otherwise', { tags: 'long' }, async () => {
   expect(await certify('backend:memory', '--runs', '48')).toMatchObject({
     code: 0,
     out: expect.stringContaining('1 known bug'),

@@ -40,7 +40,7 @@ test('every property has a mutant', () => {
   expect(new Set(mutants.map(({ expected }) => expected?.[0]))).toEqual(new Set(backendProperties.map(({ id }) => id)));
 });
 
-test.each(mutants)('$name is caught', async (edit) => {
+test.each(mutants)('$name is caught', { tags: 'long' }, async (edit) => {
   const found: string[] = [];
   const expected = String(edit.expected);
   for (let seed = 1; seed <= 12 && !found.includes(expected); seed += 1)
@@ -48,14 +48,14 @@ test.each(mutants)('$name is caught', async (edit) => {
   expect(found).toContain(expected);
 });
 
-test.each(backendEdits.filter(({ expected }) => !expected))('$name conforms', async (edit) => {
+test.each(backendEdits.filter(({ expected }) => !expected))('$name conforms', { tags: 'long' }, async (edit) => {
   expect(await violationsOf(edit, { runs: 32 })).toEqual([]);
 });
 
 test.each([
   ['clone-forgets-deletes', 6],
   ['drop-of-nothing-crashes', 1],
-])('%s shrinks to at most %i operations', async (name, length) => {
+])('%s shrinks to at most %i operations', { tags: 'long' }, async (name, length) => {
   for (const edit of mutants.filter((each) => each.name === name))
     expect(Math.min(...(await violationsOf(edit, { shrinkExecutions: 1_000 })).map(lengthOf))).toBeLessThanOrEqual(
       length,
@@ -63,7 +63,7 @@ test.each([
   expect.hasAssertions();
 });
 
-test('a task that is slow once is no violation', async () => {
+test('a task that is slow once is no violation', { tags: 'long' }, async () => {
   let compactions = 0;
   const before: BackendEdit['before'] = (_, request) =>
     request.do === 'compact' && ++compactions === 1 ? { status: 'silent' } : undefined;
@@ -98,13 +98,13 @@ test('a known bug excuses only its own tasks on one backend, with its sort of ke
   ]);
 });
 
-test('the seed decides the sequences', async () => {
+test('the seed decides the sequences', { tags: 'long' }, async () => {
   const withSeed = (seed: number) => search({ name: 'sound', story: '' }, { seed, runs: 2 });
   expect(await withSeed(1)).toEqual(await withSeed(1));
   expect(await withSeed(1)).not.toEqual(await withSeed(2));
 });
 
-test('with bail, a failure ends its round', async () => {
+test('with bail, a failure ends its round', { tags: 'long' }, async () => {
   const edit = {
     name: 'broken',
     story: '',

@@ -29,22 +29,26 @@ function runsOf({ commandGroups }: Scope) {
 }
 
 describe.each([profiles['documented-3.4'], profiles['starrocks-main']])('under $name', (profile) => {
-  it.each(scopes)('a run goes the same way when every state is turned into numbers and back, in $name', (scope) => {
-    const first = initialState(profile, scope.topology);
-    // One for all runs, so that a part often comes from another run.
-    const interner = new Interner(first);
-    fc.assert(
-      fc.property(runsOf(scope), (run) => {
-        let [plain, opened] = [first, interner.open(interner.first)];
-        for (const { command, choice } of run) {
-          const expected = step(referenceRules, plain, command, (count) => choice % count);
-          const result = step(referenceRules, opened.record, command, (count) => choice % count);
-          opened = interner.open(interner.intern(result.state, opened));
-          expect(effectsOf({ ...result, state: opened.record })).toEqual(effectsOf(expected));
-          plain = expected.state;
-        }
-      }),
-      { numRuns: 15 },
-    );
-  });
+  it.each(scopes)(
+    'a run goes the same way when every state is turned into numbers and back, in $name',
+    { tags: 'long' },
+    (scope) => {
+      const first = initialState(profile, scope.topology);
+      // One for all runs, so that a part often comes from another run.
+      const interner = new Interner(first);
+      fc.assert(
+        fc.property(runsOf(scope), (run) => {
+          let [plain, opened] = [first, interner.open(interner.first)];
+          for (const { command, choice } of run) {
+            const expected = step(referenceRules, plain, command, (count) => choice % count);
+            const result = step(referenceRules, opened.record, command, (count) => choice % count);
+            opened = interner.open(interner.intern(result.state, opened));
+            expect(effectsOf({ ...result, state: opened.record })).toEqual(effectsOf(expected));
+            plain = expected.state;
+          }
+        }),
+        { numRuns: 15 },
+      );
+    },
+  );
 });

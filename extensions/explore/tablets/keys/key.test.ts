@@ -199,7 +199,7 @@ describe('key of a state', () => {
     expect(keyText(later)).toBe(keyText(evenLater));
   });
 
-  it('is the same when backends that are alike change places', () => {
+  it('is the same when backends that are alike change places', { tags: 'long' }, () => {
     const allowed = repair.commandGroups.flatMap(({ commands }) => commands);
     const move = fc.record({ command: fc.constantFrom(...allowed), choice: fc.constant(0) });
     const swap = new Map([

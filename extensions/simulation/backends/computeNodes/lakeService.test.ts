@@ -41,7 +41,7 @@ test.each<[readonly [string, Buffer], boolean, readonly number[]]>([
 });
 
 test('a folder is listed beyond its first page', { tags: 'long' }, async () => {
-  const { folder } = (await computeNode()).one;
+  const { folder } = (await computeNode(false, 's3')).one;
   for (let nth = 0; nth <= 1_000; nth += 1) await folder.write(`data/${nth}`, []);
 
   expect(new Set(await folder.names('data/')).size).toBe(1_001);

@@ -17,7 +17,7 @@ describe.each([false, true])('with file bundling %s', (isBundled) => {
   });
 
   test('the tablets share their objects only then, and the shared log stays', async () => {
-    const { load, stored } = await computeNode(isBundled);
+    const { load, stored } = await computeNode(isBundled, 's3');
     await load(7, 2);
 
     expect([await stored('meta'), await stored('log')]).toEqual(

@@ -49,7 +49,7 @@ test.each(['unmodelled', 'data-loss', 'cooldown'])(
   },
 );
 
-test('the sources draw only statements that a session runs', () => {
+test('the sources draw only statements that a session runs', { tags: 'long' }, () => {
   const all = [commandsOf('statements'), commandsOf('statements', shared), commandsOf('statements-restore', shared)];
   const texts = all.flat(2).flatMap((each) => (each.do === 'statement' ? each.sql : []));
   expect(texts).toContain('DROP STORAGE VOLUME builtin_storage_volume');

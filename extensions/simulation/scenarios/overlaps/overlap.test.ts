@@ -43,7 +43,7 @@ test('only what has happened counts as met', () => {
   ]);
 });
 
-test('a scenario leaves the model at once, has its events, and settles even when it is cut', () => {
+test('a scenario leaves the model at once, has its events, and settles even when it is cut', { tags: 'long' }, () => {
   for (let nth = 0; nth < 50; nth += 1) {
     const { commands } = overlapScenario(nth, options, seeded(nth));
     expect(commands.findIndex(isUnmodelled)).toBe(0);

@@ -21,7 +21,7 @@ function commandsOf(run: number, restoresFirst = false) {
   return source.draw(nth, seededFor(1, source.name, nth))?.commands ?? [];
 }
 
-test('only a few runs have restores', () => {
+test('only a few runs have restores', { tags: 'long' }, () => {
   expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 8, 10, 21]);
 });
 
@@ -31,7 +31,7 @@ test('restores can go first, and no scenario is lost', () => {
   expect([1, 2, 3, 4, 7, 10].map((run) => commandsOf(run, true))).toEqual(usual);
 });
 
-test('then each part of a snapshot is damaged in both ways', () => {
+test('then each part of a snapshot is damaged in both ways', { tags: 'long' }, () => {
   const commands = runs.flatMap((run) => commandsOf(run, true));
   const damages = commands.flatMap((each) => (each.do === 'damageSnapshot' ? `${each.how} ${each.part}` : []));
 
@@ -46,7 +46,9 @@ test.each([1, 12])('in run %i no job can finish until the recycle bin is due', (
   expect(waits.reduce((sum, { seconds }) => sum + seconds, 0)).toBeGreaterThan(900);
 });
 
-test('tables are dropped in every way, requests time out, and the frontend takes all commands', () => {
+test('tables are dropped in every way, requests time out, and the frontend takes all commands', {
+  tags: 'long',
+}, () => {
   const commands = runs.flatMap((run) => commandsOf(run));
 
   expect(commands.flatMap(Object.keys)).toEqual(

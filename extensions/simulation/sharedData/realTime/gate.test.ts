@@ -37,7 +37,7 @@ async function gated() {
   return { send, gate, store, client, through, stored, hanging };
 }
 
-test('requests reach the store, but only with the keys of the gate', async () => {
+test('requests reach the store, but only with the keys of the gate', { tags: 'long' }, async () => {
   const { client, through, store, stored } = await gated();
   await client.put(`${FOLDER}a b+ü`, bytes);
   await client.copy(`${FOLDER}a b+ü`, `${FOLDER}c`);
@@ -51,21 +51,25 @@ test('requests reach the store, but only with the keys of the gate', async () =>
 test.each([
   ['fails', 'AccessDenied', ['', 'a']],
   ['passes', undefined, ['', 'a', 'b']],
-] as const)('the second file hangs, and then %s; a folder does not count', async (fate, code, left) => {
-  const { gate, client, stored, hanging } = await gated();
-  gate.faults.arm('put', 2);
-  await client.put(FOLDER, Buffer.of());
-  await client.put(`${FOLDER}a`, bytes);
-  const second = client.put(`${FOLDER}b`, bytes).catch((error: { code: string }) => error.code);
-  await hanging();
+] as const)(
+  'the second file hangs, and then %s; a folder does not count',
+  { tags: 'long' },
+  async (fate, code, left) => {
+    const { gate, client, stored, hanging } = await gated();
+    gate.faults.arm('put', 2);
+    await client.put(FOLDER, Buffer.of());
+    await client.put(`${FOLDER}a`, bytes);
+    const second = client.put(`${FOLDER}b`, bytes).catch((error: { code: string }) => error.code);
+    await hanging();
 
-  gate.faults.release(fate);
+    gate.faults.release(fate);
 
-  expect(await second).toBe(code);
-  expect(await stored()).toEqual(left);
-});
+    expect(await second).toBe(code);
+    expect(await stored()).toEqual(left);
+  },
+);
 
-test('a deletion hangs halfway, and is never finished for a frontend that was killed', async () => {
+test('a deletion hangs halfway, and is never finished for a frontend that was killed', { tags: 'long' }, async () => {
   const { gate, client, stored, hanging } = await gated();
   const keys = ['a', 'b', 'c'].map((name) => FOLDER + name);
   for (const key of keys) await client.put(key, bytes);

@@ -38,7 +38,8 @@ export function virtualProtocols(objects: ObjectStore, publications: Publication
   };
 }
 
-function bucketOn(objects: ObjectStore): Bucket {
+/** A bucket that is reached without a network. */
+export function bucketOn(objects: ObjectStore): Bucket {
   return {
     get: (key) => objects.get(key).then((bytes) => bytes && Buffer.from(bytes).toString()),
     put: (key, text) => objects.put(key, Buffer.from(text)),

@@ -46,7 +46,7 @@ test('a frontend with shared data can play its whole plan, which has five restor
   expect(restores).toHaveLength(5 + 2);
 });
 
-test('that plan accuses the reference of nothing', () => {
+test('that plan accuses the reference of nothing', { tags: 'long' }, () => {
   expect(episodes.flatMap(({ scenario }) => failuresOf(scenario.commands, options.profile))).toEqual([]);
 });
 
@@ -97,7 +97,9 @@ test.each([
   expect(failuresOf(commands, profile, once)).toContain(failure);
 });
 
-test('two frontends share that plan, and no episode is played twice or beside another on the same one', async () => {
+test('two frontends share that plan, and no episode is played twice or beside another on the same one', {
+  tags: 'long',
+}, async () => {
   const opened: { readonly by: string; readonly commands: readonly Command[] | undefined }[] = [];
   const reference = memoryAdapter(options.profile);
   const frontend = (by: string): AsyncAdapter => {
