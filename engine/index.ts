@@ -21,11 +21,12 @@ export type {
   Job,
   Pool,
   Progress,
+  RemoteGenerator,
   StoredBug,
 } from './campaign/options.ts';
 export { wireLawSamples } from './campaign/policy.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
-export { chooserOf, type Generation, type RemoteGenerator } from './campaign/steering/generation.ts';
+export { chooserOf, type Generation } from './campaign/steering/generation.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
 export { walkOptionsOf } from './campaign/walkOptions.ts';
 export { generationOf, runJob } from './campaign/work.ts';

@@ -1,4 +1,4 @@
-import { type CampaignOptions, type CampaignResult, type Pool } from '../../engine/index.ts';
+import type { CampaignOptions, CampaignResult, Pool } from '../../engine/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { allowedCores, pinTo } from './affinity.ts';

@@ -40,7 +40,7 @@ function isCloneable(value: object): boolean {
 }
 
 /** Has a thread generate the scenarios of a campaign while earlier ones run. */
-export function generatorIn(thread: Threads, campaign: CampaignOptions): RemoteGenerator {
+function generatorIn(thread: Threads, campaign: CampaignOptions): RemoteGenerator {
   const generation = generationOf(fittedToTarget(campaign));
   const combinations = awaitedLater(thread.run('sampleAsOrdered', generation));
   const ordered = new Map<number, Promise<Scenario>>();

@@ -8,7 +8,6 @@ import type { FailureKind } from '../search/finding.ts';
 import type { Position, Shard } from '../search/jobs.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { OldBug, Tally } from '../verdict/types.ts';
-import type { RemoteGenerator } from './steering/generation.ts';
 
 /** What a campaign is told to do. */
 export interface CampaignOptions extends Campaign {
@@ -86,6 +85,14 @@ export type Job =
 
 /** Each run belongs to one of two parts, which execute different code for the most part. A job with a `part` leaves out the other. */
 export type RunPart = 'tablets' | 'sharedData';
+
+/** Does the work of steering in another thread. */
+export interface RemoteGenerator {
+  /** The scenario of a run after the opening ones. */
+  scenarioOf(run: number): Promise<Scenario>;
+  /** The combinations that the sample has met. */
+  readonly combinations: Promise<readonly string[]>;
+}
 
 /** Threads that do jobs, each on a target of its own. */
 export interface Pool {

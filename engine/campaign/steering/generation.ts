@@ -1,5 +1,4 @@
 import type { Profile } from '../../../model/profile.ts';
-import type { Scenario } from '../../../model/scenario.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import type { ScenarioOptions } from '../../shrinking/arbitrary.ts';
 import { type Chooser, coverageFirst } from './coverageFirst.ts';
@@ -12,14 +11,6 @@ export interface Generation {
   readonly runs: number;
   /** The profile that the target behaves by, if it is not the promised one. */
   readonly behaviour: Profile | undefined;
-}
-
-/** Does the work of steering in another thread. */
-export interface RemoteGenerator {
-  /** The scenario of a run after the opening ones. */
-  scenarioOf(run: number): Promise<Scenario>;
-  /** The combinations that the sample has met. */
-  readonly combinations: Promise<readonly string[]>;
 }
 
 /**
