@@ -46,15 +46,13 @@ export async function searchAfter<Case, Run, F extends CaseFailure>(
   const [startMs, { timeLimitMs, onProgress }] = [performance.now(), options];
   const replaying = {
     stored,
+    skipsGoals: true,
     runs: 0,
     shrinkExecutions: 0,
     timeLimitMs: timeLimitMs && timeLimitMs / 3,
     onProgress: undefined,
   };
-  const again =
-    stored.length === 0
-      ? emptyResult<Case, F>()
-      : await searchCases({ ...target, goals: [] }, { ...options, ...replaying });
+  const again = stored.length === 0 ? emptyResult<Case, F>() : await searchCases(target, { ...options, ...replaying });
   const joined = (result: CaseResult<Case, F>): CaseResult<Case, F> => {
     const added = violationsIn(again).filter((each) => !violationsIn(result).map(keyOf).includes(keyOf(each)));
     const own = result.findings.filter((each) => !added.map(keyOf).includes(keyOf(each)));

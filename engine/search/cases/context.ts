@@ -21,6 +21,8 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly baseline?: CaseTarget<Case, Run, F> | undefined;
   /** Cases from files. They run first, each with all the attempts that the target asks for. */
   readonly stored?: readonly Case[] | undefined;
+  /** Leaves out the fixed cases, so that the target's goals stay unreached. */
+  readonly skipsGoals?: boolean;
   /** Called whenever the result has changed, so that a process that is killed has not lost it. */
   readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: 'search' | 'shrink' | 'confirm') => void) | undefined;
 }

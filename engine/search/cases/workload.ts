@@ -60,6 +60,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     for (const [nth, scenario] of (options.stored ?? []).entries())
       for (let attempt = 0; attempt < this.#attempts; attempt += 1)
         yield* this.#run(`stored case ${nth + 1}`, scenario, attempt);
+    if (options.skipsGoals) return;
     for (const [nth, { cases, ...goal }] of (target.goals ?? []).entries()) {
       const obstacle = goal.obstacle ?? (yield* this.#pursue({ ...goal, cases }));
       if (obstacle === undefined) result.goals[nth] = goal;
