@@ -39,12 +39,20 @@ export function followSearch(
     line.clear();
     stderr.write(`found after ${Math.ceil((performance.now() - startMs) / 1000)} s: ${inert(plain(key))}\n`);
   };
+  const rerun = new Set<string>();
+  const announceRerun = (key: string): void => {
+    if (quiet || rerun.has(key)) return;
+    rerun.add(key);
+    line.clear();
+    stderr.write(`running a case again, to decide whether this counts: ${inert(plain(key))}\n`);
+  };
   return {
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
       if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
       saved = state;
       for (const { status, failure } of soFar.findings) if (status === 'violation') name(findingKey(failure));
+      for (const { status, failure } of soFar.findings) if (status === 'untried') announceRerun(findingKey(failure));
       line.show(
         `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
       );
@@ -79,7 +87,9 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
   if (quiet) return verdict;
   return [
     ...report.findings.map((each) =>
-      verbose || each.status === 'violation' ? findingText(each) : plain(each.heading),
+      verbose || ['violation', 'unconfirmed', 'untried'].includes(each.status)
+        ? findingText(each)
+        : plain(each.heading),
     ),
     alignedTable(...propertyTable(report)),
     ...scopeLists(report).map(([title, lines]) => listText(`${title.toLowerCase()}:`, lines)),

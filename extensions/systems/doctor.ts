@@ -20,7 +20,7 @@ async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
   const beganMs = performance.now();
   const { violations, obstacle } = await play(scenario);
   const found = violations.map(({ property, message }) => `${property}: ${message}`)[0] ?? obstacle;
-  if (found !== undefined) return { level: 'warning', found, advice: 'certify decides whether that is a violation' };
+  if (found !== undefined) return { level: 'warning', found, advice: 'certify repeats it, and writes its timeline' };
   return { level: 'ok', found: `healthy after ${seconds(performance.now() - beganMs)}` };
 }
 

@@ -18,7 +18,7 @@ function describe({ system, steps }: SystemScenario, failure?: SystemFailure, pl
     return [...own.slice(-2), ...(nth === failure?.step ? [`${failure.property} fails`] : [])].join('; ');
   };
   const moment = {
-    [-1]: 'It failed before any fault.',
+    [-1]: 'It failed on the new system, before the scenario began.',
     [steps.length]: 'It failed after the steps, as the kit ended all faults and checked again.',
   };
   const roles = events.filter(({ text }) => text.startsWith('is ')).map(({ lane, text }) => `${lane} ${text}`);

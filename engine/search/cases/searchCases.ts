@@ -20,7 +20,9 @@ export async function searchCases<Case, Run, F extends CaseFailure>(
   target: CaseTarget<Case, Run, F>,
   options: CaseOptions<Case, Run, F>,
 ): Promise<CaseResult<Case, F>> {
-  const notRun = isFirstShard(options.shard) ? 'the run ended first' : 'the first shard runs its fixed cases';
+  const notRun = isFirstShard(options.shard)
+    ? 'the run ended first (see --time)'
+    : 'the first shard runs its fixed cases';
   const goals = (target.goals ?? []).map(({ cases: _, ...goal }) => ({ ...goal, obstacle: goal.obstacle ?? notRun }));
   const result: CaseResult<Case, F> = { ...emptyResult(), goals };
   const limits = { ...options, endMs: endAfter(options.timeLimitMs) };

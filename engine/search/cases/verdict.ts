@@ -51,8 +51,17 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
   if (untried !== undefined) return { verdict: 'unknown', reason: `seen once, and not run again: ${untried}` };
-  if (missed !== undefined) return { verdict: 'unknown', reason: `not shown: ${missed.situation}; ${missed.obstacle}` };
+  if (missed !== undefined)
+    return { verdict: 'unknown', reason: `no run has shown that ${missed.situation}; ${missed.obstacle}` };
   if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
+  // Fixed cases share a target, so a failure may need the cases before it, which a fresh target has not had.
+  const repeated = result.findings.find(
+    ({ failure, status, times }) => failure.property === id && status === 'unconfirmed' && times > 1,
+  );
+  if (repeated !== undefined && result.goals.length > 0) {
+    const reason = `seen ${repeated.times} times, though never on a fresh target: ${repeated.failure.message}`;
+    return { verdict: 'unknown', reason };
+  }
   if (result.exercised[id]) return { verdict: 'pass' };
   return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
 }

@@ -87,8 +87,12 @@ export class Liveness {
     if (behind.size === 0) return true;
     if (this.driver.nodes.every((node) => behind.has(node) && !behind.get(node))) throw this.#silent('readNode');
     const silence = `does not answer: readNode() ${this.run.problemWith('readNode') ?? 'fails'}`;
-    const states = [...behind].map(([node, ids]) => `${node} ${ids ? `still lacks ${someOf(ids)}` : silence}`);
-    this.#late({ property, kind: 'node does not catch up', message: `all faults are over, but ${states.join('; ')}` });
+    const states = [...behind].map(([node, ids]) => `${node} ${ids ? `lacks acknowledged ${someOf(ids)}` : silence}`);
+    this.#late({
+      property,
+      kind: 'node does not catch up',
+      message: `all nodes were started, but ${states.join('; ')}`,
+    });
     return false;
   }
 

@@ -84,6 +84,14 @@ test('a missed deadline that does not recur on a fresh cluster is no violation',
   expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
 });
 
+test('a deadline that is missed on two clusters, but never when it is repeated, gives unknown', async () => {
+  let opened = 0;
+  // Three fresh clusters follow each miss.
+  const open = () => ([1, 5].includes(++opened) ? memoryCluster('needs the log') : memoryCluster());
+  const result = await check(open, { properties: ['SC-24'] });
+  expect(result).toMatchObject({ verdict: 'unknown', findings: [{ status: 'unconfirmed', times: 2 }] });
+});
+
 test('the alternative that has shown a situation is tried first for the other nodes', { tags: 'long' }, async () => {
   const usual = await check(() => memoryCluster());
   const silent = await check(() => memoryCluster('silent until joined'));
