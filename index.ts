@@ -73,13 +73,13 @@ export {
   TopologyArbitrary,
 } from './engine/index.ts';
 export { readAcceptedChanges } from './extensions/compare/files/accepted.ts';
-export {
-  type Acceptance,
-  type Change,
-  type ComparisonOptions,
-  type ComparisonResult,
-  type RecordedBase,
-  type Symptom,
+export type {
+  Acceptance,
+  Change,
+  ComparisonOptions,
+  ComparisonResult,
+  RecordedBase,
+  Symptom,
 } from './extensions/compare/index.ts';
 export { writeComparison } from './extensions/compare/reports/folder.ts';
 export { readRecordedBase, writeRecordedBase } from './extensions/compare/reports/recordedBase.ts';
@@ -87,7 +87,7 @@ export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
 export { DataError, MissingInputError } from './fixtures/errors.ts';
 export { readFixture, readReplayable } from './fixtures/read.ts';
-export { type ReplayFailure, type ReplayResult } from './fixtures/replay.ts';
+export type { ReplayFailure, ReplayResult } from './fixtures/replay.ts';
 export { type Profile, type ProfileName, profileNamed, profileNames } from './model/profile.ts';
 export type { Choose } from './model/replication/draft.ts';
 export { type Rules, referenceRules } from './model/replication/rules.ts';

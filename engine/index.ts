@@ -73,7 +73,7 @@ export * from './scenarios/scripts/probes.ts';
 export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededFor } from './scenarios/seeded.ts';
 export { OPENING_RUNS, sourcesFor } from './scenarios/sources.ts';
-export { type Source } from './scenarios/sourceTable.ts';
+export type { Source } from './scenarios/sourceTable.ts';
 export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
 export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
 export { emphases } from './scenarios/tablets/emphasis.ts';
