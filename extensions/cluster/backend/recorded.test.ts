@@ -53,8 +53,14 @@ describe.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.
   },
 );
 
-test('the simulator of a later release differs from 3.4.3 in the drop during a clone', { tags: 'long' }, async () => {
-  expect(new Set(await differencesIn('3.4.3-a01aa59.json.gz', '4.1.0'))).toEqual(new Set(['status after drop']));
+test('the simulator of 3.4.3 differs from 4.1 in drops, and in clones that are too old', { tags: 'long' }, async () => {
+  expect(await differencesIn('4.1.0-ad83983.json.gz', '3.4.3')).toEqual(
+    expect.arrayContaining(['status after drop', 'status after read', 'replicas after clone']),
+  );
+});
+
+test('the simulator of main differs from 3.4.3 in the drop during a clone', { tags: 'long' }, async () => {
+  expect(new Set(await differencesIn('3.4.3-a01aa59.json.gz', 'main'))).toEqual(new Set(['status after drop']));
 });
 
 test('only the known bugs that backends show are tolerated on them', { tags: 'long' }, async () => {

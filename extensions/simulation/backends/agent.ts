@@ -18,6 +18,7 @@ import { orderOf } from './orders.ts';
 import { PrimaryTablet } from './primaryTablet.ts';
 import { publish } from './publish.ts';
 import { given, NotOffered, Refusal, refusalOf } from './refusal.ts';
+import { dropRulesOf } from './releases.ts';
 import { Tablet } from './tablet.ts';
 
 /** What switches do to the answers of tasks. */
@@ -42,8 +43,6 @@ export const delaysMs = [3_000, 0, 4_500, 1_500, 0];
 const SLOW_MS = 65_000;
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
-/** The releases that are known to drop a tablet while it is being cloned. */
-const dropsDuringClones = /^3\.(?:[0-4]\.|5\.[0-2]\b)/;
 
 /** Carries out the tasks of the frontend (agent/agent_server.cpp, agent/agent_task.cpp). A crash ends it, and they are forgotten. */
 export class Agent {
@@ -206,8 +205,12 @@ export class Agent {
     const tablet = machine.storage.tablets.get(tabletId);
     machine.storage.ruins.delete(tabletId);
     if (tablet === undefined) return {};
-    if (this.#running.get(taskTypes.clone)?.has(tabletId) === true && !dropsDuringClones.test(context.version ?? ''))
+    const rules = dropRulesOf(context.version);
+    if (this.#running.get(taskTypes.clone)?.has(tabletId) === true && rules.isRefusedDuringClone) {
+      if (rules.refusalDiscardsLoads) tablet.pending.clear();
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
+    }
+    if (isForced && !rules.keepsMetadata) tablet.hasMetadata = false;
     machine.storage.drop(tablet, isForced);
     context.witness.note(machine, tabletId, { saw: 'dropped' });
     return {};

@@ -4,6 +4,7 @@ import { copyFiles } from './download.ts';
 import type { Life } from './machine.ts';
 import { migrate, using } from './migration.ts';
 import { given, Refusal } from './refusal.ts';
+import { dropRulesOf } from './releases.ts';
 import type { Disk, Tablet } from './tablet.ts';
 
 /** What switches do to clones. */
@@ -28,13 +29,14 @@ async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult>
   const tablet = await (local
     ? using(life, local, false, () => repair(life, request, local))
     : copyWhole(life, request));
-  if (tablet === local || tablet.copy.version >= version) witness.holds(life.machine, tablet);
   // _set_tablet_info
-  if (tablet.copy.version < version) {
-    if (tablet !== local) storage.drop(tablet, false);
-    throw new Refusal('new version less than committed version');
+  const isStale = tablet.copy.version < version;
+  if (isStale && tablet !== local && !dropRulesOf(life.context.version).keepsStaleClone) storage.drop(tablet, false);
+  else {
+    witness.holds(life.machine, tablet);
+    storage.tablets.set(request.tabletId, tablet);
   }
-  storage.tablets.set(request.tabletId, tablet);
+  if (isStale) throw new Refusal('new version less than committed version');
   return { tablets: [tablet.info()], copiedBytes: tablet.bytes - formerBytes, copyMs: msSince(life, startMs) };
 }
 

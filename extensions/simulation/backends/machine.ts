@@ -29,7 +29,7 @@ export interface BackendContext {
   /** All backends, by their hosts. */
   readonly peers: ReadonlyMap<string, Machine>;
   readonly witness: Witness;
-  /** The release whose backends they follow, such as `3.4.3-a01aa59`; the newest when absent or unknown. */
+  /** The release whose backends they follow, such as `3.4.3-a01aa59`. `dropRulesOf` says what depends on it. */
   readonly version?: string | undefined;
   /** How long a clone takes. */
   readonly cloneMs: number;

@@ -80,7 +80,6 @@ export class Storage {
   /** Drops a tablet, whose files stay for now. */
   drop(tablet: Tablet, isForced: boolean): void {
     const { tabletId } = tablet.identity;
-    if (isForced) tablet.hasMetadata = false;
     this.purge(tabletId);
     this.tablets.delete(tabletId);
     this.dropped.set(tabletId, { tablet, isForced });
@@ -103,7 +102,7 @@ export class Storage {
     return this.tablets.get(tabletId) ?? this.dropped.get(tabletId)?.tablet;
   }
 
-  /** A backend that starts reads its tablets from their metadata, which a forced drop has deleted (storage/data_dir.cpp, load). */
+  /** A backend that starts reads its tablets from their metadata, which a forced drop may have deleted (storage/data_dir.cpp, load). */
   reload(): void {
     for (const tablet of this.tablets.values()) {
       tablet.writers.clear();

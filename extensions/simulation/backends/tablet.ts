@@ -45,7 +45,7 @@ export class Tablet {
   #rowBytes = ROW_BYTES;
   /** False from its creation for a schema change or rollup until its rows are converted (`TABLET_NOTREADY`). */
   isReady = true;
-  /** A forced drop deletes it. With duplicate keys, a repair that was under way saves it again (revise_tablet_meta). */
+  /** Before 4.1 a forced drop deletes it. With duplicate keys, a repair that was under way saves it again (revise_tablet_meta). */
   hasMetadata = true;
   /** The clones and schema changes that hold its `_migration_lock`, and the migration that runs. Each ends with its process. */
   readonly users = new Set<{ readonly moves: boolean; readonly signal: AbortSignal }>();

@@ -28,6 +28,9 @@ const INTERNAL_ERROR = 6;
 /** The other side has understood a call, and failed at it. */
 export class RemoteFailure extends Error {}
 
+/** The other side has no method of that name. */
+export class UnknownMethod extends Error {}
+
 const nothing = struct({});
 const exception = struct({ message: optional(1, text), type: optional(2, i32) });
 
@@ -119,6 +122,7 @@ export function readReply<Arguments, Result>(
 
 function readException(name: string, cursor: Cursor): Error {
   const { message: why, type } = exception.read(cursor);
+  if (type === UNKNOWN_METHOD) return new UnknownMethod(`${name}: ${why}`);
   return new (type === INTERNAL_ERROR ? RemoteFailure : Error)(`${name}: ${why}`);
 }
 

@@ -2,12 +2,25 @@ import { EventEmitter, once } from 'node:events';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TargetError } from '../../../../../adapters/adapter.ts';
-import { needed, optional } from '../../../../simulation/wire/fields.ts';
-import { finishTask, media, type TabletInfo, tabletsType } from '../../../../simulation/wire/messages/agent.ts';
+import { needed, optional, type ValueOf } from '../../../../simulation/wire/fields.ts';
+import {
+  finishTask,
+  getTabletsInfo,
+  media,
+  type TabletInfo,
+  tabletsType,
+} from '../../../../simulation/wire/messages/agent.ts';
 import { addressType, ok, outcomeType, statusType } from '../../../../simulation/wire/messages/common.ts';
 import type { Address } from '../../../../simulation/wire/network.ts';
 import { big, i32, i64, map, struct, text } from '../../../../simulation/wire/thrift.ts';
-import { handler, method, plainMethod, serveThrift } from '../../../../simulation/wire/thriftCalls.ts';
+import {
+  handler,
+  method,
+  plainMethod,
+  serveThrift,
+  type ThriftHandler,
+  UnknownMethod,
+} from '../../../../simulation/wire/thriftCalls.ts';
 import { ports, ROUTER } from '../../../local/addresses.ts';
 import type { Supervisor } from '../../../local/supervisor.ts';
 import type { DiskKind } from '../../model/operations.ts';
@@ -18,7 +31,8 @@ import { HttpPort } from './downloads.ts';
 import { submitTasks, type WholeTask } from './tasks.ts';
 import { Turns } from './turns.ts';
 
-const heartbeat = method(
+/** The leader's call, with all fields that a real backend needs. */
+export const heartbeat = method(
   'heartbeat',
   struct({
     address: needed(1, addressType),
@@ -35,16 +49,18 @@ const SHARED_NOTHING = 0;
 
 /** The hash of a real path needs all of its 64 bits. */
 const disksType = map(text, struct({ pathHash: needed(6, big), medium: needed(7, i32) }));
-const report = method(
+/** A backend's call, with the fields that the kit reads. */
+export const report = method(
   'report',
   struct({ reportVersion: optional(2, i64), tablets: optional(4, tabletsType), disks: optional(5, disksType) }),
   outcomeType,
 );
+const pullTablets = { ...getTabletsInfo, arguments: struct({ argument: needed(1, struct({})) }) };
 const ignoredMethods = ['reportExecStatus', 'reportAuditStatistics', 'updateResourceUsage'];
 
 /** A backend that takes longer for a few rows hangs. */
 export const PATIENCE_MS = 30_000;
-/** The first heartbeat brings two reports of the tablets: the first of its thread, and the one for a new leader. */
+/** On 3.4 the first heartbeat brings two reports of the tablets: the first of its thread, and the one for a new leader. */
 const SECOND_REPORT_MS = 2_000;
 /** A report of all tablets costs more than most tasks, so it waits for more sessions to ask for it. */
 const GATHER_MS = 80;
@@ -53,6 +69,8 @@ interface TabletReport {
   readonly tablets: readonly TabletInfo[];
   readonly reportVersion: number;
 }
+
+type Router = Pick<Supervisor, 'dial' | 'listen'>;
 
 /** The kit's line to one real backend, whose leader it plays. */
 export class BackendNode {
@@ -63,7 +81,7 @@ export class BackendNode {
   readonly asSource: { readonly host: string; readonly agentPort: number; readonly httpPort: number };
   readonly pathHashes = new Map<DiskKind | undefined, bigint>();
   version = '';
-  readonly #supervisor: Supervisor;
+  readonly #supervisor: Router;
   readonly #leaderPort: number;
   readonly #tasks = new Map<number, (answer: Answer) => void>();
   readonly #heard = new EventEmitter();
@@ -72,10 +90,11 @@ export class BackendNode {
   readonly #publications = new Turns<boolean>();
   #reporting: Promise<unknown> = Promise.resolve();
   #nextReport: Promise<TabletReport> | undefined;
+  #canPull = true;
   #heartbeats = 0;
   #signatures = 0;
 
-  constructor(supervisor: Supervisor, id: number, host: string) {
+  constructor(supervisor: Router, id: number, host: string) {
     this.id = id;
     this.host = host;
     this.#supervisor = supervisor;
@@ -84,16 +103,16 @@ export class BackendNode {
     this.http = new HttpPort(() => supervisor.dial(host, ports.backendHttp));
   }
 
-  /** A backend reports at once to a leader with a new address, so the kit has two and changes between them. */
+  /** A backend of 3.4 reports at once to a leader with a new address, so the kit has two and changes between them. */
   get leader(): Address {
     return { host: ROUTER, port: this.#leaderPort + (this.#heartbeats % 2) };
   }
 
   /** Takes the calls of this backend, and those of others that clone from it. */
-  async listen(): Promise<void> {
+  async listen(further: readonly ThriftHandler[] = []): Promise<void> {
     const supervisor = this.#supervisor;
     for (const port of [this.#leaderPort, this.#leaderPort + 1])
-      await supervisor.listen(port, (each) => this.#serve(each));
+      await supervisor.listen(port, (each) => this.#serve(each, further));
     await supervisor.listen(this.asSource.httpPort, (each) => this.http.serve(each));
     await supervisor.listen(this.asSource.agentPort, (near) => {
       const end = (): void => void near.destroy();
@@ -104,8 +123,12 @@ export class BackendNode {
   /** Connects to a backend that has just started, and waits for its first reports. */
   async greet(): Promise<void> {
     this.#lines = await linesTo(this.#supervisor, this.host);
-    await this.#askForReport();
-    await within(SECOND_REPORT_MS, once(this.#heard, 'tablets'), []);
+    await this.#provokeReport();
+    this.#canPull = await this.#pullReport().then(
+      () => true,
+      (error: unknown) => (error instanceof UnknownMethod ? false : Promise.reject(error)),
+    );
+    if (!this.#canPull) await within(SECOND_REPORT_MS, once(this.#heard, 'tablets'), []);
     if (this.pathHashes.size === 0) await this.#hear('disks');
   }
 
@@ -138,7 +161,7 @@ export class BackendNode {
     this.#nextReport ??= this.#reporting.then(async () => {
       await sleep(GATHER_MS);
       this.#nextReport = undefined;
-      return this.#askForReport();
+      return this.#canPull ? this.#pullReport() : this.#provokeReport();
     });
     this.#reporting = this.#nextReport;
     return this.#nextReport;
@@ -157,7 +180,14 @@ export class BackendNode {
     return this.#lines;
   }
 
-  async #askForReport(): Promise<TabletReport> {
+  /** From 3.5 on, a leader pulls reports, and a new address provokes none but the first. */
+  async #pullReport(): Promise<TabletReport> {
+    const { status, tablets, reportVersion } = await this.#inTime('tablets', this.#connected.pull({}));
+    if (status.code !== ok.code) throw new TargetError('unable', `b${this.id} refuses to report: ${status.messages}`);
+    return reportOf(tablets, reportVersion);
+  }
+
+  async #provokeReport(): Promise<TabletReport> {
     this.#heartbeats += 1;
     await Promise.all([this.#hear('tablets'), this.#beat()]);
     return this.#lastReport;
@@ -176,11 +206,16 @@ export class BackendNode {
   }
 
   async #hear(what: 'tablets' | 'disks'): Promise<void> {
-    if ((await within(PATIENCE_MS, once(this.#heard, what), undefined)) === undefined)
-      throw new TargetError('unable', `b${this.id} has not reported its ${what} for ${PATIENCE_MS / 1000} s`);
+    await this.#inTime(what, once(this.#heard, what));
   }
 
-  #serve(connection: Socket): void {
+  async #inTime<Report>(what: 'tablets' | 'disks', coming: Promise<Report>): Promise<Report> {
+    const arrived = await within(PATIENCE_MS, coming, undefined);
+    if (arrived !== undefined) return arrived;
+    throw new TargetError('unable', `b${this.id} has not reported its ${what} for ${PATIENCE_MS / 1000} s`);
+  }
+
+  #serve(connection: Socket, further: readonly ThriftHandler[]): void {
     const handlers = [
       handler(finishTask, ({ argument }) => {
         this.#tasks.get(argument.signature)?.(answerOf(this.id, argument));
@@ -188,22 +223,28 @@ export class BackendNode {
       }),
       handler(report, ({ argument: { tablets, disks, reportVersion = 0 } }) => {
         for (const { medium, pathHash } of disks?.values() ?? []) this.pathHashes.set(media[medium], pathHash);
-        if (tablets) this.#lastReport = { reportVersion, tablets: [...tablets.values()].flatMap(({ infos }) => infos) };
+        if (tablets) this.#lastReport = reportOf(tablets, reportVersion);
         if (tablets ?? disks) this.#heard.emit(tablets ? 'tablets' : 'disks');
         return { status: ok };
       }),
+      ...further,
       ...ignoredMethods.map((name) => handler(plainMethod(name, outcomeType), () => ({ status: ok }))),
     ];
     serveThrift(connection, handlers, () => {});
   }
 }
 
-async function linesTo(supervisor: Supervisor, host: string) {
+function reportOf(tablets: ValueOf<typeof tabletsType>, reportVersion: number): TabletReport {
+  return { reportVersion, tablets: [...tablets.values()].flatMap(({ infos }) => infos) };
+}
+
+async function linesTo(supervisor: Router, host: string) {
   // The supervisor tells why a connection has broken.
   const dial = async (port: number) => (await supervisor.dial(host, port)).on('error', () => {});
   return {
     beat: thriftOn(await dial(ports.heartbeat), heartbeat),
     submit: thriftOn(await dial(ports.agent), submitTasks),
+    pull: thriftOn(await dial(ports.agent), pullTablets),
     call: brpcOn(await dial(ports.brpc)),
   };
 }
