@@ -40,7 +40,7 @@ const LOGIN_MS = 20_000;
 const UNCONCERNED =
   '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load.?scheduler|backup|export|ConnectScheduler|materialized(?! view$)|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
 
-/** With shared data, also those of replicas, statistics and loads, and of compaction, which the nodes do not do. */
+/** With shared data, also those of replicas, statistics and loads, and of compaction, for which the nodes report no need. */
 const BESIDE_SNAPSHOTS =
   '.*(materialized|tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];

@@ -6,7 +6,7 @@ import { NotOffered, refusalOf } from '../refusal.ts';
 import { ROW_BYTES } from '../tablet.ts';
 import { deleteTablets } from './deletion.ts';
 import { vacuumFully } from './fullVacuum.ts';
-import { abort } from './load.ts';
+import { abort, compact } from './load.ts';
 import { logName } from './names.ts';
 import { publish, storeBundle, type Unstored } from './publish.ts';
 import type { LakeTablet } from './tablet.ts';
@@ -22,12 +22,12 @@ interface Ended {
   readonly status: { readonly code: number; readonly message?: string };
 }
 
-/** Publishes, vacuums and deletes what lies in the store (service/service_be/lake_service.cpp). */
+/** Publishes, compacts, vacuums and deletes what lies in the store (service/service_be/lake_service.cpp). */
 export class LakeService {
-  readonly #worker: Worker;
+  readonly #worker: Pick<Worker, 'tablet' | 'turnToPublish'>;
   readonly #context: Listeners;
 
-  constructor(worker: Worker, context: Listeners) {
+  constructor(worker: Pick<Worker, 'tablet' | 'turnToPublish'>, context: Listeners) {
     this.#worker = worker;
     this.#context = context;
   }
@@ -39,6 +39,8 @@ export class LakeService {
         return Lake.publishResponse.encode(await this.#publish(Lake.publishRequest.decode(body)));
       case 'aggregate_publish_version':
         return Lake.publishResponse.encode(await this.#aggregate(Lake.aggregateRequest.decode(body).requests));
+      case 'compact':
+        return Lake.compactResponse.encode(await this.#compact(body));
       case 'abort_txn':
         return Lake.deletionResponse.encode(await this.#abort(body));
       case 'delete_txn_log':
@@ -75,6 +77,11 @@ export class LakeService {
     const unstored: Unstored[] = [];
     const ended = together(await Promise.all(requests.map((request) => this.#publish(request, unstored))));
     return hasFailed(ended) ? ended : this.#tried([], () => storeBundle(unstored));
+  }
+
+  #compact(body: Buffer): Promise<Ended> {
+    const { tabletIds, transactionId, version } = Lake.compactRequest.decode(body);
+    return this.#each(tabletIds, (tablet) => compact(tablet, { id: transactionId }, version));
   }
 
   #abort(body: Buffer): Promise<Ended> {

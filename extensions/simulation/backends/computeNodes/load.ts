@@ -15,16 +15,32 @@ export async function storeRows(
   for (const [id, own] of rows) {
     const tablet = await worker.tablet(id);
     const [{ folder }, name] = [tablet, logName(id, transaction)];
-    const log = { ...logs.get(folder.prefix + name)?.log, [id]: await segmentsOf(tablet, transaction, own) };
+    const log = {
+      ...logs.get(folder.prefix + name)?.log,
+      [id]: { segments: await segmentsOf(tablet, transaction, own) },
+    };
     logs.set(folder.prefix + name, { folder, name, log });
   }
   for (const { folder, name, log } of logs.values()) await folder.write(name, log);
 }
 
+/** Merges all rows of a version, as a base compaction does unless they lie in one object (storage/lake/compaction_policy.cpp). */
+export async function compact(tablet: LakeTablet, transaction: Transaction, version: number): Promise<void> {
+  const { segments: replaced } = await tablet.get(version);
+  const change =
+    replaced.length > 1
+      ? { replaced, segments: await segmentsOf(tablet, transaction, await tablet.rowsAt(version)) }
+      : { segments: [] };
+  await tablet.folder.write(logName(tablet.id, transaction), { [tablet.id]: change } satisfies Log);
+}
+
 /** Removes the log of a transaction, and all that it names (storage/lake/transactions.cpp, abort_txn). */
 export async function abort({ id, folder }: LakeTablet, transaction: Transaction): Promise<void> {
   const name = logName(id, transaction);
-  await folder.remove([...Object.values((await folder.find<Log>(name)) ?? {}).flat(), name]);
+  await folder.remove([
+    ...Object.values((await folder.find<Log>(name)) ?? {}).flatMap(({ segments }) => segments),
+    name,
+  ]);
 }
 
 async function segmentsOf({ id, folder }: LakeTablet, transaction: Transaction, rows: readonly string[]) {

@@ -2,7 +2,10 @@ import { statusCodes } from '../../wire/messages/common.ts';
 import type { PublishRequest, Transaction } from '../../wire/messages/lake.ts';
 import { NotOffered, Refusal } from '../refusal.ts';
 import { logName, SHARED, versionName } from './names.ts';
-import { type Bundle, globalIdOf, type LakeTablet, type Metadata } from './tablet.ts';
+import { type Bundle, type Change, globalIdOf, type LakeTablet, type Metadata } from './tablet.ts';
+
+/** `lake_max_garbage_version_distance`: a vacuum visits a version so often, even if none has garbage. */
+const MAX_GARBAGE_DISTANCE = 100;
 
 /** The new version of a tablet, which is not stored yet. */
 export interface Unstored {
@@ -51,14 +54,35 @@ async function applied(tablet: LakeTablet, request: PublishRequest, last: Transa
   const { baseVersion, newVersion, transactions } = request;
   const base = await tablet.get(baseVersion);
   if (newVersion === baseVersion) return base;
-  let { segments } = base;
+  let next = successorOf(base, baseVersion);
   for (const [nth, transaction] of transactions.entries()) {
     const written = await tablet.writtenBy(transaction);
     // The first may have been published alone, before the frontend made a batch.
     const published = written === undefined && nth === 0 ? await tablet.find(baseVersion + 1, transaction) : undefined;
-    if (written === undefined && published === undefined && transaction.isForced !== true)
+    if (written === undefined && published === undefined && transaction.isForced !== true) {
+      // Without its first log, a batch fails even if its new version is there.
+      if (nth === 0 && transactions.length > 1)
+        throw new Refusal('the first log of a batch and its version are missing', statusCodes.internalError);
       tablet.folder.missing(logName(tablet.id, transaction));
-    segments = published?.segments ?? [...segments, ...(written ?? [])];
+    }
+    if (published !== undefined && newVersion === baseVersion + 1) return published;
+    next = published ? successorOf(published, baseVersion + 1) : changed(next, written);
   }
-  return { globalId: globalIdOf(last), commitSeconds: last.commitSeconds ?? 0, segments };
+  return { ...next, globalId: globalIdOf(last), commitSeconds: last.commitSeconds ?? 0 };
+}
+
+function successorOf({ garbage, ...base }: Metadata, version: number): Metadata {
+  const isVisited = garbage !== undefined || version - (base.previousGarbageVersion ?? 0) >= MAX_GARBAGE_DISTANCE;
+  return isVisited ? { ...base, previousGarbageVersion: version } : base;
+}
+
+function changed(metadata: Metadata, { segments, replaced }: Change = { segments: [] }): Metadata {
+  if (replaced === undefined) return { ...metadata, segments: [...metadata.segments, ...segments] };
+  if (!replaced.every((name) => metadata.segments.includes(name)))
+    throw new Refusal('an input of a compaction is gone');
+  return {
+    ...metadata,
+    segments: [...segments, ...metadata.segments.filter((name) => !replaced.includes(name))],
+    garbage: [...(metadata.garbage ?? []), ...replaced],
+  };
 }

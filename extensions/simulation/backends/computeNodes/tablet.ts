@@ -11,13 +11,25 @@ export interface Metadata {
   readonly commitSeconds: number;
   /** The objects that hold its rows. */
   readonly segments: readonly string[];
+  /** The objects that a compaction has replaced in this version. */
+  readonly garbage?: readonly string[] | undefined;
+  /** The earlier version that a vacuum visits next. */
+  readonly previousGarbageVersion?: number | undefined;
 }
 
 /** One version of several tablets, by their ids. */
 export type Bundle = Readonly<Record<number, Metadata>>;
 
-/** The objects with the rows that a transaction has written, by the ids of their tablets. */
-export type Log = Readonly<Record<number, readonly string[]>>;
+/** What a transaction does to a tablet. */
+export interface Change {
+  /** The objects with the rows that it has written. */
+  readonly segments: readonly string[];
+  /** The objects that a compaction has merged into those. */
+  readonly replaced?: readonly string[];
+}
+
+/** The changes of a transaction, by the ids of their tablets. */
+export type Log = Readonly<Record<number, Change>>;
 
 /**
  * A tablet in an object store (storage/lake/tablet_manager.cpp). Its objects are named as those of StarRocks, with JSON in them.
@@ -62,10 +74,10 @@ export class LakeTablet {
   }
 
   /**
-   * The objects that a transaction has written for it; undefined when there is no log.
+   * What a transaction has written for it; undefined when there is no log.
    * @throws Refusal when a combined log lacks this tablet
    */
-  async writtenBy(transaction: Transaction): Promise<readonly string[] | undefined> {
+  async writtenBy(transaction: Transaction): Promise<Change | undefined> {
     const log = await this.folder.find<Log>(logName(this.id, transaction));
     return log && this.#partOf(log, statusCodes.internalError);
   }

@@ -36,8 +36,20 @@ export const publishRequest = message({
 export type PublishRequest = ValueOf<typeof publishRequest>;
 
 /** The same for several nodes, of which one is asked, and stores all of the new metadata in one object. */
-export const aggregateRequest = message({ requests: needed(2, repeated(publishRequest)) });
+export const aggregateRequest = message({
+  nodes: optional(1, repeated(message({ host: optional(1, string), port: optional(2, int32) }))),
+  requests: needed(2, repeated(publishRequest)),
+});
 export const publishResponse = message({ failed: tabletIds, status: needed(3, statusType) });
+
+/** Merges the rows of a version, in a transaction that is then published like a load. */
+export const compactRequest = message({
+  tabletIds: someTabletIds,
+  transactionId: needed(2, int32),
+  version: needed(3, int32),
+  isBase: optional(7, bool),
+});
+export const compactResponse = message({ failed: tabletIds, status: needed(7, statusType) });
 
 /** Removes what transactions have written, but only if `skipsCleanUp` is there and false. */
 export const abortRequest = message({

@@ -3,11 +3,11 @@ import { frameOf, type Payload, readFrame } from '../../../../simulation/wire/br
 import { onMessages } from '../../../../simulation/wire/stream.ts';
 import { callOf, readReply, type ThriftMethod } from '../../../../simulation/wire/thriftCalls.ts';
 
-/** Calls a method of a backend's `PInternalService`. */
+/** Calls a method of one of a backend's services. */
 export type BrpcCall = (method: string, request: Payload) => Promise<Payload>;
 
 /** Makes calls of bRPC on a connection, many at a time. */
-export function brpcOn(connection: Duplex): BrpcCall {
+export function brpcOn(connection: Duplex, service = 'PInternalService'): BrpcCall {
   const open = new Map<bigint, (response: Payload | Error) => void>();
   let calls = 0n;
   onMessages(connection, (cursor) => {
@@ -20,7 +20,7 @@ export function brpcOn(connection: Duplex): BrpcCall {
     new Promise((resolve, reject) => {
       calls += 1n;
       open.set(calls, (response) => (response instanceof Error ? reject(response) : resolve(response)));
-      connection.write(frameOf({ correlation: calls, request: { service: 'PInternalService', method } }, request));
+      connection.write(frameOf({ correlation: calls, request: { service, method } }, request));
     });
 }
 

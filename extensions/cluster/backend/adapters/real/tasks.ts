@@ -20,7 +20,9 @@ const createType = struct({
   baseHash: optional(8, i32),
   tableId: needed(9, i64),
   partitionId: needed(10, i64),
+  tabletType: optional(14, i32),
   hasPersistentIndex: needed(15, bool),
+  sharesFirstVersion: optional(22, bool),
 });
 
 const cloneType = struct({

@@ -25,6 +25,8 @@ export interface Load {
   readonly receivers: readonly Receiver[];
   /** The first receiver passes the rows on. */
   readonly hasPrimary: boolean;
+  /** The tablet is one of shared data. */
+  readonly isLake?: boolean;
 }
 
 /**
@@ -58,7 +60,7 @@ function loadedColumns({ tablet }: Load) {
 
 /** Opens the writer on one backend. */
 export async function open(load: Load, { id: backendId, call }: Receiver): Promise<boolean> {
-  const { tablet, receivers, hasPrimary } = load;
+  const { tablet, receivers, hasPrimary, isLake } = load;
   const slots = loadedColumns(load).map(({ name, primitive }, id) => ({
     ...{ id, tuple: 0, name, type: typeOf(primitive), position: id, index: id },
     ...{ offset: 0, nullByte: 0, nullBit: -1, isMaterialized: true },
@@ -68,6 +70,7 @@ export async function open(load: Load, { id: backendId, call }: Receiver): Promi
   const body = Messages.openRequest.encode({
     ...channelOf(load),
     ...{ backendId, hasPrimary, senders: 1, makesRollup: false, isVectorized: true, quorum: quorums.indexOf('ONE') },
+    isLake,
     schema: { databaseId: 1, tableId: tablet.partitionId, version: 0, slots, tuple, index },
     tablet: { ...tablet, replicas: receivers.map(({ id, host }) => ({ id, host, port: ports.brpc })) },
   });

@@ -53,6 +53,7 @@ export const openRequest = message({
   makesRollup: needed(7, bool),
   backendId: needed(10, int32),
   isVectorized: needed(20, bool),
+  isLake: optional(21, bool),
   hasPrimary: needed(23, bool),
   timeoutMs: needed(24, int32),
   quorum: needed(25, int32),
