@@ -4,13 +4,15 @@
 - report: backend/deleted-row-stays-after-a-migration
   harm: lost for good
   needs: a compaction that races with a disk migration, then a restart before the next trash sweep
-  seenOn: 3.4.3. Later source was not checked
+  seenOn: 3.4.3
+  on41: reproduced
   fixtures: [deleted-row-stays-after-a-migration]
 
 - report: backend/killed-migration-loses-the-replica
   harm: lost for good
   needs: a crash at the end of a disk migration. Rows can be lost with `replication_num` 1
   seenOn: 3.4.3
+  on41: reproduced
   fixtures: [killed-migration-loses-the-replica]
 
 - report: backend/compaction-after-migration-breaks-a-replica
@@ -18,14 +20,16 @@
   needs: no load or trash sweep between the two, and a late compaction or a short `primary_key_disk_schedule_time`. No fault
   seenOn: 3.4.3
   onCluster: true
-  fixedIn: 2026-04, by its source
+  fixedIn: 4.1 of March 2026
+  on41: not reproduced
   fixtures: [compaction-after-migration-breaks-a-replica]
 
 - report: backend/tablet-dropped-during-a-repair-stays
   harm: stuck
   needs: a drop without `force` during the download
   seenOn: 3.4.3
-  fixedIn: 3.5 and 4.1 of spring 2026, by their source
+  fixedIn: 4.1 of March 2026, and by its source 3.5 of that spring
+  on41: not reproduced
   fixtures: [tablet-dropped-during-a-repair-stays, tablet-dropped-during-a-repair-blocks-clones]
 
 - report: backend/old-clone-fills-the-trash
@@ -33,12 +37,15 @@
   needs: a source that lacks the version which the frontend has recorded
   seenOn: 3.4.3
   onCluster: true
+  fixedIn: 4.1 of March 2026, where the outdated replica stays instead
+  on41: not reproduced
   fixtures: [old-clone-fills-the-trash]
 
 - report: backend/migrated-and-dropped-copy-stays
   harm: stuck
   needs: no trash sweep between the two. No fault
   seenOn: 3.4.3
+  on41: reproduced
   fixtures: [migrated-and-dropped-copy-stays]
 
 - report: reproduced/backend-crashes-when-a-clone-is-dropped

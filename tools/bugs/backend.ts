@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseYaml } from '../../adapters/documents/yaml.ts';
 import { harmLevels } from '../../engine/index.ts';
 import { backendFixtureFile } from '../../extensions/cluster/backend/fixture.ts';
+import { replayResults } from '../../fixtures/bugs.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { closed, flag, listOf, oneOf, optional, words } from '../../model/util/schema.ts';
@@ -23,6 +24,8 @@ export interface BackendBug {
   readonly fixedIn?: string;
   /** Whether it was also seen with a real frontend. */
   readonly onCluster?: boolean;
+  /** What its fixtures did on real backends of 4.1. */
+  readonly on41?: (typeof replayResults)[number];
   /** Its files in `examples/backend`, without `.json`. */
   readonly fixtures: readonly string[];
 }
@@ -34,6 +37,7 @@ const entry = closed<BackendBug>({
   seenOn: words,
   fixedIn: optional(words),
   onCluster: optional(flag),
+  on41: optional(oneOf(replayResults)),
   fixtures: listOf(words),
 });
 
@@ -56,6 +60,7 @@ export function backendRow(bug: BackendBug): BugRow {
     fixedIn: bug.fixedIn,
     isConfirmed: bug.onCluster === true,
     cluster: bug.onCluster ? '**yes**' : 'only real backends',
+    on41: bug.on41,
     report,
     links: bug.fixtures.map(fixtureLink),
   };

@@ -22,6 +22,7 @@ export function frontendRow(bug: KnownBug): BugRow {
     fixedIn: bug.fixedIn,
     isConfirmed: worstOf(bug, 'onCluster') !== undefined,
     cluster: clusterCell(bug),
+    on41: bug.on41,
     report: reportOf(bug),
     links: [
       `[cause](../starrocks/${bug.cause})`,

@@ -9,6 +9,7 @@ const legend = `- **Backend** marks the bugs of [real backends](../targets/backe
 - **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
 - **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
 - **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit acted as the frontend; by its source, a real one can send the same tasks.
+- **On 4.1** is the result with real backends of \`branch-4.1\` at \`ad83983\`. Bugs reproduced there come first; those without a result were not tried.
 - **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first two tables are written for filing upstream.`;
 
 const sections: readonly (readonly [harm: BugRow['harm'], heading: string, meaning: string])[] = [
@@ -52,7 +53,9 @@ const limits = `## Limits
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
 export function renderBugs(): string {
-  const bugs = [...knownBugs().map(frontendRow), ...backendBugs().map(backendRow)];
+  const bugs = [...knownBugs().map(frontendRow), ...backendBugs().map(backendRow)].sort(
+    (one, other) => Number(other.on41 === 'reproduced') - Number(one.on41 === 'reproduced'),
+  );
   const tables = sections.flatMap(([harm, heading, meaning]) => [
     `## ${heading}`,
     meaning,
@@ -71,8 +74,15 @@ function summaryOf(bugs: readonly BugRow[]): string {
 function tableOf(bugs: readonly BugRow[]): string {
   if (bugs.some(isSevere))
     return markdownTable(
-      ['bug', 'needs', 'seen on', 'real cluster', 'evidence'],
-      bugs.map((bug) => [titleCell(bug), bug.needs ?? '', buildsCell(bug), bug.cluster, evidenceCell(bug)]),
+      ['bug', 'needs', 'seen on', 'real cluster', 'on 4.1', 'evidence'],
+      bugs.map((bug) => [
+        titleCell(bug),
+        bug.needs ?? '',
+        buildsCell(bug),
+        bug.cluster,
+        bug.on41 ?? '',
+        evidenceCell(bug),
+      ]),
     );
   return markdownTable(
     ['bug', 'seen on', 'evidence'],

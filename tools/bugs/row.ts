@@ -1,4 +1,4 @@
-import type { BugFixture } from '../../fixtures/bugs.ts';
+import type { BugFixture, KnownBug } from '../../fixtures/bugs.ts';
 
 /** A bug of the frontend or the backend, as the list shows it. The texts are Markdown. */
 export interface BugRow {
@@ -12,6 +12,7 @@ export interface BugRow {
   readonly isConfirmed: boolean;
   /** What a real cluster has shown, or why none has. */
   readonly cluster: string;
+  readonly on41: KnownBug['on41'];
   /** The path of its report from the repository's root. */
   readonly report: string | undefined;
   /** Links to its cause and fixtures. */

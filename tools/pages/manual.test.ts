@@ -7,7 +7,7 @@ import { pages } from './pages.ts';
 const USER_INDEX = 'docs/README.md';
 
 /** The commits of StarRocks that identify a source or a build. Any other is taken for one of the kit. */
-const starRocksCommits = ['de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
+const starRocksCommits = ['ad83983', 'de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
 
 /** This page names commits of the kit to identify the versions of file formats. */
 const FORMATS_PAGE = 'fixtures/released/README.md';
