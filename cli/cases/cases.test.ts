@@ -187,3 +187,8 @@ describe('shards', () => {
     expect(await merge('one', 'other')).toMatchObject({ code: 64, err: expect.stringContaining('seed 2, not 1') });
   });
 });
+
+test('the architecture page shows this toy', () => {
+  const source = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+  expect(source('../../docs/architecture.md')).toContain(source('./testing/toy.ts').replaceAll('../../../', '../../'));
+});

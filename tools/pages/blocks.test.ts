@@ -43,23 +43,28 @@ test('what is shown as output follows a command, or is checked elsewhere', () =>
 test('code compiles', { tags: 'long' }, () => {
   const folder = join(scratch, 'code');
   mkdirSync(folder);
-  const places = blocks('ts').map(({ text, place }, nth) => {
-    writeFileSync(join(folder, `block${nth}.ts`), text);
-    // What a reader has to write.
-    for (const [, names = '', from = ''] of text.matchAll(/import \{ (.*) \} from '\.\/(.*)'; \/\/ yours/g)) {
-      const declared = names.split(', ').map((name) => `export declare function ${name}(...given: unknown[]): never;`);
-      writeFileSync(join(folder, from), declared.join('\n'));
-    }
-    return `block${nth}.ts is ${place}`;
-  });
+  const places = blocks('ts')
+    .filter(({ remark }) => !remark.startsWith('checked by'))
+    .map(({ text, place }, nth) => {
+      writeFileSync(join(folder, `block${nth}.ts`), text);
+      // What a reader has to write.
+      for (const [, names = '', from = ''] of text.matchAll(/import \{ (.*) \} from '\.\/(.*)'; \/\/ yours/g)) {
+        const declared = names
+          .split(', ')
+          .map((name) => `export declare function ${name}(...given: unknown[]): never;`);
+        writeFileSync(join(folder, from), declared.join('\n'));
+      }
+      return `block${nth}.ts is ${place}`;
+    });
   expect(places.length).toBeGreaterThan(4);
   const doors = {
     '': 'index.ts',
     '/server': 'extensions/server/serve.ts',
+    '/systems': 'extensions/systems/index.ts',
     '/frontend': 'cli/startFrontend.ts',
     '/starrocks': 'adapters/starrocks/adapter.ts',
   };
-  const paths = Object.entries({ ...doors, '/vitest': 'reports/vitest/conformance.ts' });
+  const paths = Object.entries({ ...doors, '/vitest': 'cli/vitest.ts' });
   const settings = {
     extends: join(root, 'tsconfig.json'),
     compilerOptions: {
