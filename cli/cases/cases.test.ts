@@ -11,6 +11,10 @@ import { tabletproof } from '../testing/judging.ts';
 import { caseTargets } from './targets.ts';
 import { kind as toy } from './testing/toy.ts';
 
+// Test files share their modules. The registry reads the table when it loads, so it must load before the toys are added.
+await import('../targets/registry.ts');
+const shipped = caseTargets.length;
+afterAll(() => void caseTargets.splice(shipped));
 caseTargets.push({ form: 'toy:LIMIT', load: async () => await import('./testing/toy.ts') });
 
 const folder = mkdtempSync(join(tmpdir(), 'tabletproof-cases-'));
