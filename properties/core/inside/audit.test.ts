@@ -243,3 +243,18 @@ test.each([
 test('replicas that a load has found are not taken for successors', () => {
   expect(findings(dropAll)[0]?.facts).toHaveProperty('isSuccessor', false);
 });
+
+test.each([
+  ['CLONE', []],
+  ['NORMAL', ['last copy removed']],
+])('a fault leaves only a %s replica on a backend with the rows, and its removal gives %j', (state, kinds) => {
+  const found = findings(({ machines, history, tablet, replica, cluster }) => {
+    replica.state = state;
+    machines[1].storage.tablets.clear();
+    history.noteDamage(2, [7]);
+    tablet.replicas.pop();
+    expect(auditTablets(cluster(), history)).toEqual([]);
+    tablet.replicas.pop();
+  });
+  expect(found.filter(({ check }) => check === 'rows').map(({ kind }) => kind)).toEqual(kinds);
+});

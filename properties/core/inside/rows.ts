@@ -13,7 +13,7 @@ export function auditTablets(cluster: Inventory, history: History): readonly Inc
     const { isLost, incident } = examined(cluster, history, placed);
     if (isLost || incident !== undefined) history.writtenOff.add(id);
     if (incident !== undefined) history.failed.add(id);
-    forgetKnownDamage(history, placed);
+    if (history.damaged.has(id) && !dependsOnClone(cluster, history, placed)) forgetKnownDamage(history, placed);
     history.threats.set(id, threatsTo(cluster, history, placed));
     return incident === undefined ? [] : { ...incident, table: placed.partition.table.name };
   });
@@ -230,6 +230,15 @@ function isCrowded({ members }: Inventory, { partition, tablet: { replicas } }: 
   const leaves = ({ state, backendId }: ListedReplica): boolean =>
     state === 'DECOMMISSION' || !isAvailable(members.get(backendId));
   return partition.replicationNum > 1 && replicas.length >= available && replicas.some(leaves);
+}
+
+/** The destination of an unfinished clone may have the rows, but the leader cannot know that, and may give the clone up. */
+function dependsOnClone(cluster: Inventory, history: History, placed: Placed): boolean {
+  const { id, replicas } = placed.tablet;
+  return history.owedBy(placed).some((owed) => {
+    const holders = replicas.filter(({ backendId }) => keeps(copyOn(cluster, backendId, id), owed));
+    return holders.length > 0 && holders.every(({ state }) => state === 'CLONE');
+  });
 }
 
 /** Damage excuses the leader only until it has given up that replica. */
