@@ -1,5 +1,5 @@
-import type { Adapter } from '../adapters/adapter.ts';
 import { type CampaignOptions, type CampaignResult, runCampaign as run } from '../engine/index.ts';
+import { withScenarioSources } from './targets/scenarioSources.ts';
 
 /**
  * Checks a target: the fixed scenarios of its main promises, its pure decisions, then random scenarios until their number or the time is
@@ -11,12 +11,4 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   if (baseline === undefined) return run(options);
   const { Baseline } = await import('../extensions/compare/baseline/baseline.ts');
   return run(options, (fitted, endMs) => new Baseline(fitted, baseline, endMs));
-}
-
-/** A stepped adapter that a user has written cannot name the simulation's sources, which are not exported. */
-async function withScenarioSources(adapter: Adapter): Promise<Adapter> {
-  if (adapter.stepping === undefined || 'sources' in adapter.stepping) return adapter;
-  const { simulationSources } = await import('../extensions/simulation/scenarios/sources.ts');
-  const stepping = { ...adapter.stepping, sources: simulationSources };
-  return { ...adapter, stepping };
 }

@@ -17,6 +17,7 @@ import type { TaskRow } from '../../model/views/replication.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { exits } from '../exits.ts';
 import { certify } from '../testing/judging.ts';
+import { moduleTargets } from './module.ts';
 
 const few = ['--suite', 'replication', '--runs', '3', '--shrink', '0'];
 const bare = "mode: 'sync', target: 'mine', profile: 'documented-3.4', law: () => 1";
@@ -207,4 +208,13 @@ describe('a system that lists no hints', { tags: 'long' }, () => {
   it('may drop a hint that has nothing to do', async () => {
     expect(await verdictOf(memoryAdapter({ ...profile, hintsEndIdle: true }))).toBe('pass');
   });
+});
+
+it("gives a user's stepped adapter the scenarios of the simulation, in whichever thread opens it", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'stepped.mjs');
+  writeFileSync(file, `export default { ${bare}, capabilities: new Set(), open() {}, stepping: { jobs: 1 } };`);
+  const { adapter } = await moduleTargets.parse(`module:${file}`, {}).open(profiles['documented-3.4'], {});
+  expect(adapter.stepping).toMatchObject({ jobs: 1, sources: { inspection: expect.any(Function) } });
 });

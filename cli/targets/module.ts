@@ -7,6 +7,7 @@ import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { redactor } from '../secrets.ts';
 import { loadModule } from './loadModule.ts';
+import { withScenarioSources } from './scenarioSources.ts';
 import type { TargetKind } from './target.ts';
 
 /** An adapter of the user's own, in TypeScript or JavaScript. */
@@ -21,7 +22,7 @@ export const moduleTargets: TargetKind = {
       isRepeatable: true,
       copies: 'onRequest',
       open: async (profile) => {
-        const adapter = withUserCode(await adapterIn(path, exported, profile));
+        const adapter = await withScenarioSources(withUserCode(await adapterIn(path, exported, profile)));
         const close = async (): Promise<void> => (adapter.mode === 'async' ? adapter.close() : undefined);
         return { adapter, redact: redactor([]), close };
       },

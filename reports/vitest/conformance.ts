@@ -10,22 +10,15 @@ import { additionsFor } from '../remedies.ts';
 import { subjectLines, wouldCatchLines } from '../subjects.ts';
 import { issueLine } from '../summary.ts';
 import { plain } from '../text.ts';
-import { judge, profileOf } from './judging.ts';
+import { judge, profileOf, type RunCampaign } from './judging.ts';
 import { type ConformanceSettings, expectNoOtherTarget, shardOf } from './options.ts';
 import { endingOf, whyNoVerdict } from './telling.ts';
 import { Violation } from './violation.ts';
 
-export type { ConformanceOptions, ConformanceSettings } from './options.ts';
-
 const TIMEOUT_MS = 600_000;
 
-/**
- * Declares one test for each property that a system must have. They share one campaign, which runs when the first of them does and is
- * never retried. A test that fails tells the shortest scenario that was found, and where it is recorded for `tabletproof replay`.
- *
- * @param options what is judged and how thoroughly; the in-memory reference when absent.
- */
-export function conformance(options: ConformanceSettings = {}): void {
+/** Declares the tests of `conformance`. */
+export function declareConformance(options: ConformanceSettings, campaign: RunCampaign): void {
   expectNoOtherTarget(options);
   const all = [...builtIn, ...customProperties(options.customProperties ?? [])];
   const selected = selectedAmong(inSuites(all, options.suites ?? allSuites), options, profileOf(options));
@@ -37,7 +30,7 @@ export function conformance(options: ConformanceSettings = {}): void {
   describe('conformance', () => {
     let judged: Findings;
     beforeAll(async () => {
-      judged = await judge(options, run, [...properties, ...watched]);
+      judged = await judge(options, run, [...properties, ...watched], campaign);
       const { result } = judged;
       console.info(
         [

@@ -17,6 +17,9 @@ import { namedByAdapter } from '../namedTarget.ts';
 import { type ConformanceSettings, folderOf } from './options.ts';
 import { withOutOfReach } from './reach.ts';
 
+/** The entry point passes in its own, which can load extensions. */
+export type RunCampaign = (options: CampaignOptions) => Promise<CampaignResult>;
+
 /**
  * Judges the system by some properties and writes a report.
  *
@@ -28,13 +31,14 @@ export async function judge(
   options: ConformanceSettings,
   suites: readonly Suite[],
   properties: readonly Property[],
+  run: RunCampaign = runCampaign,
 ): Promise<Findings> {
   const profile = profileOf(options);
   const folder = folderOf(options);
   expectReportFolder(folder);
   const adapter = await adapterOf(options, profile);
   try {
-    const result = await judged(options, campaignOf(options, adapter, profile, suites, properties));
+    const result = await judged(options, campaignOf(options, adapter, profile, suites, properties), run);
     const findings = findingsOf(result, {
       out: folder,
       named: namedByAdapter({ ...result, target: options.replayTarget ?? result.target }),
@@ -94,12 +98,16 @@ function campaignOf(
   };
 }
 
-async function judged(options: ConformanceSettings, campaign: CampaignOptions): Promise<CampaignResult> {
-  if (options.deviations === undefined) return withOutOfReach(await runCampaign(campaign), campaign);
+async function judged(
+  options: ConformanceSettings,
+  campaign: CampaignOptions,
+  run: RunCampaign,
+): Promise<CampaignResult> {
+  if (options.deviations === undefined) return withOutOfReach(await run(campaign), campaign);
   const list = readDeviations(shippedDeviationsFile(options.deviations) ?? options.deviations);
   const deviations = listFor(campaign.adapter.target, list);
   const today = options.today ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
   const { capabilities } = campaign.adapter;
-  const result = await runCampaign({ ...campaign, known: holding(deviations, capabilities, today) });
+  const result = await run({ ...campaign, known: holding(deviations, capabilities, today) });
   return judgedWithList(await withOutOfReach(result, campaign), deviations, { today, complete: true, capabilities });
 }
