@@ -45,6 +45,21 @@ export function progressLine(terminal: Terminal, now: () => number = Date.now): 
 /** In a pipe, work is named when it has taken so many seconds, and again at this distance. */
 const inPipe = { firstSeconds: 3, everySeconds: 30 };
 
+/** The progress line of work that takes minutes. A pipe gets its latest text at intervals, until `end`. */
+export function lastingProgress(terminal: Terminal, first: string): ProgressLine & { end(): void } {
+  const line = progressLine(terminal);
+  if (terminal.isTTY === true) return { ...line, end: line.clear };
+  let [latest, seconds] = [first, 0];
+  const timer = setInterval(() => {
+    seconds += inPipe.everySeconds;
+    terminal.write(`after ${seconds} s, ${plain(latest)}\n`);
+  }, 1000 * inPipe.everySeconds);
+  const show = (text: string): void => {
+    latest = text;
+  };
+  return { ...line, show, end: () => clearInterval(timer) };
+}
+
 /** Does a piece of work, and says that it goes on: on a terminal in the progress line, elsewhere in a line whenever it takes long. */
 export async function announced<T>(terminal: Terminal, text: string, work: () => Promise<T>): Promise<T> {
   const line = progressLine(terminal);

@@ -2,12 +2,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '../adapters/documents/json.ts';
 import type { EarlierCase } from '../engine/index.ts';
+import { fixtureScheme } from '../fixtures/caseFixture.ts';
 import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readAs } from '../fixtures/fileForm.ts';
 import { readReplayable } from '../fixtures/read.ts';
-import backendSchema from '../fixtures/schemas/backend-fixture.schema.json' with { type: 'json' };
-import { checkOf } from '../fixtures/schemas.ts';
 import { kindFoundOn } from './counterexample.ts';
 import { findingFolders } from './earlier.ts';
 
@@ -51,18 +50,16 @@ function readable(file: string, warn: (line: string) => void): Replayable[] {
     return [readReplayable(file)];
   } catch (error) {
     if (!(error instanceof DataError || error instanceof MissingInputError)) throw error;
-    if (!isOfBackends(file)) warn(`not tried again: ${error.message}`);
+    if (!isCaseFixture(file)) warn(`not tried again: ${error.message}`);
     return [];
   }
 }
 
-const backendFixtureFile = { parse: parseJson, check: checkOf(backendSchema) };
-
-/** A finding of `backend:FOLDER` is for no other target, but nothing is wrong with its file. */
-function isOfBackends(file: string): boolean {
+/** A finding of `backend:` or `system:` is for no other target, but nothing is wrong with its file. */
+function isCaseFixture(file: string): boolean {
+  const check = (value: unknown) => ({ value: fixtureScheme(Reflect.get(Object(value), 'kind')) !== undefined });
   try {
-    readAs(backendFixtureFile, file);
-    return true;
+    return readAs({ parse: parseJson, check }, file);
   } catch {
     return false;
   }

@@ -105,10 +105,10 @@ async function search(given: Search, session: Session, context: Context): Promis
     shard,
   } = given;
   const recorded = (result: CaseResult): CaseRecord => caseRecord(kind, opened, result, given);
-  const follower = followSearch(kind, recorded, given, context);
   let latest: CaseResult = emptyResult();
   const warn = (line: string): void => void context.stderr.write(`${plain(line)}\n`);
   const earlier = given.history === false || shard ? [] : lastViolations(kind, given.target, given.out, warn);
+  const follower = followSearch(kind, recorded, given, context);
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     onProgress: (soFar, phase) => {

@@ -11,7 +11,7 @@ import { inert } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';
 import type { Io } from '../context.ts';
 import { exitOf } from '../exits.ts';
-import { progressLine, silent } from '../progress.ts';
+import { lastingProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions } from '../reporting.ts';
 import { alignedTable } from '../table.ts';
 import { colorsOf } from '../terminal.ts';
@@ -27,7 +27,7 @@ export function followSearch(
   { stderr }: Io,
 ) {
   const startMs = performance.now();
-  const line = quiet ? silent : progressLine(stderr);
+  const line = quiet ? undefined : lastingProgress(stderr, phaseWords.search);
   const named = new Set<string>();
   const save = throttled((soFar: CaseResult) =>
     writeCaseReport(caseReport(kind, recorded(soFar), { out, complete: false })),
@@ -36,14 +36,14 @@ export function followSearch(
   const name = (key: string): void => {
     if (quiet || named.has(key)) return;
     named.add(key);
-    line.clear();
+    line?.clear();
     stderr.write(`found after ${Math.ceil((performance.now() - startMs) / 1000)} s: ${inert(plain(key))}\n`);
   };
   const rerun = new Set<string>();
   const announceRerun = (key: string): void => {
     if (quiet || rerun.has(key)) return;
     rerun.add(key);
-    line.clear();
+    line?.clear();
     stderr.write(`running a case again, to decide whether this counts: ${inert(plain(key))}\n`);
   };
   return {
@@ -53,13 +53,13 @@ export function followSearch(
       saved = state;
       for (const { status, failure } of soFar.findings) if (status === 'violation') name(findingKey(failure));
       for (const { status, failure } of soFar.findings) if (status === 'untried') announceRerun(findingKey(failure));
-      line.show(
+      line?.show(
         `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
       );
     },
     end: (): void => {
       save.cancel();
-      line.clear();
+      line?.end();
     },
   };
 }
@@ -91,7 +91,7 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
         ? findingText(each)
         : plain(each.heading),
     ),
-    alignedTable(...propertyTable(report)),
+    ...(report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
     ...scopeLists(report).map(([title, lines]) => listText(`${title.toLowerCase()}:`, lines)),
     `${plain(report.extent)}\nreport: ${join(out, 'report.html')}`,
     verdict,

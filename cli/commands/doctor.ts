@@ -67,7 +67,7 @@ async function examineCases(
 ): Promise<readonly Line[]> {
   try {
     return await withSession((await entry.load()).kind, async ({ open, untilInterrupt }): Promise<readonly Line[]> => {
-      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'replay' });
+      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'doctor' });
       const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
       const lines = await untilInterrupt(runAll(checks, { redact: (text) => text }, context), () => []);
       return [{ check: CONNECTION, level: 'ok', found }, ...lines];

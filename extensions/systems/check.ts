@@ -3,6 +3,7 @@ import type { OpenSystem } from './driver.ts';
 import type { SystemScenario } from './kind.ts';
 import type { Omission, Selection } from './plan.ts';
 import { type SystemFailure, SystemTarget } from './target.ts';
+import { type SearchedSystem, unopened } from './unopened.ts';
 
 /** How thoroughly a system is checked. */
 export interface SystemOptions extends Selection {
@@ -27,17 +28,18 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
 
 /** Opens, searches and closes a system. */
 export async function searchSystem(open: OpenSystem, options: SystemOptions) {
-  const target = await SystemTarget.open(open, options);
-  const { seed = 1, runs = target.usualRuns, shrinkExecutions = target.usualShrink } = options;
+  const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
+  const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
   const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions });
-  return { target, seed, result: await searching.finally(() => target.close()) };
+  return { target, seed, result: await searching.finally(() => target.close?.()) };
 }
 
 /**
  * Checks a system as `certify` does, and writes no files.
- * @throws TargetError if it cannot be opened.
+ * @throws TargetError if `open` returns an invalid driver.
  */
 export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
   const { target, result } = await searchSystem(open, options);
-  return { ...result, ...caseVerdict(target.properties, result), omitted: target.plan.omitted };
+  const omitted = target instanceof SystemTarget ? target.plan.omitted : [];
+  return { ...result, ...caseVerdict(target.properties, result), omitted };
 }

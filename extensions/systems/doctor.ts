@@ -20,7 +20,8 @@ async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
   const beganMs = performance.now();
   const { violations, obstacle } = await play(scenario);
   const found = violations.map(({ property, message }) => `${property}: ${message}`)[0] ?? obstacle;
-  if (found !== undefined) return { level: 'warning', found, advice: 'certify repeats it, and writes its timeline' };
+  if (found !== undefined)
+    return { level: 'warning', found, advice: 'certify repeats it, and writes its timeline and the logs' };
   return { level: 'ok', found: `healthy after ${seconds(performance.now() - beganMs)}` };
 }
 

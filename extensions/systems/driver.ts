@@ -37,7 +37,7 @@ export interface Replicated extends Store {
   readonly fixedLeader?: string;
   /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
   readonly staleReads?: boolean;
-  /** How long a write without a quorum is watched for an answer. By default `settleMs`, but at most 12 s. */
+  /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
   readonly writeTimeoutMs?: number;
   /** With failover: the node that leads now, so that faults can aim at it. */
   leader?(): Promise<string | undefined>;

@@ -1,7 +1,9 @@
 /** One open system, from `open()` to `close()`. */
 import { messageOf } from '../../fixtures/errors.ts';
+import type { ProgramLog } from '../../reports/cases/kind.ts';
 import type { SystemDriver } from './driver.ts';
 import type { AnyKind, Session, Step } from './kind.ts';
+import { logTails, startupHints } from './logs.ts';
 import { DriverError, type Observations, problemOf, Run, Stopped, within } from './run.ts';
 import { Scope } from './support/scope.ts';
 import { validated } from './validate.ts';
@@ -18,6 +20,8 @@ export interface Played extends Observations {
   readonly obstacle?: string | undefined;
   /** The programs that ended by themselves. */
   readonly crashes: readonly string[];
+  /** The ends of the programs' logs, if a promise was broken. */
+  readonly logs?: readonly ProgramLog[];
 }
 
 /** How scenarios are played. The first scenario on a system sets `isChecked` and `slack` for all. */
@@ -64,7 +68,7 @@ export class Instance {
     const outcome = await watching(isOver, () => over.abort(), wait);
     try {
       if (outcome.is !== 'answered') {
-        const problems = [problemOf(outcome, performance.now() - beganMs), ...scope.crashes()];
+        const problems = [problemOf(outcome, performance.now() - beganMs), ...(await startupHints(scope))];
         throw new DriverError('open', problems.join('; '));
       }
       const { driver, kind } = validated(outcome.value);
@@ -107,7 +111,8 @@ export class Instance {
     const guarded = () => this.scope.run(playAll).catch((error: unknown) => this.#obstacle(error, run, seen));
     const obstacle = await watching(options.isOver, () => run.stop(), guarded);
     const begun = Math.min(steps.length, run.step + 1);
-    return { ...structuredClone(seen), steps: begun, obstacle, crashes: this.scope.crashes() };
+    const played = { ...structuredClone(seen), steps: begun, obstacle, crashes: this.scope.crashes() };
+    return played.violations.length === 0 ? played : { ...played, logs: await logTails(this.scope) };
   }
 
   /** Gives the problem with the driver's `close`, if there was one. */
@@ -123,12 +128,13 @@ export class Instance {
     return { run, session: this.scope.run(() => this.kind.attach(this.driver, run)) };
   }
 
-  #obstacle(error: unknown, run: Run, { violations: [violation] }: Observations): string {
+  async #obstacle(error: unknown, run: Run, { violations: [violation] }: Observations): Promise<string> {
     this.#isHealthy = false;
     run.stop();
     if (violation !== undefined) return `${violation.property} failed before the scenario had ended`;
     if (error instanceof Stopped) return messageOf(error);
-    if (error instanceof DriverError) error.message = [error.message, ...this.scope.crashes()].join('; ');
+    const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
+    if (error instanceof DriverError) error.message = [error.message, ...hints].join('; ');
     throw error;
   }
 }

@@ -27,6 +27,7 @@ function describe({ system, steps }: SystemScenario, failure?: SystemFailure, pl
     steps: steps.map((step, nth) => [kind?.describe(step) ?? step.do, answer(nth)]),
     setup: setup.filter(Boolean).join(' '),
     timeline: events,
+    logs: failure?.logs,
   };
 }
 

@@ -68,9 +68,18 @@ export function within<T>(ms: number, work: () => T | Promise<T>, signal?: Abort
   });
 }
 
+/** The message of an error with those of its causes. `fetch` and `Promise.any` say nothing useful without them. */
+function withCauses(error: unknown, depth = 3): string {
+  if (!(error instanceof Error) || depth === 0) return messageOf(error);
+  const causes: readonly unknown[] = error instanceof AggregateError ? error.errors : [error.cause];
+  const told = new Set(causes.flatMap((cause) => (cause ? withCauses(cause, depth - 1) : [])));
+  const further = [...told].filter((text) => !error.message.includes(text));
+  return [error.message, further.join(', ')].filter(Boolean).join(': ');
+}
+
 /** Why a call gave no answer within `ms`. */
 export function problemOf(outcome: Outcome<unknown>, ms: number): string {
-  return outcome.is === 'rejected' ? `threw: ${messageOf(outcome.error)}` : `did not return within ${seconds(ms)}`;
+  return outcome.is === 'rejected' ? `threw: ${withCauses(outcome.error)}` : `did not return within ${seconds(ms)}`;
 }
 
 /** Such as `1.5 s`. */
@@ -134,6 +143,19 @@ export class Run {
     const outcome = await this.#within(ms, work);
     if (outcome.is === 'answered') return outcome.value;
     throw new DriverError(method, problemOf(outcome, ms));
+  }
+
+  /**
+   * Calls a method that is safe to repeat, and that a system may refuse while it recovers, such as `throttle`.
+   * @throws DriverError if it hangs, or still throws after `settleMs`.
+   */
+  async retry<T>(method: string, work: () => T | Promise<T>): Promise<T> {
+    for (const endMs = performance.now() + this.settleMs; ; await this.sleep(Math.min(500, this.settleMs / 50))) {
+      const outcome = await this.#within(2 * this.settleMs, work);
+      if (outcome.is === 'answered') return outcome.value;
+      if (outcome.is === 'rejected' && outcome.error instanceof DriverError) throw outcome.error;
+      if (performance.now() > endMs) throw new DriverError(method, problemOf(outcome, 2 * this.settleMs));
+    }
   }
 
   /** Calls a method that may fail under a fault, such as `read`. Gives undefined if it throws or takes longer. */

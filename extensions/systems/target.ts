@@ -2,7 +2,7 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
 import type { CaseFailure, Checked, RunOptions } from '../../engine/search/index.ts';
-import type { OpenCaseTarget } from '../../reports/cases/kind.ts';
+import type { OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
 import { SystemScenarios } from './arbitrary.ts';
 import { doctorChecks } from './doctor.ts';
 import { Instance, type Played } from './instance.ts';
@@ -10,6 +10,7 @@ import type { SystemScenario } from './kind.ts';
 import { type Plan, planFor, type Selection } from './plan.ts';
 import { DriverError, noObservations, type TimelineEvent } from './run.ts';
 import { UncaughtErrors } from './uncaught.ts';
+import { InvalidDriver } from './validate.ts';
 
 /** The time limit unless the user sets one. A sound system ends long before it. */
 export const USUAL_TIME_MS = 900_000;
@@ -19,7 +20,11 @@ export interface SystemFailure extends CaseFailure {
   /** The index of its step: -1 before the first, and the number of steps during the final healing. */
   readonly step: number;
   readonly events: readonly TimelineEvent[];
+  readonly logs?: readonly ProgramLog[] | undefined;
 }
+
+/** The first `open` of a driver has thrown or hung. */
+export class OpenFailure extends TargetError {}
 
 /** How a target is opened. */
 export interface TargetOptions extends Selection {
@@ -66,7 +71,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   /**
    * Opens the first system, since only its driver tells what can be checked.
    *
-   * @throws TargetError if it cannot be opened.
+   * @throws OpenFailure
+   * @throws TargetError if the driver is invalid.
    * @throws SelectionError
    */
   static async open(open: () => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
@@ -76,7 +82,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
       first = await Instance.open(open, () => uncaught.first !== undefined || options.isOver?.() === true);
       return new SystemTarget(open, uncaught, first, options);
     } catch (error) {
-      const cause = uncaught.first ?? asTargetError(error);
+      const hasFailed = error instanceof DriverError && !(error instanceof InvalidDriver);
+      const cause = hasFailed ? new OpenFailure('unable', (uncaught.first ?? error).message) : asTargetError(error);
       await first?.close();
       uncaught.release();
       throw cause;
@@ -118,12 +125,13 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   }
 
   check({ name }: SystemScenario, played: Played): Checked<SystemFailure> {
-    const { events, steps, crashes } = played;
+    const { events, steps, crashes, logs } = played;
     const failures = played.violations.map(({ isLate, message, ...violation }) => ({
       ...violation,
       message: [message, ...crashes].join('; '),
       mustRecur: isLate,
       events,
+      logs,
     }));
     // Of several alternatives, a sound system may be unable to show the situation in one.
     const sought = this.goals.filter(({ cases }) => cases.every((each) => each.name === name));
@@ -154,7 +162,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
 
   /** A failure is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
   async #play(scenario: SystemScenario, isConfirming: boolean, isOver: () => boolean): Promise<Played | undefined> {
-    if (!this.#instance.isFresh && (isConfirming || this.#slack > 1 || !this.#instance.isReusable)) {
+    if (!this.#instance.isReusable || (!this.#instance.isFresh && (isConfirming || this.#slack > 1))) {
       await this.#instance.close();
       if (isOver()) return undefined;
       this.#opening = Instance.open(this.openSystem, isOver);

@@ -29,8 +29,15 @@ function misfit(type: MemberType, value: unknown): string | undefined {
   return areNames && new Set(value).size === value.length ? undefined : 'a list of distinct names';
 }
 
+/** What `open` has returned is no driver. */
+export class InvalidDriver extends DriverError {
+  constructor(problem: string) {
+    super('open', `returned an invalid driver: ${problem}`);
+  }
+}
+
 function refuse(problems: readonly string[]): void {
-  if (problems.length > 0) throw new DriverError('open', `returned an invalid driver: ${problems.join('; ')}`);
+  if (problems.length > 0) throw new InvalidDriver(problems.join('; '));
 }
 
 function expectMembers(value: object, kind: AnyKind): asserts value is SystemDriver {
@@ -52,14 +59,14 @@ function declarationProblems({ notPromised = {} }: SystemDriver, kind: AnyKind):
 
 /**
  * A driver with its kind.
- * @throws DriverError with all that is wrong with it.
+ * @throws InvalidDriver with all that is wrong with it.
  */
 export function validated(value: unknown): { readonly driver: SystemDriver; readonly kind: AnyKind } {
-  if (!isObject(value)) throw new DriverError('open', 'returned no object');
+  if (!isObject(value)) throw new InvalidDriver('it is no object');
   const kind = kinds.find(({ marker }) => Reflect.get(value, marker) !== undefined);
   if (kind === undefined) {
     const markers = kinds.map(({ marker, name }) => `${marker} (${name})`).join(', ');
-    throw new DriverError('open', `returned an invalid driver: it must have one of ${markers}`);
+    throw new InvalidDriver(`it must have one of ${markers}`);
   }
   expectMembers(value, kind);
   refuse([...declarationProblems(value, kind), ...(kind.problems?.(value) ?? [])]);

@@ -34,7 +34,7 @@ export interface TargetChoices {
 /** How a target is opened. */
 export interface OpenOptions extends TargetChoices {
   /** For `list`, only its properties are read. */
-  readonly purpose: 'search' | 'baseline' | 'replay' | 'list';
+  readonly purpose: 'search' | 'baseline' | 'replay' | 'doctor' | 'list';
   /** Aborted when the user interrupts the command. */
   readonly signal: AbortSignal;
   /** When `--time` is over, as `performance.now()` counts. */
@@ -93,6 +93,13 @@ export interface CaseDescription {
   /** What should have happened; the title of the property when absent. */
   readonly expected?: string | undefined;
   readonly timeline?: readonly TimelineEntry[] | undefined;
+  readonly logs?: readonly ProgramLog[] | undefined;
+}
+
+/** What one of the target's programs has printed. */
+export interface ProgramLog {
+  readonly name: string;
+  readonly text: string;
 }
 
 /** An event of a run. */

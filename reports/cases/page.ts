@@ -6,7 +6,7 @@ import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
 import type { TimelineEntry } from './kind.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import { propertyTable, scopeLists, secondsText, stepTable } from './text.ts';
+import { logTitle, propertyTable, scopeLists, secondsText, stepTable } from './text.ts';
 
 /** A timeline with more events is closed at first. */
 const MOST_OPEN_EVENTS = 60;
@@ -27,6 +27,7 @@ function section({ heading, status, expected, failure, about, scenario, command:
   const steps = [
     ...(scenario.steps.length > 0 ? [table('Steps', ...stepTable(scenario))] : []),
     ...(scenario.timeline?.length ? [timeline(scenario.timeline)] : []),
+    ...(scenario.logs ?? []).map(({ name, text }) => folded(logTitle(name), html`<pre>${text}</pre>`)),
   ];
   return html`<section class="finding"><h2>${heading}</h2>
     <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${seen}</p></div>

@@ -21,7 +21,7 @@ import {
   words,
 } from '../../model/util/schema.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
-import type { CaseDescription, CaseKind, ListedProperty, OpenCaseTarget, TimelineEntry } from './kind.ts';
+import type { CaseDescription, CaseKind, ListedProperty, OpenCaseTarget, ProgramLog, TimelineEntry } from './kind.ts';
 
 /** A case as reports need it. */
 export interface DescribedCase extends CaseDescription {
@@ -85,6 +85,7 @@ const finding = open<CaseFinding<DescribedCase>>({
     setup: optional(words),
     expected: optional(words),
     timeline: optional(listOf(entry)),
+    logs: optional(listOf(open<ProgramLog>({ name: words, text: words }))),
     size: count,
     fixture: anything,
   }),

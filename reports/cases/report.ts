@@ -136,7 +136,7 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
 function originText({ times, foundSize, shrinkExecutions, repetition, source }: CaseFinding, noun: string): string {
   const shrunk = shrinkExecutions === 0 ? 'not shrunk' : `shrunk from ${counted(foundSize, noun)}`;
   const again = repetition?.runs
-    ? ` It came again in ${repetition.failures} of ${counted(repetition.runs, 'run')}.`
+    ? ` Repeated afterwards, it failed in ${repetition.failures} of ${counted(repetition.runs, 'run')}.`
     : '';
   return `${source === undefined ? '' : `Found by "${source}". `}Seen ${counted(times, 'time')}, and ${shrunk}.${again}`;
 }

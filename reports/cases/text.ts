@@ -1,4 +1,5 @@
 /** The tables and lists that all layouts share, and the layouts in plain text and Markdown. */
+import type { SubjectResult } from '../../engine/index.ts';
 import type { CaseProperty } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { listBlocks } from '../markdown.ts';
@@ -35,6 +36,19 @@ export function secondsText(ms: number): string {
   return `${(ms / 1000).toFixed(2)} s`;
 }
 
+/** The heading of a program's log. */
+export function logTitle(name: string): string {
+  return `End of the log of ${name}`;
+}
+
+/** Every property of such a target is a main promise, and one may have cases but no verdict. */
+function subjectLine(result: SubjectResult): string {
+  const { subject, verdict, unchecked } = result;
+  const isUndecided = verdict === 'unknown' && unchecked.length > 0;
+  const extent = isUndecided ? `no verdict on ${unchecked.join(', ')}` : subjectExtent(result);
+  return [`${subject}: ${verdict}`, extent].filter(Boolean).join(', ');
+}
+
 /** What the verdict covers, and what it does not. */
 export function scopeLists(report: CaseReport): readonly (readonly [title: string, lines: readonly string[]])[] {
   const { record, verdict, properties, caught, subjects } = report;
@@ -45,9 +59,7 @@ export function scopeLists(report: CaseReport): readonly (readonly [title: strin
     'No verdict': isExplained ? [] : byReason(properties.filter(isOpen)),
     'Not checked': byReason(record.notChecked),
     'This run would have caught': caught,
-    Subjects: subjects.map((each) =>
-      [`${each.subject}: ${each.verdict}`, subjectExtent(each)].filter(Boolean).join(', '),
-    ),
+    Subjects: subjects.map(subjectLine),
   };
   return Object.entries(lists).filter(([, lines]) => lines.length > 0);
 }
@@ -69,13 +81,15 @@ export function findingText({ heading, expected, failure, about, scenario, comma
   ]);
 }
 
-/** `report.md`. Timelines are long, so only the `trace.md` of each finding has them. */
+/** `report.md`. Timelines and logs are long, so only the `trace.md` of each finding has them. */
 export function caseMarkdown(report: CaseReport): string {
   const blocks = [
     `# ${markdown(report.record.target)}: ${markdown(report.verdictLine)}`,
     markdown(report.extent),
     tableMarkdown(propertyTable(report)),
-    ...report.findings.map((each) => findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [] } })),
+    ...report.findings.map((each) =>
+      findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
+    ),
     ...scopeLists(report).flatMap((list) => listBlocks(...list)),
   ];
   return `${blocks.join('\n\n')}\n`;
@@ -91,6 +105,10 @@ export function findingMarkdown({ heading, expected, failure, about, scenario, c
     markdown(about),
     ...caseTables(scenario).map(tableMarkdown),
     codeBlock('sh', [command]),
+    ...(scenario.logs ?? []).flatMap(({ name, text }) => [
+      `### ${markdown(logTitle(name))}`,
+      codeBlock('text', text.split('\n')),
+    ]),
   ].join('\n\n');
 }
 

@@ -41,6 +41,7 @@ test.runIf(hasValkey)('the quickstart works as printed (needs valkey-server)', {
     const shell = spawn('bash', ['-ec', `exec 2>&1\n${text}`], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
     const [said] = await Promise.all([readAll(shell.stdout), once(shell, 'close')]);
     expect(shell.exitCode, text + said).toBe(exitCodeOf(text));
-    expect(firstDifference(withoutTiming(output), said), text + said).toBeUndefined();
+    const withoutProgress = said.replace(/^after \d+ s, .*$/gm, '');
+    expect(firstDifference(withoutTiming(output), withoutProgress), text + said).toBeUndefined();
   }
 });

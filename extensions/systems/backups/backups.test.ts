@@ -25,6 +25,7 @@ const freedoms: readonly BackupFreedom[][] = [
   ['hides failures'],
   ['sweeps late'],
   ['takes a lock'],
+  ['expires before it uploads'],
 ];
 const changed = (change: object) => () => ({ ...memoryBackups(), ...change });
 
@@ -40,6 +41,28 @@ test('every property has a mutant', () => {
 test.for(freedoms)('a sound job conforms, called or scheduled (%#)', { tags: 'long' }, async (traits) => {
   expect(complaints(await check(() => memoryBackups(...traits), { runs: 20 }))).toEqual([]);
   expect(complaints(await check(() => memoryBackups(...traits, 'scheduled', 'racy listing'), { runs: 3 }))).toEqual([]);
+});
+
+test('a restore that needs to write is no loss while uploads are denied, and hides none', async () => {
+  expect(complaints(await check(() => memoryBackups('locks for a restore')))).toEqual([]);
+  expect(withVerdict('fail', await check(() => memoryBackups('locks for a restore', 'deletes first')))).toEqual([
+    'SN-2',
+  ]);
+});
+
+test('a listing beside a running job may fail now and then', async () => {
+  const open = () => {
+    const job = memoryBackups('scheduled');
+    let calls = 0;
+    return { ...job, list: () => (++calls % 7 ? job.list() : Promise.reject(new Error('no such key'))) };
+  };
+  expect(complaints(await check(open, { properties: ['SN-2'] }))).toEqual([]);
+});
+
+test('keepAtMost excuses no job that never deletes', async () => {
+  const result = await check(() => ({ ...memoryBackups('never deletes'), keepAtMost: 9 }), { properties: ['SN-4'] });
+  expect(withVerdict('fail', result)).toEqual(['SN-4']);
+  await expect(check(changed({ keep: 2, keepAtMost: 1 }))).rejects.toThrow('keepAtMost must not be less than keep');
 });
 
 test('a fault that the job never meets decides nothing', async () => {

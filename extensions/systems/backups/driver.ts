@@ -27,6 +27,8 @@ export interface Snapshot {
 export interface Backups extends SystemDriver, StoreFaults {
   /** How many snapshots it keeps. */
   readonly keep: number;
+  /** For a job that expires whole chains, or before it uploads: how many snapshots may stay. `keep` when absent. */
+  readonly keepAtMost?: number;
   /** Changes the data and runs the whole job once, clean-up included, as cron would. Rejects if the job fails. */
   backup?(): Promise<unknown>;
   /** For a job that runs by itself: the time from one run to the next. `list` must take much less. */

@@ -10,7 +10,10 @@ export class SnapshotHistory {
   #listings = 0;
   #last: readonly Snapshot[] = [];
 
-  constructor(readonly keep: number) {}
+  constructor(
+    readonly keep: number,
+    readonly keepAtMost = keep,
+  ) {}
 
   add(listing: readonly Snapshot[]): void {
     this.#listings += 1;
@@ -23,9 +26,9 @@ export class SnapshotHistory {
     return this.#finishedAt.size;
   }
 
-  /** Whether the store holds no more than the snapshots to keep. */
+  /** Whether the store holds no more than the snapshots that may stay. */
   get isClean(): boolean {
-    const newest = this.#newest;
+    const newest = this.#newest(this.keepAtMost);
     return !this.#last.some(({ id }) => isExpired(id, newest));
   }
 
@@ -47,16 +50,16 @@ export class SnapshotHistory {
     return this.#last.filter(({ restorable, partial }) => restorable && !partial).map(({ id }) => id);
   }
 
-  /** The snapshots to keep. Of two that first appeared in one listing, the one that is still there counts as newer. */
-  get #newest(): readonly string[] {
+  /** Of two snapshots that first appeared in one listing, the one that is still there counts as newer. */
+  #newest(count: number): readonly string[] {
     const restorable = this.#restorable;
     const ranked = [...this.#finishedAt].map(([id, at]) => ({ id, at, isThere: Number(restorable.includes(id)) }));
     ranked.sort((left, right) => right.at - left.at || right.isThere - left.isThere);
-    return ranked.slice(0, this.keep).map(({ id }) => id);
+    return ranked.slice(0, count).map(({ id }) => id);
   }
 
   #lost(): readonly Violation[] {
-    const gone = this.#newest.find((id) => !this.#restorable.includes(id));
+    const gone = this.#newest(this.keep).find((id) => !this.#restorable.includes(id));
     if (gone === undefined) return [];
     const message = `snapshot ${gone} was lost before ${counted(this.keep, 'newer snapshot')} could be restored; the store holds ${this.contents}`;
     return [{ property: 'SN-2', kind: 'snapshot lost too early', message }];

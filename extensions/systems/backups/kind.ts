@@ -12,6 +12,7 @@ export const backups: Kind<Backups, BackupStep> = {
   marker: 'list',
   members: {
     keep: 'count',
+    keepAtMost: 'count?',
     list: 'function',
     backup: 'function?',
     intervalMs: 'count?',
@@ -27,8 +28,10 @@ export const backups: Kind<Backups, BackupStep> = {
     { id: 'SP-3', title: 'every listed snapshot can be restored', subjects },
   ],
   stepSchema,
-  problems: ({ backup, intervalMs }) =>
-    (backup === undefined) === (intervalMs === undefined) ? ['it must have either backup() or intervalMs'] : [],
+  problems: ({ backup, intervalMs, keep, keepAtMost = keep }) => [
+    ...((backup === undefined) === (intervalMs === undefined) ? ['it must have either backup() or intervalMs'] : []),
+    ...(keepAtMost < keep ? ['keepAtMost must not be less than keep'] : []),
+  ],
   lacking: (step, driver) => (step.do === 'denySome' && !driver.denySome ? ['denySome'] : []),
   maxSteps: 6,
   bugs: bugsOf,

@@ -32,7 +32,7 @@ export class BackupSession implements Session<BackupStep> {
     const { history } = this.#store;
     await this.#store.allowAll();
     if (this.#isRecovering) await this.#rotate();
-    while (history.finished < history.keep) await this.#job.runToSuccess();
+    while (history.finished < history.keepAtMost) await this.#job.runToSuccess();
   }
 
   async #rotate(): Promise<void> {
@@ -40,13 +40,13 @@ export class BackupSession implements Session<BackupStep> {
     const [property, kind] =
       this.#isRecovering || !this.#wasClean ? ['SN-5', 'no clean-up after a fault'] : ['SN-4', 'old snapshots stay'];
     await this.#job.runToSuccess();
-    if (history.finished > history.keep) run.saw(situations.rotation);
+    if (history.finished > history.keepAtMost) run.saw(situations.rotation);
     if (run.isChecked(property)) {
-      const wanted = counted(history.keep, 'snapshot');
+      const wanted = counted(history.keepAtMost, 'snapshot');
       await this.#job.awaitCleanUp(() => ({
         property,
         kind,
-        message: `the job should keep ${wanted}, but the store still holds ${history.contents}`,
+        message: `the job should keep at most ${wanted}, but the store still holds ${history.contents}`,
       }));
       run.checked(property);
     }

@@ -5,10 +5,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run } from '../../../cli/program.ts';
 import { replayOn } from '../../../cli/replayOn.ts';
+import { casePage } from '../../../reports/cases/page.ts';
 import { caseRecord } from '../../../reports/cases/record.ts';
 import { caseReport } from '../../../reports/cases/report.ts';
+import { findingMarkdown } from '../../../reports/cases/text.ts';
+import { earlierCases } from '../../../reports/history.ts';
 import { searchSystem } from '../check.ts';
 import { reporting } from '../reporting.ts';
+import { Scope } from '../support/scope.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { memoryCluster } from '../testing/memoryCluster.ts';
 
@@ -37,6 +41,7 @@ const driver = file(
   export const forgetful = open((ids) => ids.splice(0));
   export const throwing = open(() => { throw new Error('no such process'); });
   export const careless = open(() => { setInterval(() => Promise.reject(new Error('lost')), 1); });
+  export const unopened = () => { throw new Error('no licence'); };
   export const constant = 1;`,
 );
 const sound = `system:${driver}`;
@@ -60,6 +65,9 @@ const saying = (code: number, text: string) => ({ code, text: expect.stringConta
 test('a finding is promoted to a test that is red until the system is fixed', { tags: 'long' }, async () => {
   const broken = `${sound}#forgetful`;
   expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash leader'));
+  const warnings: string[] = [];
+  earlierCases(out, { target: 'memory:', profile: 'documented', isKnown: () => false }, (line) => warnings.push(line));
+  expect(warnings).toEqual([]);
   expect((await cli('promote', 'DU-1', '--from', out, '--to', folder)).code).toBe(0);
   const kept = join(folder, readdirSync(folder).find((name) => /^du-1/i.test(name)) ?? '');
   const fixture = join(kept, 'fixture.json');
@@ -77,6 +85,39 @@ test('a certificate says what it would have caught', { tags: 'long' }, async () 
 test('certify and doctor name the method that throws', async () => {
   expect(await certify(`${sound}#throwing`)).toEqual(saying(2, "the driver's stop() threw"));
   expect(await cli('doctor', '--target', `${sound}#throwing`)).toEqual(saying(1, "the driver's stop() threw"));
+});
+
+test('a system that cannot be opened is unknown, and gets a report', { tags: 'long' }, async () => {
+  const [target, why] = [`${sound}#unopened`, "the driver's open() threw: no licence"];
+  const fixture = { kind: 'tabletproof-system-fixture', version: 1, scenario: { system: 'replicated', steps: [] } };
+  expect(await certify(target)).toEqual(saying(2, `unknown: ${why}`));
+  expect((await cli('validate', join(out, 'report.json'))).code).toBe(0);
+  expect(readFileSync(join(out, 'junit.xml'), 'utf8')).toContain('<error');
+  expect(await cli('replay', file('empty.json', JSON.stringify(fixture)), '--target', target)).toEqual(saying(2, why));
+  expect(await cli('doctor', '--target', target)).toEqual(saying(69, why));
+  expect(await cli('generate', '--target', target, '--out', join(folder, 'none'))).toEqual(saying(69, why));
+});
+
+const withLog = (text: string, change: object) => () => {
+  Scope.adopt({ close: async () => {}, logs: async () => [{ name: 'a', text }] });
+  return { ...memoryCluster('memory only'), ...change };
+};
+
+test('a finding has the end of each log', async () => {
+  const open = withLog(`first line\n${'more\n'.repeat(1000)}<no data> found\n`, {});
+  const { target, result, seed } = await inFakeTime(() => searchSystem(open, { bail: true }));
+  const record = caseRecord(reporting, target, result, { target: sound, seed });
+  const report = caseReport(reporting, record, { out, complete: true });
+  const [trace] = report.findings.map(findingMarkdown);
+  expect(trace).toContain('more\n<no data> found');
+  expect(trace).not.toContain('first line');
+  expect(casePage(report)).toContain('&#60;no data&#62; found');
+});
+
+test('a system that never gets ready is quoted', async () => {
+  const open = withLog('starting\nwrong password\n', { write: async () => 'unknown' });
+  const { result } = await inFakeTime(() => searchSystem(open, {}));
+  expect(result.interrupted?.message).toContain('before any fault; a printed last: wrong password');
 });
 
 test('a subject does not pass while the driver lacks a method for it', async () => {

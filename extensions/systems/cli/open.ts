@@ -3,19 +3,22 @@ import { expectStrayHandles } from '../../../cli/strayHandles.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { SelectionError } from '../plan.ts';
 import { SystemTarget } from '../target.ts';
+import { type SearchedSystem, unopened } from '../unopened.ts';
 import { loadDriver } from './load.ts';
 
 /**
  * Loads a driver and opens its first system.
- * @throws TargetError if that cannot be opened.
+ * @throws TargetError if that cannot be opened, and the command has no verdict in which to say so.
  */
-export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SystemTarget> {
-  const { suite, property, length, signal, endMs = Number.POSITIVE_INFINITY } = options;
+export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
+  const { purpose, suite, property, length, signal, endMs = Number.POSITIVE_INFINITY } = options;
   expectStrayHandles();
   const { open, source } = await loadDriver(name);
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
   return SystemTarget.open(open, { suites: suite, properties, length, source, isOver }).catch((error: unknown) => {
-    throw error instanceof SelectionError ? new UsageError(error.message) : error;
+    if (error instanceof SelectionError) throw new UsageError(error.message);
+    if (purpose === 'search' || purpose === 'replay') return unopened(error);
+    throw error;
   });
 }

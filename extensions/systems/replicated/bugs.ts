@@ -78,6 +78,16 @@ function quorumBugs(driver: Replicated): readonly ReplicatedBug[] {
 function availabilityBugs(driver: Replicated): readonly ReplicatedBug[] {
   const followers = rolesOf(driver).slice(0, -1);
   const [first, last] = [followers.slice(0, toleratedOutages(driver)), followers.slice(-toleratedOutages(driver))];
+  const freezes = [
+    scenario('the first followers freeze', freeze(...first), write),
+    scenario('the last followers freeze', freeze(...last), write),
+  ];
+  const hanging = (scenarios: ReplicatedBug['scenarios']): ReplicatedBug => ({
+    title: 'a write waits for a follower that hangs',
+    properties: ['WQ-12'],
+    situation: situations.writtenInOutage,
+    scenarios,
+  });
   return [
     {
       title: 'a write needs more nodes than the quorum',
@@ -85,15 +95,9 @@ function availabilityBugs(driver: Replicated): readonly ReplicatedBug[] {
       situation: situations.writtenInOutage,
       scenarios: scenario('followers crash in turn', stop(...first), write, start(...first), stop(...last), write),
     },
-    ...onlyIf(driver.freeze && (driver.fixedLeader ?? driver.leader), {
-      title: 'a write waits for a follower that hangs',
-      properties: ['WQ-12'],
-      situation: situations.writtenInOutage,
-      scenarios: [
-        ...scenario('the first followers freeze', freeze(...first), write),
-        ...scenario('the last followers freeze', freeze(...last), write),
-      ],
-    }),
+    ...onlyIf(driver.freeze && driver.fixedLeader, ...freezes.map(hanging)),
+    // A driver that looks for the leader may get stuck on one of the frozen nodes, so either scenario will do.
+    ...onlyIf(driver.freeze && driver.leader, hanging(freezes.flat())),
   ];
 }
 

@@ -25,7 +25,7 @@ export class Liveness {
   /** Waits for a new system. Its first start may take longer than a restart. */
   async ready(): Promise<void> {
     const ms = 3 * this.run.settleMs;
-    if ((await this.#tryWrites(ms)) !== 'acknowledged') {
+    if ((await this.#tryWrites(ms)).acknowledged === undefined) {
       const problem = this.run.problemWith('write') ?? `never answered 'ok' within ${seconds(ms)}`;
       throw new DriverError('write', `${problem}, before any fault`);
     }
@@ -40,21 +40,23 @@ export class Liveness {
     this.#healthyWriteMs = Math.min(await this.#timeWrite(), await this.#timeWrite());
   }
 
-  /** WQ-12. Says whether a write was acknowledged. */
-  async write(): Promise<boolean> {
-    const outcome = await this.#tryWrites();
+  /** WQ-12. Gives the id of a new, acknowledged write, unless a frozen node excuses the system. */
+  async write(): Promise<string | undefined> {
+    const { acknowledged, isAnswering } = await this.#tryWrites();
     this.run.checked('WQ-12');
-    if (outcome === 'acknowledged') return true;
+    if (acknowledged !== undefined) return acknowledged;
     const problem = this.run.problemWith('write');
     const message = `no write is acknowledged although ${this.nodes.condition}${problem ? `; write() ${problem}` : ''}`;
     this.run.log('client', message);
-    if (await this.#mayWaitForFrozenNode()) return false;
-    if (outcome === 'silent' && !(await this.#writesWithoutFaults())) {
+    if (await this.#mayWaitForFrozenNode()) return undefined;
+    if (!isAnswering && !(await this.#writesWithoutFaults())) {
       const error = this.#silent('write');
       await this.caughtUp();
       throw error;
     }
-    this.#late({ property: 'WQ-12', kind: 'no write with a quorum', message });
+    const isLeaderless = (this.driver.fixedLeader ?? this.driver.leader) === undefined;
+    const advice = isLeaderless ? '; if the system has no failover, declare its fixedLeader' : '';
+    this.#late({ property: 'WQ-12', kind: 'no write with a quorum', message: message + advice });
     throw new Stopped(message);
   }
 
@@ -87,7 +89,10 @@ export class Liveness {
     if (behind.size === 0) return true;
     if (this.driver.nodes.every((node) => behind.has(node) && !behind.get(node))) throw this.#silent('readNode');
     const silence = `does not answer: readNode() ${this.run.problemWith('readNode') ?? 'fails'}`;
-    const states = [...behind].map(([node, ids]) => `${node} ${ids ? `lacks acknowledged ${someOf(ids)}` : silence}`);
+    const latest = this.client.acknowledged[due - 1];
+    const lack = (ids: readonly string[]): string =>
+      `lacks acknowledged ${someOf(ids)}${ids.at(-1) === latest ? '' : `, although it has the later ${latest}`}`;
+    const states = [...behind].map(([node, ids]) => `${node} ${ids ? lack(ids) : silence}`);
     this.#late({
       property,
       kind: 'node does not catch up',
@@ -135,7 +140,7 @@ export class Liveness {
     return performance.now() - beganMs;
   }
 
-  async #tryWrites(deadlineMs?: number): Promise<'acknowledged' | 'refused' | 'silent'> {
+  async #tryWrites(deadlineMs?: number): Promise<{ acknowledged: string | undefined; isAnswering: boolean }> {
     let acknowledged: string | undefined;
     let isAnswering = false;
     await this.#retry(async (ms) => {
@@ -145,9 +150,8 @@ export class Liveness {
       });
       return acknowledged !== undefined;
     }, deadlineMs);
-    if (acknowledged === undefined) return isAnswering ? 'refused' : 'silent';
-    this.run.log('client', `write ${acknowledged}: ok`);
-    return 'acknowledged';
+    if (acknowledged !== undefined) this.run.log('client', `write ${acknowledged}: ok`);
+    return { acknowledged, isAnswering };
   }
 
   /** A driver that looks for the leader may be stuck on a frozen node, which says nothing about the system. */
@@ -160,7 +164,7 @@ export class Liveness {
   async #writesWithoutFaults(): Promise<boolean> {
     if (this.client.history.outages.size === 0) return false;
     await this.nodes.endFaults();
-    return (await this.#tryWrites()) !== 'silent';
+    return (await this.#tryWrites()).isAnswering;
   }
 
   /** Later tries get more time: one hung call does not use up the deadline, and a slow one still gets through. */

@@ -77,7 +77,7 @@ export class Nodes {
   }
 
   async fullCopies(node: string): Promise<number> {
-    const count = await this.run.call('fullCopies', () => this.driver.fullCopies?.(node));
+    const count = await this.run.retry('fullCopies', () => this.driver.fullCopies?.(node));
     if (count === undefined || !Number.isInteger(count)) throw wrongAnswer('fullCopies', count, 'a whole number');
     return count;
   }

@@ -3,7 +3,7 @@ import { isWhole } from '../../../adapters/testing/effort.ts';
 import { checkSystem, type SystemOptions, type SystemResult } from '../check.ts';
 import type { OpenSystem, Replicated } from '../driver.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
-import { type Flaw, type Freedom, memoryCluster, never } from '../testing/memoryCluster.ts';
+import { type Flaw, type Freedom, memoryCluster, never, pause } from '../testing/memoryCluster.ts';
 import { replicated } from './kind.ts';
 
 const check = (open: OpenSystem, options: SystemOptions = {}) =>
@@ -67,6 +67,53 @@ test.each<Freedom[]>([
   const result = await check(() => memoryCluster(...freedoms), { runs: isWhole ? 5 : 1 });
   expect(result.properties.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
+});
+
+test('a quorum that is lowered after ten seconds shows, although each write is refused at once', async () => {
+  const open = (): Replicated => {
+    const sound = memoryCluster('fixed leader');
+    const stoppedAtMs = new Map<string, number>();
+    const write: Replicated['write'] = async (id) => {
+      if (stoppedAtMs.size < 2) return sound.write(id);
+      return performance.now() - Math.max(...stoppedAtMs.values()) > 10_000 ? 'ok' : 'failed';
+    };
+    const stop = (node: string) => sound.stop(node).then(() => stoppedAtMs.set(node, performance.now()));
+    return { ...sound, write, stop, start: (node) => sound.start(node).then(() => stoppedAtMs.delete(node)) };
+  };
+  expect(failed(await check(open, { properties: ['WQ-13'], bail: true }))).toEqual(['WQ-13']);
+});
+
+test('a read that turns to a follower after a timeout shows', async () => {
+  const open = (): Replicated => {
+    const sound = memoryCluster('fixed leader');
+    const fallBack = () => pause(5000).then(() => sound.readNode?.('b') ?? []);
+    return { ...sound, read: () => sound.read().catch(fallBack) };
+  };
+  expect(failed(await check(open, { properties: ['DU-1'], bail: true }))).toEqual(['DU-1']);
+});
+
+test.each(['b', 'c'])('a fixed leader that waits for %s while that hangs shows', async (favourite) => {
+  const open = (): Replicated => {
+    const sound = memoryCluster('fixed leader');
+    const frozen = new Map<string, boolean>();
+    const freeze = async (node: string, on: boolean) => frozen.set(node, on) && sound.freeze?.(node, on);
+    return { ...sound, freeze, write: async (id) => (frozen.get(favourite) ? 'unknown' : sound.write(id)) };
+  };
+  expect(failed(await check(open, { properties: ['WQ-12'], bail: true }))).toEqual(['WQ-12']);
+});
+
+test('a driver that has not declared its fixed leader is told so', async () => {
+  const { findings } = await check(changed({ leader: undefined }, 'no failover'), {
+    properties: ['WQ-12'],
+    bail: true,
+  });
+  expect(findings[0]?.failure.message).toContain('declare its fixedLeader');
+});
+
+test.each(['compact', 'fullCopies'])('%s may be refused at first', async (method) => {
+  let calls = 0;
+  const recovering = async () => (++calls % 2 ? Promise.reject(new Error('still recovering')) : 0);
+  expect((await check(changed({ [method]: recovering }), { properties: ['SC-24', 'CL-1'] })).verdict).toBe('conforms');
 });
 
 test('one cluster serves all scenarios, and is closed', async () => {
@@ -202,7 +249,17 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     }),
   );
 
-  test.each([throwing, never])('open does not return (case %#)', (open) =>
-    expect(check(open)).rejects.toThrow("the driver's open()"),
-  );
+  test('readNode asks the leader, which would hide a node that never catches up', () =>
+    expectBlamed('readNode', () => {
+      const sound = memoryCluster('empty node stays empty');
+      return { ...sound, readNode: sound.read };
+    }));
+
+  test.each([throwing, never])('open does not return (case %#)', (open) => expectBlamed('open', open));
+
+  test('with the causes of its error', async () => {
+    const refused = () => Promise.reject(new Error('fetch failed', { cause: new Error('ECONNREFUSED') }));
+    const { interrupted } = await check(() => Promise.any([refused(), refused()]));
+    expect(interrupted?.message).toMatch(/rejected: fetch failed: ECONNREFUSED$/);
+  });
 });

@@ -11,6 +11,8 @@ import type { ReplicatedStep } from './steps.ts';
 
 /** Systems that give up waiting for their replicas commonly do so within ten seconds. */
 const WRITE_TIMEOUT_MS = 12_000;
+/** How many further writes are spread over that time. */
+const LATER_WRITES = 4;
 
 /** The session of a replicated store. */
 export class ReplicatedSession implements Session<ReplicatedStep> {
@@ -19,6 +21,8 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
   readonly #liveness: Liveness;
   readonly #writeTimeoutMs: number;
   #isReady = false;
+  /** The nodes that were asked, while stopped, for a write that they cannot have. */
+  readonly #probed = new Set<string>();
   /** The nodes that were down during an acknowledged write of this scenario, and how. */
   #leftBehind = new Map<string, string>();
   /** Set while all that this scenario did was to crash one follower and to write. */
@@ -89,24 +93,30 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
   }
 
   async #write(): Promise<void> {
-    if (!(await this.#liveness.write())) return;
+    const id = await this.#liveness.write();
+    if (id === undefined) return;
+    for (const node of this.#nodes.that('stopped').filter((each) => !this.#probed.has(each))) {
+      this.#probed.add(node);
+      if (await this.#holds(node, id)) throw this.#stillAnswers(node, id);
+    }
     const { outages } = this.#client.history;
     for (const [node, outage] of outages) this.#leftBehind.set(node, outage);
     if (outages.size > 0) this.run.saw(situations.writtenInOutage);
     if (this.#nodes.named(['leader']).some((node) => outages.has(node))) this.run.saw(situations.failedOver);
   }
 
-  /** A system may lower its quorum when a write times out, or once it has noticed the fault. Patience shows both. */
+  /** A system may lower its quorum when a write times out, or once it has noticed the fault. The first write shows one, the last the other. */
   async #writeWithoutQuorum(isPatient: boolean): Promise<void> {
-    const ms = Math.max(this.#liveness.patienceMs, isPatient ? this.#writeTimeoutMs : 0);
-    const endMs = performance.now() + ms;
-    const pauseMs = Math.min(ms / 4, 2 * this.#liveness.patienceMs);
-    for (let left = isPatient ? 3 : 1; left > 0 && performance.now() < endMs; left -= 1) {
-      const answering = this.#client.write(endMs - performance.now(), (id, answer) => this.#onAnswer(id, answer));
-      const [answer] = await Promise.all([answering, left > 1 && this.run.sleep(pauseMs)]);
+    const watchMs = isPatient ? this.#writeTimeoutMs : 0;
+    const writeAfter = async (delayMs: number): Promise<void> => {
+      await this.run.sleep(delayMs);
+      const ms = watchMs - delayMs + this.#liveness.patienceMs;
+      const answer = await this.#client.write(ms, (id, given) => this.#onAnswer(id, given));
       if (answer === undefined) this.run.log('client', `write() ${this.run.problemWith('write') ?? 'gave no answer'}`);
       if (answer !== 'ok') this.run.saw(situations.unacknowledged);
-    }
+    };
+    const length = isPatient ? 1 + LATER_WRITES : 1;
+    await Promise.all(Array.from({ length }, (_, nth) => writeAfter((watchMs * nth) / LATER_WRITES)));
   }
 
   /** A fault that the driver has failed to inject would look like a write without a quorum. */
@@ -114,24 +124,36 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const { history } = this.#client;
     this.run.log('client', `write ${id}: ${answer}`);
     const expectDown = async (node: string): Promise<void> => {
-      const ids = await this.#nodes.read(node, this.#liveness.patienceMs / 2);
-      if (!ids?.has(id) || !history.absentFor(id).includes(node)) return;
-      const method = history.outages.get(node) === 'frozen' ? 'freeze' : 'stop';
-      throw new DriverError(method, `had no effect: ${node} has stored ${id} since, and still answers`);
+      if ((await this.#holds(node, id)) && history.absentFor(id).includes(node)) throw this.#stillAnswers(node, id);
     };
     if (answer === 'ok') await Promise.all(history.absentFor(id).map(expectDown));
   }
 
-  async #read(ms: number): Promise<void> {
+  async #holds(node: string, id: string): Promise<boolean> {
+    return (await this.#nodes.read(node, this.#liveness.patienceMs / 2))?.has(id) === true;
+  }
+
+  /** Clients that discover a cluster turn to another node unasked. Every copy would then look complete. */
+  #stillAnswers(node: string, id: string): DriverError {
+    const method = this.#client.history.outages.get(node) === 'frozen' ? 'freeze' : 'stop';
+    const evidence = `${node} answers with ${id}, which was written while it was down`;
+    return new DriverError(method, `had no effect, or the driver's readNode() asks another node: ${evidence}`);
+  }
+
+  /** Tries to read for `ms`. The first try is watched for `firstMs`. */
+  async #read(ms: number, firstMs = ms): Promise<void> {
     const endMs = performance.now() + ms;
-    const answers = async () => (await this.#client.read(Math.max(1, endMs - performance.now()))) !== undefined;
+    let tries = 0;
+    const allowedMs = (): number => Math.max(tries++ === 0 ? firstMs : 1, endMs - performance.now());
+    const answers = async () => (await this.#client.read(allowedMs())) !== undefined;
     this.run.log('client', (await this.run.until(answers, ms)) ? 'read: answered' : 'read: no answer');
   }
 
   async #readBesideStaleNode(): Promise<void> {
     const [node] = this.#nodes.that('running', [...this.#leftBehind.keys()]);
     if (node !== undefined && (await this.#isStale(node))) {
-      await this.#read(4 * this.#liveness.patienceMs);
+      // A client may turn to the stale node only once it has given up on the others.
+      await this.#read(4 * this.#liveness.patienceMs, this.#writeTimeoutMs);
       this.run.saw(situations.staleNode);
     } else await this.#read(this.#liveness.patienceMs);
   }
@@ -194,7 +216,7 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const stopped = this.#nodes.that('stopped');
     if (!this.#nodes.mustTakeWrites || stopped.length > 1 || this.#nodes.that('frozen').length > 0) return;
     await this.#write();
-    await this.run.call('compact', () => this.driver.compact?.());
+    await this.run.retry('compact', () => this.driver.compact?.());
     this.run.log('client', 'had the old log discarded');
     if (stopped.length > 0) this.run.saw(situations.compacted);
   }

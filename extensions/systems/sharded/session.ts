@@ -115,7 +115,7 @@ export class ShardSession implements Session<ShardStep> {
   async #forgetLostNode(): Promise<void> {
     const node = this.#observer.down;
     if (node === undefined || this.#lostReplicas === undefined || this.#isForgotten) return;
-    await this.run.call('forget', () => this.driver.forget?.(node));
+    await this.run.retry('forget', () => this.driver.forget?.(node));
     this.#isForgotten = true;
   }
 
@@ -142,7 +142,7 @@ export class ShardSession implements Session<ShardStep> {
 
   async #throttle(on: boolean): Promise<void> {
     if (this.#isThrottled === on || this.driver.throttle === undefined) return;
-    await this.run.call('throttle', () => this.driver.throttle?.(on));
+    await this.run.retry('throttle', () => this.driver.throttle?.(on));
     this.#isThrottled = on;
   }
 

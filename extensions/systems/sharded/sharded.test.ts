@@ -55,6 +55,18 @@ test('a cluster that never balances is not blamed for its slots', { tags: 'long'
   expect(withVerdict('fail', await check(() => new MemoryShards('never balances')))).toEqual(['LB-10']);
 });
 
+test('a node that is once taken for dead is no move that removes first', async () => {
+  let calls = 0;
+  const open = () => {
+    const cluster = new MemoryShards();
+    const listed = cluster.placement.bind(cluster);
+    const placement = async () => (++calls === 2 ? (await listed()).filter(({ node }) => node !== 'c') : listed());
+    return Object.assign(cluster, { placement });
+  };
+  const result = await check(open, { properties: ['LB-8'] });
+  expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
+});
+
 test('copies that are too quick to see decide nothing', { tags: 'long' }, async () => {
   const result = await check(changed({ throttle: async () => {} }));
   expect(withVerdict('unknown', result)).toEqual(['SL-1', 'SL-4', 'LB-8', 'LB-14']);

@@ -7,6 +7,8 @@ import { DriverError } from '../run.ts';
 import { endOf, lastLines } from '../support/processes.ts';
 
 const LONGEST_LINE = 64 * 1024 * 1024;
+/** More than reports show, so that they never have a secret that the cut has halved. */
+const LONGEST_LOG = 100_000;
 
 interface Call {
   readonly method: string;
@@ -32,12 +34,17 @@ export class Connection {
       if (reader.pending > LONGEST_LINE) this.#fail(`the program wrote a line of more than ${LONGEST_LINE} characters`);
     });
     child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
-      this.#errorOutput = (this.#errorOutput + chunk).slice(-8000);
+      this.#errorOutput = (this.#errorOutput + chunk).slice(-LONGEST_LOG);
     });
     // A broken pipe means that the program has ended, which `close` tells better.
     child.stdin?.on('error', () => undefined);
     child.on('error', ({ message }) => this.#fail(message));
-    child.on('close', () => this.#fail(`the program ${endOf(child)}${lastLines(redact(this.#errorOutput))}`));
+    child.on('close', () => this.#fail(`the program ${endOf(child)}${lastLines(this.log)}`));
+  }
+
+  /** The end of the program's standard error, without secrets. */
+  get log(): string {
+    return this.redact(this.#errorOutput);
   }
 
   /** Rejects with the program's own error, or with a `DriverError` once it has ended or broken the protocol. */

@@ -34,6 +34,7 @@ export function stdioSystem(
     const guard = new Guard(folder);
     Scope.adopt(guard);
     const connection = new Connection(guard.spawn(program, args, ['pipe', 'pipe', 'pipe'], { env }), redact);
+    Scope.adopt({ close: () => guard.close(), logs: async () => [{ name: 'the driver', text: connection.log }] });
     const { methods, ...values } = asOpened(await connection.call('open', [folder]));
     const remote =
       (method: string) =>

@@ -30,7 +30,8 @@ test('the secrets that a program prints are removed', async () => {
     env: { PATH: process.env.PATH, KEY: 'hush' },
     redact: (text: string) => text.replace('hush', '***'),
   };
-  await expect(checkSystem(stdioSystem(['sh', '-c', 'echo "key $KEY" >&2'], options))).rejects.toThrow('key ***');
+  const { interrupted } = await checkSystem(stdioSystem(['sh', '-c', 'echo "key $KEY" >&2'], options));
+  expect(interrupted?.message).toContain('key ***');
 });
 
 test('answers may come in any order', async () => {

@@ -1,4 +1,5 @@
 import { codeOf } from '../../../fixtures/errors.ts';
+import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { ContainerEngine, ContainerOptions, NodeContainer } from './containerEngine.ts';
 import { type Resource, Scope } from './scope.ts';
 
@@ -46,6 +47,10 @@ export class Containers implements Resource {
   /** All that a node has printed since it was last wiped. */
   async log(node: string): Promise<string> {
     return this.#nodes.get(node)?.container.log() ?? '';
+  }
+
+  logs(): Promise<readonly ProgramLog[]> {
+    return Promise.all([...this.#nodes.keys()].map(async (name) => ({ name, text: await this.log(name) })));
   }
 
   /** Kills a node with SIGKILL, also a frozen one, and waits until it has ended. */

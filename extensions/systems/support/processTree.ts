@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 interface ProcessEntry {
   readonly id: number;
@@ -7,17 +8,26 @@ interface ProcessEntry {
   readonly group: number;
 }
 
-/** Signals a process group. On Linux this includes descendants that have made groups of their own, as the workers of some servers do. */
-export function signalTree(leader: number, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
+/**
+ * Signals a process group. On Linux this includes descendants that have made groups of their own, as the workers of some servers do.
+ * @returns the ids of the processes; none outside Linux.
+ */
+export function signalTree(leader: number, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): readonly number[] {
   // A stopped process starts no child that the listing would miss, and does not see its children die.
-  if (!signalGroup(leader, signal === 'SIGCONT' ? signal : 'SIGSTOP')) return;
-  for (const group of new Set([leader, ...treeOf(leader).map((each) => each.group)])) signalGroup(group, signal);
+  if (!signalGroup(leader, signal === 'SIGCONT' ? signal : 'SIGSTOP')) return [];
+  const tree = treeOf(leader);
+  for (const group of new Set([leader, ...tree.map((each) => each.group)])) signalGroup(group, signal);
+  return tree.map(({ id }) => id);
 }
 
-/** Whether a thread of the tree can still run: a signal takes effect some time after it is sent. Always false outside Linux. */
-export function isActive(leader: number): boolean {
-  const threads = treeOf(leader).flatMap(({ id }) => entriesIn(`/proc/${id}/task`));
-  return threads.some(({ state }) => !'TtZX'.includes(state));
+const threadStates = { ended: 'ZX', suspended: 'TtZX' };
+
+/** Waits until all threads of these processes are in a state: a signal takes effect some time after it is sent. */
+export async function untilAll(state: keyof typeof threadStates, ids: readonly number[]): Promise<void> {
+  const isPending = (id: number): boolean =>
+    entriesIn(`/proc/${id}/task`).some((thread) => !threadStates[state].includes(thread.state));
+  // A parent inside vfork never shows as stopped, so the wait has a limit.
+  for (let polls = 0; polls < 500 && ids.some(isPending); polls += 1) await sleep(10);
 }
 
 /** False if the group has ended. */

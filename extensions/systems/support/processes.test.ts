@@ -16,8 +16,12 @@ function open(): Processes {
 }
 
 function stateOf(id: string): string {
-  const state = existsSync(`/proc/${id}`) ? readFileSync(`/proc/${id}/stat`, 'utf8').split(' ')[2] : 'Z';
-  return state === 'Z' ? 'ended' : state === 'T' ? 'frozen' : 'running';
+  try {
+    const state = readFileSync(`/proc/${id}/stat`, 'utf8').split(' ')[2];
+    return state === 'Z' || state === 'X' ? 'ended' : state === 'T' ? 'frozen' : 'running';
+  } catch {
+    return 'ended';
+  }
 }
 
 function familyIs(state: string, log: () => string): Promise<void> {
@@ -36,7 +40,8 @@ describe.runIf(process.platform === 'linux')('Processes', { tags: 'long' }, () =
     await processes.freeze('a', false);
     await familyIs('running', log);
     await processes.stop('a');
-    await familyIs('ended', log);
+    expect(log().trim().split('\n').map(stateOf)).toEqual(['ended', 'ended', 'ended']);
+    expect(await processes.logs()).toEqual([{ name: 'a', text: log() }]);
     expect(processes.crashes()).toEqual([]);
   });
 

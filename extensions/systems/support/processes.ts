@@ -15,9 +15,9 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard } from './guard.ts';
-import { isActive, signalTree } from './processTree.ts';
+import { signalTree, untilAll } from './processTree.ts';
 import { type Resource, Scope } from './scope.ts';
 
 /** How a program is started. */
@@ -48,6 +48,7 @@ export class Processes implements Resource {
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
   readonly #servers = new Map<string, ChildProcess>();
+  readonly #started = new Set<string>();
   readonly #crashes = new Map<string, string>();
   #closed: Promise<void> | undefined;
 
@@ -77,6 +78,7 @@ export class Processes implements Resource {
     try {
       const child = this.#spawn(node, program, args, log, options);
       this.#servers.set(node, child);
+      this.#started.add(node);
       this.#crashes.delete(node);
       child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
       child.on('exit', () => this.#noteEnd(node, child, endOf(child)));
@@ -100,6 +102,10 @@ export class Processes implements Resource {
     return existsSync(file) ? readFileSync(file, 'utf8') : '';
   }
 
+  async logs(): Promise<readonly ProgramLog[]> {
+    return [...this.#started].map((name) => ({ name, text: this.log(name) }));
+  }
+
   crashes(): readonly string[] {
     return [...this.#crashes.values()];
   }
@@ -107,15 +113,15 @@ export class Processes implements Resource {
   /** Kills a node with SIGKILL, also a frozen one, and waits until it has ended. */
   readonly stop = async (node: string): Promise<void> => {
     this.#servers.delete(node);
-    await Promise.all(this.#signal(node, 'SIGKILL').map((child) => once(child, 'exit')));
+    const exits = this.#childrenOf(node).map((child) => once(child, 'exit'));
+    // A worker that outlives its parent still holds the port or the lock that the next start needs.
+    await Promise.all([...exits, untilAll('ended', this.#signal(node, 'SIGKILL'))]);
   };
 
   /** Suspends a node or lets it continue. Its connections stay open. */
   readonly freeze = async (node: string, on: boolean): Promise<void> => {
-    const children = this.#signal(node, on ? 'SIGSTOP' : 'SIGCONT');
-    const isPending = (): boolean => children.some(({ pid }) => pid !== undefined && isActive(pid));
-    // A parent inside vfork never shows as stopped, so the wait has a limit.
-    for (let polls = 0; on && polls < 500 && isPending(); polls += 1) await sleep(10);
+    const ids = this.#signal(node, on ? 'SIGSTOP' : 'SIGCONT');
+    if (on) await untilAll('suspended', ids);
   };
 
   /** Stops a node and removes its folder. */
@@ -157,10 +163,12 @@ export class Processes implements Resource {
     return { uid: NOBODY, gid: NOBODY };
   }
 
-  #signal(node: string, signal: Parameters<typeof signalTree>[1]): readonly ChildProcess[] {
-    const children = [...this.#running].filter(([, owner]) => owner === node).map(([child]) => child);
-    for (const { pid } of children) if (pid !== undefined) signalTree(pid, signal);
-    return children;
+  #childrenOf(node: string): readonly ChildProcess[] {
+    return [...this.#running].filter(([, owner]) => owner === node).map(([child]) => child);
+  }
+
+  #signal(node: string, signal: Parameters<typeof signalTree>[1]): readonly number[] {
+    return this.#childrenOf(node).flatMap(({ pid }) => (pid === undefined ? [] : signalTree(pid, signal)));
   }
 
   #noteEnd(node: string, child: ChildProcess, how: string): void {

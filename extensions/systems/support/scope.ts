@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { ProgramLog } from '../../../reports/cases/kind.ts';
 
 /** Something that a driver has opened with the kit's help. */
 export interface Resource {
@@ -6,6 +7,8 @@ export interface Resource {
   close(): Promise<void>;
   /** A sentence for each program that has ended although nobody stopped it. */
   crashes?(): readonly string[];
+  /** What each of its programs has printed. */
+  logs?(): Promise<readonly ProgramLog[]>;
 }
 
 const current = new AsyncLocalStorage<Scope>();
@@ -34,6 +37,10 @@ export class Scope implements Resource {
 
   crashes(): readonly string[] {
     return this.#resources.flatMap((resource) => resource.crashes?.() ?? []);
+  }
+
+  async logs(): Promise<readonly ProgramLog[]> {
+    return (await Promise.all(this.#resources.map((resource) => resource.logs?.() ?? []))).flat();
   }
 
   async close(): Promise<void> {

@@ -21,6 +21,8 @@ export type BackupFreedom =
   | 'retries'
   | 'hides failures'
   | 'sweeps late'
+  | 'expires before it uploads'
+  | 'locks for a restore'
   | 'takes a lock'
   | 'racy listing';
 
@@ -49,17 +51,20 @@ class MemoryJob {
     this.#isDead = this.has('runs once') || this.has('dies with a failed job');
     if (this.has('takes a lock')) await this.#request('put', 'lock');
     if (this.has('deletes first')) await this.#cleanUp(this.keep - 1);
+    if (this.has('expires before it uploads')) await this.#cleanUp(this.keep);
     await this.#upload(this.#runs);
-    if (!this.has('never deletes') && !(this.has('sweeps late') && this.#runs % 2)) await this.#cleanUp(this.keep);
+    const isPutOff = this.has('expires before it uploads') || (this.has('sweeps late') && this.#runs % 2);
+    if (!this.has('never deletes') && !isPutOff) await this.#cleanUp(this.keep);
     this.#isDead = this.has('runs once');
   }
 
   list(): Snapshot[] {
     this.#listings += 1;
     const isTorn = this.has('racy listing') && this.#listings % 5 === 0;
+    const isLockedOut = this.has('locks for a restore') && this.denials.refuses('put', ['lock']);
     return [...this.#store].map(([id, parts]) => ({
       id: `s${id}`,
-      restorable: parts.size === this.#parts.length && !isTorn,
+      restorable: parts.size === this.#parts.length && !isTorn && !isLockedOut,
       partial: !parts.has('manifest'),
     }));
   }
@@ -101,6 +106,7 @@ export function memoryBackups(...traits: readonly (BackupFlaw | BackupFreedom)[]
   const quietly = () => job.run().catch(() => undefined);
   const driver = {
     keep: job.keep,
+    ...(traits.includes('expires before it uploads') && { keepAtMost: job.keep + 1 }),
     settleMs: 4000,
     ...job.denials.faults,
     list: async () => job.list(),

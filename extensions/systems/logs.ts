@@ -1,0 +1,24 @@
+/** What reports and messages quote of a system's programs. */
+import type { ProgramLog } from '../../reports/cases/kind.ts';
+import { clip } from '../../reports/text.ts';
+import { within } from './run.ts';
+import type { Scope } from './support/scope.ts';
+
+const READ_MS = 10_000;
+const most = { lines: 200, characters: 50_000, quoted: 160 };
+
+/** The end of each log that is not empty. Logs that cannot be read must not cost a finding, so they are left out. */
+export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
+  const outcome = await within(READ_MS, () => scope.logs());
+  return (outcome.is === 'answered' ? outcome.value : []).flatMap(({ name, text }) => {
+    const tail = text.slice(-most.characters).trimEnd().split('\n').slice(-most.lines).join('\n');
+    return tail === '' ? [] : { name, text: tail };
+  });
+}
+
+/** Why a new system may not have come up: the programs that have ended, or else the last line of each. */
+export async function startupHints(scope: Scope): Promise<readonly string[]> {
+  if (scope.crashes().length > 0) return scope.crashes();
+  const lastLine = (text: string): string => clip(text.slice(text.lastIndexOf('\n') + 1), most.quoted);
+  return (await logTails(scope)).map(({ name, text }) => `${name} printed last: ${lastLine(text)}`);
+}
