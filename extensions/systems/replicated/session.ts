@@ -45,7 +45,8 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const before = this.#client.acknowledged.length;
     await this.#take(step);
     const written = this.#client.acknowledged.slice(before);
-    if (this.#client.hasWriters && written.length > 0) this.run.log('client', `acknowledged: ${someOf(written)}`);
+    if (this.#client.hasWriters && written.length > 0)
+      this.run.log('client', `acknowledged during the step: ${someOf(written)}`);
   }
 
   async heal(): Promise<void> {
