@@ -29,6 +29,8 @@ export interface Leftover {
   isPartial: boolean;
   /** Whether a clean-up has begun since it was left behind, and since a deletion may have failed last. */
   wasCleanedUp: boolean;
+  /** How many clean-ups have begun since a fault of the store began or ended. */
+  cleanUps: number;
 }
 
 /** What a property says about folders that stay. */
@@ -115,6 +117,7 @@ function restart({ afterMs, command }: SharedDataStep, leftovers: Map<string, Le
     leftover.sinceMs = afterMs;
     leftover.hadTrouble = true;
     leftover.wasCleanedUp = false;
+    leftover.cleanUps = 0;
   }
 }
 
@@ -126,7 +129,7 @@ const leftoversIn = memoizedLatest((step: SharedDataStep): readonly Leftover[] =
     if (row === undefined ? mayOutliveJob(step, folder) : !isLeftBehind(row)) return [];
     // A folder of a job that had ended before the step, but is seen only now, was out of reach meanwhile.
     const hadTrouble = !canDelete(step) || isPoisoned(step) || isLeftBehind(Jobs.named(step.before, folder.name));
-    return [{ folder, row, sinceMs: afterMs, hadTrouble, isPartial: false, wasCleanedUp: false }];
+    return [{ folder, row, sinceMs: afterMs, hadTrouble, isPartial: false, wasCleanedUp: false, cleanUps: 0 }];
   });
 });
 
@@ -140,7 +143,7 @@ const goneAtOnce = memoizedLatest((step: SharedDataStep): readonly Leftover[] =>
     const wasNeeded = !isLeftBehind(Jobs.named(before, folder.name));
     const isGone = isLeftBehind(row) && Folders.withIdentity(after, key) === undefined;
     if (!wasNeeded || !isGone || story.foreign.has(key)) return [];
-    return [{ folder, row, sinceMs: afterMs, hadTrouble: false, isPartial: true, wasCleanedUp: true }];
+    return [{ folder, row, sinceMs: afterMs, hadTrouble: false, isPartial: true, wasCleanedUp: true, cleanUps: 1 }];
   });
 });
 
@@ -169,12 +172,15 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
   const begins = command.do === 'failStore' || command.do === 'breakStore' || command.do === 'heal';
   const cleanedNow = cleansUp && Jobs.named(after, now.folder.name) !== undefined;
   const hasTrouble = !canDelete(step) || isPoisoned(step);
+  // Each request that the kit denies can spoil one clean-up. Later ones must not put the deadline off for ever.
+  const isNewChance = cleansUp && !was.wasCleanedUp && was.cleanUps <= step.story.armedDeletes;
   leftovers.set(key, {
     folder: now.folder,
     row: now.row,
-    sinceMs: begins || (cleansUp && !was.wasCleanedUp) ? afterMs : was.sinceMs,
+    sinceMs: begins || isNewChance ? afterMs : was.sinceMs,
     hadTrouble: was.hadTrouble || hasTrouble,
     isPartial: was.isPartial || (shrank && command.do !== 'damageSnapshot'),
     wasCleanedUp: !hasTrouble && (was.wasCleanedUp || cleanedNow),
+    cleanUps: begins || isPoisoned(step) ? 0 : was.cleanUps + Number(cleansUp),
   });
 }
