@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts';
-import { memoryAdapter } from '../../adapters/memory.ts';
+import { type Behaviour, memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { withFault, withSnapshotFault } from '../../adapters/mutants/mutant.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
@@ -192,4 +193,23 @@ test('an interval that is too long for real time is named at once', async () => 
   const { result, of } = await judged('retention', drifting(limited(memoryAdapter(profile), minimum.retention), drift));
   expect(of('SN-1')?.reason).toContain('declare a shorter automated_cluster_snapshot_interval_seconds');
   expect(result.commands).toBeLessThan(20);
+});
+
+test('frequent snapshots do not put off the deadline of a deletion that has failed', async () => {
+  const frequent = { ...profile, snapshotIntervalMs: 20_000 };
+  const failuresOf = async (behaviour: Behaviour) => {
+    const adapter = { ...limited(memoryAdapter(frequent, behaviour), minimum.retention), inForce: frequent };
+    return (await tallyFixedScenarios(campaign('retention', adapter))).found.map(({ failure }) => failure.kind);
+  };
+  const givesUp = withSnapshotFault({ retriesDeletes: () => false, deletesFolder: () => false });
+  expect(await failuresOf(givesUp)).toContain('deletion not tried again');
+  expect(await failuresOf({})).toEqual([]);
+});
+
+test('a balancer that fills only the newest backend does not pass', { tags: 'long' }, async () => {
+  const rules = withFault({
+    takers: (all) => all.filter((one) => all.every(({ backend }) => backend.id <= one.backend.id)),
+  });
+  const { of } = await judged('balancing', limited(memoryAdapter(profile, { rules }), minimum.balancing));
+  expect(of('LB-10')).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('nothing was moved to b5') });
 });

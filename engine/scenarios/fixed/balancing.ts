@@ -152,14 +152,17 @@ function* balance(attempt: Attempt, adds: boolean): Script {
   if (!adds || hasSecondRound(attempt)) attempt.conclude(nearlyAllHeld, spread());
 }
 
-/** The balancer must follow when another backend becomes the emptiest. */
-function* secondBackend(attempt: Attempt): Script {
+/** The balancer must follow when other backends become the emptiest. Two come at once, so that the newest is not always the right choice. */
+function* furtherBackends(attempt: Attempt): Script {
   yield* balance(attempt, true);
-  const newest = `b${attempt.seen.backends.length + 1}`;
-  yield* carryOut(attempt, addBackend(newest));
-  const isDestination = (): boolean => movesIn(attempt).some(({ DestBe }) => DestBe === idOf(attempt, newest));
-  if (!(yield* awaitMove(attempt, isDestination)))
-    throw new ObstacleError(`nothing was moved to ${newest}, the second backend that was added`);
+  const added = [1, 2].map((nth) => `b${attempt.seen.backends.length + nth}`);
+  yield* carryOut(attempt, ...added.map((name) => addBackend(name)));
+  for (const name of added) {
+    const isDestination = (): boolean => movesIn(attempt).some(({ DestBe }) => DestBe === idOf(attempt, name));
+    // The moves to the other backend may all come first.
+    if (!(yield* awaitMove(attempt, isDestination)) && !(yield* awaitMove(attempt, isDestination)))
+      throw new ObstacleError(`nothing was moved to ${name}, which was added empty`);
+  }
   yield* followMoves(attempt, () => undefined);
 }
 
@@ -189,7 +192,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
       'advance',
       ...(addsBackend(setup) ? (['addBackend'] as const) : (['crashBackend', 'restartBackend'] as const)),
     ],
-    script: (attempt) => (addsBackend(attempt.setup) ? secondBackend(attempt) : balance(attempt, false)),
+    script: (attempt) => (addsBackend(attempt.setup) ? furtherBackends(attempt) : balance(attempt, false)),
   },
   {
     name: 'a backend was down while a table was created',

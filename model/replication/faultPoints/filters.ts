@@ -10,7 +10,7 @@ export interface Filters {
   /** Those of the sources with a free slot that a clone chooses between. */
   preferredSources(free: readonly Replica[]): readonly Replica[];
   /** Those of the backends, the least loaded first, that are offered a replica. */
-  takers<Taker>(ascending: readonly Taker[]): readonly Taker[];
+  takers<Taker extends { readonly backend: { readonly id: number } }>(ascending: readonly Taker[]): readonly Taker[];
   /** Source and destination of a move that evens out numbers of replicas. */
   endsByCount(fullest: Backend, emptiest: Backend): readonly [Backend, Backend];
   /** The size by which the balancer reckons whether the move of a replica helps. */
