@@ -129,7 +129,9 @@ class Comparison {
   }
 
   *#trials(): Generator<readonly Trial[]> {
-    const { runs: recorded } = this.#sides;
+    const { runs: recorded, live } = this.#sides;
+    // A busy machine must not turn a fix that was undone into "no change".
+    while (live?.fixtures.hasRequired === true && !this.#hasFoundEnough()) yield ['fixture'];
     for (const number of runNumbers({ ...this.#options, runs: this.#options.runs ?? recorded }, never)) {
       if (number > (recorded ?? number)) return;
       yield* this.#fixtures(FIXTURES_AT_ONCE);

@@ -241,6 +241,8 @@ export interface BugScenario {
   readonly scenario: Scenario;
   /** How it fails there. A base that fails in this way has the bug, and the scenario is left out. Absent if it is always compared. */
   readonly failure?: Pick<Broken, 'property' | 'kind'>;
+  /** The classes that its fix changed. If the builds differ in one, it runs first, and whatever the time limit. */
+  readonly fixedClasses?: readonly string[];
 }
 
 /** An incident that only the target has shown in the search, and that is no finding. */

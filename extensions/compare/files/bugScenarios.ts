@@ -10,14 +10,20 @@ import type { BugScenario } from '../types.ts';
 /** The fixtures of all bugs of a frontend, since a base may lack any of them. Those with a known fix come first. */
 export function bugScenarios(): readonly BugScenario[] {
   const folder = shippedFixtures();
-  if (folder === undefined) return fixedBugs();
+  const regressions = fixedBugs().map(withFixedClasses);
+  if (folder === undefined) return regressions;
   const fixed = knownBugs().flatMap(({ fixedIn, fixtures }) => (fixedIn === undefined ? [] : fixtures));
   const all = readdirSync(folder).filter((file) => file.endsWith('.json'));
   const files = new Set([...fixed.map(({ name }) => `${name}.json`), ...all.sort()]);
-  return [...fixedBugs(), ...[...files].map((file) => withFailure(readFixture(join(folder, file))))];
+  return [...regressions, ...[...files].map((file) => withFailure(readFixture(join(folder, file))))];
 }
 
 /** The story of a fixture that the kit has found begins with the kind of its failure. */
 function withFailure({ id, scenario, properties: [property = ''], story = '' }: Fixture): BugScenario {
   return { id, scenario, failure: { property, kind: story.replace(/, (found|on a) .*/s, '') } };
+}
+
+/** The story of a fixed bug ends with the classes of its fix. */
+function withFixedClasses({ id, scenario, story = '' }: Fixture): BugScenario {
+  return { id, scenario, fixedClasses: /The fix changed (.*)\.$/.exec(story)?.[1]?.split(', ') ?? [] };
 }

@@ -75,3 +75,14 @@ test('a recording has them too', async () => {
   const base = await recordBase(build(), search);
   expect(await compareBuilds({ base, target: build(buggy) })).toMatchObject({ verdict: 'violates', runs: 22 });
 });
+
+test('the fixtures of earlier fixes to a changed class all run, however short the time', async () => {
+  const withCode = (adapter: Adapter, digest: number): Adapter => {
+    const code = async () => ({ methods: [], others: { 'a/Scheduler.java': digest } });
+    return { ...adapter, stepping: { ...(adapter.stepping ?? expect.unreachable()), code } };
+  };
+  const ofChange = [...others.slice(0, 9), known].map((each) => ({ ...each, fixedClasses: ['Scheduler'] }));
+  const builds = { base: withCode(build(), 1), target: withCode(build(buggy), 2) };
+  const result = await compareBuilds({ ...search, ...builds, fixedBugs: [...others, ...ofChange], timeLimitMs: 0 });
+  expect(result).toMatchObject({ verdict: 'violates', replayed: 10 });
+});

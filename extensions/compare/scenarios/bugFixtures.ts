@@ -20,6 +20,7 @@ export class BugFixtures {
   readonly #left: BugScenario[];
   /** Those whose bug the base has. */
   readonly #present: BugScenario[] = [];
+  #required: readonly BugScenario[] = [];
 
   constructor(base: Build, all: readonly BugScenario[] = []) {
     const { adapter } = base;
@@ -38,10 +39,17 @@ export class BugFixtures {
     return this.due - this.#left.length;
   }
 
-  /** Puts those first whose failure or pause names a class of these source files. */
+  /** Whether one is left whose fix the change could have undone. */
+  get hasRequired(): boolean {
+    return this.#required.some((each) => this.#left.includes(each));
+  }
+
+  /** Puts those first whose fix, failure or pause names a class of these source files. */
   prefer(files: readonly string[]): void {
     const classes = new Set(files.map((file) => posix.basename(file, '.java')));
     this.#putFirst((each) => namesIn(each).some((name) => classes.has(name)));
+    this.#required = this.#left.filter(({ fixedClasses }) => fixedClasses?.some((name) => classes.has(name)));
+    this.#putFirst((each) => this.#required.includes(each));
   }
 
   /** Puts those of deadlocks first, and tells how many are left. */
