@@ -142,8 +142,8 @@ export function essenceOf({ essence, ...law }: LawProperty): readonly LawPropert
 interface AboutOutcomes<S> {
   readonly form: 'outcome';
   readonly on: readonly CommandKind[];
-  /** It allows for whatever happens by itself while the command lasts, so that it judges even then. */
-  readonly allowsForTime?: true;
+  /** It allows for whatever happens by itself while the command lasts, so that it judges even then: all its commands, or those listed. */
+  readonly allowsForTime?: true | readonly CommandKind[];
   judge(step: S, say: Say): void;
 }
 

@@ -47,6 +47,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
     conclusive: ['failed load is read'],
     form: 'outcome',
     on: ['load', 'prepareLoad', 'commitLoad', 'query', 'readReplica'],
+    allowsForTime: ['query', 'readReplica'],
     judge: (step, say) => {
       if (step.outcome.kind === 'answered') judgeGhosts(step, say, step.outcome.contents);
       else if (step.outcome.kind === 'refused') judgeFailedLoad(step, say);

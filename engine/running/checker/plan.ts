@@ -1,6 +1,7 @@
 import type { TabletView } from '../../../adapters/adapter.ts';
 import { holdsIn } from '../../../model/editions.ts';
 import type { Profile } from '../../../model/profile.ts';
+import type { CommandKind } from '../../../model/scenario.ts';
 import { at } from '../../../model/util/vector.ts';
 import type {
   Property,
@@ -71,8 +72,8 @@ export function tabletPlan(
     if (property.form === 'law' || property.check !== undefined || property.of === 'sharedData') return;
     const say = new CaseCounter(sayOf(property, nth));
     if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
-    if (property.form === 'outcome' && property.allowsForTime === true)
-      lenient.add({ judge: property.judge, property, say }, property.on);
+    if (property.form === 'outcome')
+      lenient.add({ judge: property.judge, property, say }, kindsAllowingForTime(property));
     if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);
     else if (property.form === 'eventually') seen.all.add({ judge: property.start(), property, say });
     else if (property.form === 'step') both[property.of].add({ judge: property.judge, property, say }, property.only);
@@ -91,7 +92,7 @@ export function tabletPlan(
     judgeOutcome,
     judgeSeen: (step) => {
       const isClear = isUndisturbedLoad(step) && !isOverlapped(step);
-      if (!isClear) declineBlurred(outcomes.of(step.command.do));
+      if (!isClear) declineBlurred(outcomes, step.command.do);
       judgeEach((isClear ? outcomes : lenient).of(step.command.do), step);
       judgeDuties(seen, step);
       if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
@@ -168,7 +169,7 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf, pr
     },
     judgeOutcome,
     judgeSeen: (step) => {
-      declineBlurred(outcomes.of(step.command.do));
+      declineBlurred(outcomes, step.command.do);
       judgeEach(all, step);
     },
   };
@@ -188,10 +189,15 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
 }
 
 /** A bug whose effect looks like the work of time hides here each time, and only this reason then points at it. */
-function declineBlurred<S>(outcomes: readonly Entry<S>[]): void {
-  for (const { property, say } of outcomes)
-    if (property.form === 'outcome' && property.allowsForTime !== true)
+function declineBlurred<S>(outcomes: ByCommand<Entry<S>>, kind: CommandKind): void {
+  for (const { property, say } of outcomes.of(kind))
+    if (!kindsAllowingForTime(property).includes(kind))
       skipCase(say, 'more has changed than the command explains, perhaps by itself');
+}
+
+function kindsAllowingForTime(property: Property): readonly CommandKind[] {
+  if (property.form !== 'outcome') return [];
+  return property.allowsForTime === true ? property.on : (property.allowsForTime ?? []);
 }
 
 function skipCase(say: CaseCounter, reason: string): void {

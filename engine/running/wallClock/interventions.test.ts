@@ -75,3 +75,18 @@ test('a read of a replica that has left meanwhile is open, and one of a replica 
   expect(kindsIn(before)).toEqual(['refused', 'refused', 'refused']);
   expect(kindsIn(seenAfter(create('t1')))).toEqual(['indefinite', 'refused', 'refused']);
 });
+
+test('the rows of a failed load are found in an answer, whatever else has happened during the query', () => {
+  const judge = newJudge(properties, profiles['documented-3.4']);
+  const session = memoryAdapter(profiles['documented-3.4']).open(plainCluster(3));
+  const load: Command = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] };
+  const query: Command = { do: 'query', table: 't1' };
+  for (const command of [create('t1'), load]) session.apply(command, []);
+  const seen = session.observe();
+
+  judge.feedBlurred(load, { kind: 'refused', message: 'no quorum' }, seen, { ...seen, nowMs: 60_000 });
+  judge.feedBlurred(query, session.apply(query, []), seen, seen);
+
+  expect(judge.failures).toContainEqual(expect.objectContaining({ property: 'WQ-6', kind: 'failed load is read' }));
+  expect([...(judge.skipped.get('WQ-6')?.values() ?? [])], 'only the load is skipped').toEqual([1]);
+});
