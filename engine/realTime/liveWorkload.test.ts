@@ -1,12 +1,13 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { AsyncAdapter, AsyncSession } from '../../adapters/adapter.ts';
+import { type AsyncAdapter, type AsyncSession, GoneError } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
-import { propertiesOf } from '../../properties/catalog.ts';
+import { allProperties, propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
 
@@ -126,4 +127,19 @@ test('without a reference, a running cluster still gets the plan, by its own int
 
   expect(result.situations).toContainEqual(expect.objectContaining({ missed: true }));
   expect(result).toEqual(await runCampaign({ ...campaign, profile: inForce, reference: memoryAdapter(inForce) }));
+});
+
+test('a second cluster starts without waiting for the audits on the first', { tags: 'long' }, async () => {
+  const still = { ...drifting(reference, never), topology: plainCluster(3) };
+  const open = (): Promise<never> => setImmediate().then(() => Promise.reject(new GoneError('the audit breaks off')));
+  const spare = vi.fn(async () => still);
+
+  const result = await runCampaign({
+    ...{ adapter: { ...still, open, isAuditedFromOutside: true, spares: [spare] }, reference, profile },
+    ...{ suites: ['replication'], properties: allProperties.filter(({ id }) => id === 'WQ-12' || id === 'CP-1') },
+    ...{ seed: 1, runs: 2, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 },
+  });
+
+  expect(result.interrupted?.message).toContain('the audit breaks off');
+  expect(spare).toHaveBeenCalled();
 });

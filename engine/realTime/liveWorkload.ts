@@ -128,12 +128,13 @@ export class LiveWorkload implements RealTimeWorkload {
 
   *stages(): Generator<readonly Batches<ScenarioTrial>[]> {
     const { adapter } = this.#context.options;
-    yield [openingAudits(this.#context)];
+    const audits = openingAudits(this.#context);
     if (this.#spares.length > 0 && !canShare(adapter.topology) && this.hasMore) {
+      yield [audits];
       const groups = this.#plan?.opening() ?? [];
       yield [async () => adapter, ...this.#spares].map((start, nth) => this.#shareOfPlan(groups, start, nth));
     }
-    yield [this.#onFirst(), ...this.#spares.map((start, nth) => this.#onSpare(start, nth + 1))];
+    yield [this.#onFirst(audits), ...this.#spares.map((start, nth) => this.#onSpare(start, nth + 1))];
   }
 
   async *#fixed(start: Start): Trials {
@@ -147,8 +148,9 @@ export class LiveWorkload implements RealTimeWorkload {
     for (const plays of groups) yield* this.#play('script', plays, adapter);
   }
 
-  async *#onFirst(): Trials {
+  async *#onFirst(audits: Iterable<readonly ScenarioTrial[]>): Trials {
     const { adapter } = this.#context.options;
+    yield* audits;
     yield* this.#playOpenEpisodes();
     // What has missed its moment gets a second chance at once.
     yield* this.#playOpenEpisodes();
