@@ -1,4 +1,4 @@
-import { doubleQuoted, tableOf } from '../../../../adapters/starrocks/statements/quoting.ts';
+import { tableOf } from '../../../../adapters/starrocks/statements/quoting.ts';
 import type { ClientSymptom, PlayedStep } from '../../../../engine/index.ts';
 import { definitionOf } from '../../../../model/commands/definitions.ts';
 import { eventOf } from '../../../../model/commands/unmodelled.ts';
@@ -63,14 +63,14 @@ function checkOf({ kind, subject, owed }: ClientSymptom, last: PlayedStep, write
       command: { do: 'load', load: 'later1', table: subject, partitions },
     }) ?? [];
   const query = sqlLine(`SELECT p, k, v FROM ${table}`);
-  const count = sqlLine(`SELECT count(*) FROM ${table} WHERE v = ${doubleQuoted(owed?.load ?? '')}`);
+  const count = `cut -f 3 <<<"$rows" | grep -cxF -e ${word(owed?.load ?? '')}`;
   const read = sqlLine(`SELECT p, k, v FROM ${table} TABLET(${expanded('$tablet')}) REPLICA(${expanded('$replica')})`);
   const status = word(`ADMIN SHOW REPLICA STATUS FROM ${table}`);
   const checks: Record<ClientSymptom['kind'], readonly string[]> = {
     rows: [
       load,
-      query,
-      `[ "$(${count} -N)" -lt ${owed?.rows} ] && ${shows(`the acknowledged rows of ${owed?.load} are missing`)}`,
+      `rows=$(${query} -N) && echo "$rows" &&`,
+      `  [ "$(${count})" -lt ${owed?.rows} ] && ${shows(`the acknowledged rows of ${owed?.load} are missing`)}`,
     ],
     query: [`${query} || ${shows('the table cannot be read')}`],
     replica: [
