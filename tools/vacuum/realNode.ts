@@ -56,8 +56,11 @@ export class RealNode implements ComputeNode {
     this.#call = call;
   }
 
-  /** Starts one without a cache, so that a deleted file is missed at once. */
-  static async start(supervisor: Supervisor): Promise<RealNode> {
+  /**
+   * Starts one without a cache, so that a deleted file is missed at once.
+   * @param servesSchemas whether its leader knows `getTableSchema`
+   */
+  static async start(supervisor: Supervisor, servesSchemas = true): Promise<RealNode> {
     const configuration = [
       ...backendConfiguration('default'),
       'lake_metadata_cache_limit = 0',
@@ -66,7 +69,7 @@ export class RealNode implements ComputeNode {
     const backends = new Backends(supervisor, new Partitions(supervisor), configuration);
     const { host } = await backends.start([{ medium: 'HDD', totalBytes: 2 ** 31 }]);
     const backend = new BackendNode(supervisor, 1, host);
-    await backend.listen([schemaHandler]);
+    await backend.listen(servesSchemas ? [schemaHandler] : []);
     await backend.greet();
     return new RealNode(supervisor, backend, brpcOn(await supervisor.dial(host, ports.brpc), 'LakeService'));
   }
@@ -81,8 +84,8 @@ export class RealNode implements ComputeNode {
     }
   }
 
-  async write(transactionId: number, withRows: readonly number[]): Promise<void> {
-    for (const id of tabletIds) {
+  async write(transactionId: number, withRows: readonly number[], to: readonly number[] = tabletIds): Promise<void> {
+    for (const id of to) {
       const load = { transactionId, tablet: specOf(id), receivers: [this.backend], hasPrimary: false, isLake: true };
       const stored = await write({ ...load, changes: withRows.includes(id) ? [[transactionId, id]] : [] });
       if (stored.length === 0) throw new Error(`transaction ${transactionId} was not written`);
