@@ -54,3 +54,9 @@
   fixedIn: 2026-04, by its source
   onCluster: true
   fixtures: []
+
+- report: backend/load-fails-under-an-older-frontend
+  needs: shared data, and compute nodes that are upgraded before the frontends
+  seenOn: 4.1 of March 2026
+  on41: reproduced
+  fixtures: []

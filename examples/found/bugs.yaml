@@ -10,6 +10,7 @@
 
 - title: The scheduler deletes the last complete replica on a live backend
   needs: a decommission, a lagging replica, and a backend that never returns
+  on41: reproduced
   cause: scheduler.md#forced-removal
   fixtures:
     - { name: SC-15-last-living-copy-dropped-quickly, onCluster: lost for good }
@@ -20,6 +21,7 @@
 - title: '`RECOVER PARTITION` succeeds after the erase has begun, and the data is then deleted'
   needs: '`RECOVER` in the 30 s after the recycle bin finds the partition expired'
   alsoSeenOn: [2026-04]
+  on41: reproduced
   cause: tables.md#a-recover-that-comes-too-late
   fixtures:
     - { name: CP-1-erased-partition-recovered, harm: lost for good, onCluster: stuck }
@@ -35,6 +37,7 @@
 - title: A leader elected between prepare and commit records clones with a version that they lack
   needs: a clone and a leader change in that time. Rows can be lost if `replication_num` is then lowered
   unconfirmed: '3.4.3 refuses that commit, and a leader change just after it was only simulated'
+  on41: reproduced
   cause: loads.md#prepared-loads
   fixtures:
     - { name: SC-15-prepared-load-lost-with-its-leader, harm: lost for good }
@@ -44,13 +47,15 @@
 - title: The only replica with a prepared load is deleted, and the commit still succeeds
   needs: '`tablet_sched_always_force_decommission_replica` (off by default), and a single replica that moves'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#removals-that-do-not-wait
   fixtures:
     - { name: CP-1-forced-removal-under-a-load, harm: lost for good, onCluster: stuck }
 
 - title: A replica that replaces another on the same backend is recorded with a load that it lacks
   needs: a replacement between write and commit. Rows can be lost with `replication_num` 1
-  unconfirmed: real backends wrote too late for this window
+  unconfirmed: real backends of 3.4.3 wrote too late for this window. A simulated 4.1 shows it, but on a real one with a delayed commit, all replicas had the rows 30 s later
+  on41: not reproduced
   cause: loads.md#commit
   fixtures:
     - { name: SC-15-successor-outlives-the-only-copy, harm: lost for good }
@@ -61,6 +66,7 @@
   needs: storage that forgets synced data within a minute of a load. Rows can be lost with `replication_num` 1
   fixedIn: part by [#74408](https://github.com/StarRocks/starrocks/pull/74408)
   unconfirmed: needs such storage
+  on41: cannot be staged
   cause: clones.md#lost-versions
   fixtures:
     - { name: SC-15-damaged-replica-outlives-the-only-copy, harm: lost for good }
@@ -69,6 +75,7 @@
 
 - title: '`DROP PARTITION` overlooks a committed load. After `RECOVER`, neither it nor a later load becomes visible'
   needs: a drop between commit and publish
+  on41: reproduced
   cause: statements.md#drops-without-force
   fixtures:
     - { name: DDL-1-dropped-under-a-committed-load, harm: stuck, onCluster: stuck }
@@ -76,12 +83,14 @@
 
 - title: A two-phase load stays `COMMITTED` and blocks later loads, while all replicas look healthy
   needs: two replicas, one replaced between prepare and commit
+  on41: reproduced
   cause: loads.md#prepared-loads
   fixtures:
     - { name: WQ-21-prepared-load-stuck, harm: stuck, onCluster: stuck }
 
 - title: A load stays `COMMITTED` when its quorum needs a replica that missed it. The futile repairs can starve other tables
   needs: '`write_quorum` raised between commit and publish'
+  on41: reproduced
   cause: loads.md#publication
   fixtures:
     - { name: WQ-21-committed-load-stuck, harm: stuck, onCluster: stuck }
@@ -108,6 +117,7 @@
 - title: Queries of a recovered partition fail with a `NullPointerException`
   needs: '`DROP PARTITION`, a schema change, `RECOVER`'
   alsoSeenOn: [2025-12]
+  on41: reproduced
   cause: tables.md#a-partition-that-misses-an-alter
   fixtures:
     - { name: EX-1-partition-recovered-after-alter, harm: stuck, onCluster: stuck }
@@ -115,6 +125,7 @@
 - title: After journal replay, queries are answered from a materialized view that was never refreshed
   needs: '`mv_rewrite_staleness_second`, and `ALTER ... REFRESH`'
   alsoSeenOn: [3.4.3, 3.5.2, 2025-12]
+  on41: reproduced
   cause: metadata.md#time-of-the-last-refresh
   fixtures:
     - { name: JR-1-empty-view-answers-queries, harm: stuck }
@@ -122,6 +133,7 @@
 - title: A tablet is not repaired while its only complete replica is in state `DECOMMISSION`, and its queries fail
   needs: a single replica that moves under an open load, and a crash of the destination
   unconfirmed: the fixture passes on a simulated 3.4.3
+  on41: reproduced
   cause: checker.md#what-is-checked
   fixtures:
     - { name: SC-24-leaving-source-not-queued, harm: stuck }
@@ -131,6 +143,7 @@
 - title: Tablet reports never clear the failed version of a replica in state `DECOMMISSION`
   needs: a late publish on that replica, and the other one set bad
   unconfirmed: the fixture passes on a simulated 3.4.3
+  on41: reproduced
   cause: clones.md#reports-of-a-marked-replica
   fixtures:
     - { name: CP-4-marked-replica-not-synced, harm: stuck }
@@ -139,6 +152,7 @@
   needs: '`recover_with_empty_tablet`, and the loss of a tablet''s only replica'
   unconfirmed: the fixture passes on a simulated 3.4.3
   alsoSeenOn: [2025-12]
+  on41: reproduced
   cause: threads.md#an-empty-tablet-without-an-id
   fixtures:
     - { name: EX-1-report-dies-over-an-empty-tablet, harm: stuck }
@@ -154,6 +168,7 @@
 - title: '`DROP STORAGE VOLUME` deadlocks with the recycle bin'
   needs: a drop of the built-in volume just as a database is erased
   unconfirmed: needs shared data
+  on41: cannot be staged
   cause: threads.md#dropping-the-built-in-volume
   fixtures:
     - { name: LK-3-dropped-volume-deadlocks, harm: stuck }
@@ -186,6 +201,7 @@
   needs: an incomplete snapshot
   unconfirmed: needs shared data
   alsoSeenOn: [2025-12]
+  on41: cannot be staged
   cause: restore.md#steps-of-the-leader
   fixtures:
     - { name: RS-7-down-after-a-refused-restore, harm: stuck }
@@ -193,6 +209,7 @@
 - title: Every snapshot job fails once the volume of an old job is dropped
   needs: a job that outlasts `OFF`, the drop, then `ON` with another volume
   unconfirmed: needs shared data
+  on41: cannot be staged
   cause: snapshots.md#dropped-volumes
   fixtures:
     - { name: EX-1-snapshot-on-a-dropped-volume, harm: stuck }
@@ -210,7 +227,7 @@
 
 - title: No clone starts, because a lowered slot count is applied twice
   needs: '`tablet_sched_slot_num_per_path` at least halved just as a new leader learns of the disks'
-  unconfirmed: tried, but the window is one second
+  on41: reproduced
   cause: clones.md#disks-that-come-back
   fixtures:
     - { name: SC-24-path-without-slots, harm: stuck, onCluster: not reproduced }
@@ -220,6 +237,7 @@
 - title: A recovered table stays in `SCHEMA_CHANGE` without a job, and cannot be altered
   needs: '`DROP TABLE` during a schema change, then `RECOVER`'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#a-drop-during-an-alter
   fixtures:
     - { name: CP-4-table-dropped-under-alter, harm: stuck, onCluster: stuck }
@@ -227,6 +245,7 @@
 - title: A schema change or rollup throws in every round, and does not finish
   needs: '`RECOVER PARTITION` during the job'
   alsoSeenOn: [2025-12]
+  on41: reproduced
   cause: tables.md#a-partition-that-misses-an-alter
   fixtures:
     - { name: EX-1-partition-recovered-under-alter, harm: stuck, onCluster: stuck }
@@ -234,6 +253,7 @@
 - title: A schema change waits for a dropped backend, and blocks the replacement of its replicas
   needs: '`DROP BACKEND` during the job. The job''s timeout is one day'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#a-backend-that-is-dropped-during-an-alter
   fixtures:
     - { name: CP-4-alter-waits-for-a-dropped-backend, harm: stuck, onCluster: stuck }
@@ -241,6 +261,7 @@
 - title: A table that is put into its own colocate group again is no longer repaired
   needs: '`colocate_with` set twice on the group''s only table'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#the-same-colocate-group-again
   fixtures:
     - { name: CP-4-colocated-twice, harm: stuck, onCluster: stuck }
@@ -248,6 +269,7 @@
 - title: A colocate group gets the wrong replication number, and a decommission does not finish
   needs: '`colocate_with` after the partitions'' `replication_num` was changed'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#a-new-colocate-group
   fixtures:
     - { name: EX-1-colocate-round-dies, harm: stuck, onCluster: stuck }
@@ -257,6 +279,7 @@
 - title: A partition in the recycle bin is neither repaired nor moved, and blocks a decommission
   needs: '`DROP PARTITION` without `FORCE`'
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#partitions-that-are-not-checked
   fixtures:
     - { name: CP-4-recycled-partition-not-checked, harm: stuck, onCluster: stuck }
@@ -265,6 +288,7 @@
   needs: a lost or decommissioned backend
   unconfirmed: '3.4.3 does not have this bug'
   alsoSeenOn: [2026-04]
+  on41: reproduced
   cause: tables.md#partitions-that-are-not-checked
   fixtures:
     - { name: CP-4-temporary-partition-not-checked, harm: stuck }
@@ -272,6 +296,7 @@
 - title: A temporary partition of a colocated table is neither repaired nor moved
   needs: a lost or decommissioned backend
   alsoSeenOn: [3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#partitions-that-are-not-checked
   fixtures:
     - { name: CP-4-temporary-colocated-partition-not-checked, harm: stuck, onCluster: stuck }
@@ -287,14 +312,15 @@
 - title: A replica of a colocated table stays in state `DECOMMISSION`
   needs: '`colocate_with` while a removal waits for a load'
   unconfirmed: the fixture passes on a simulated 3.4.3
+  on41: reproduced
   cause: scheduler.md#waiting-for-loads
   fixtures:
     - { name: CP-4-colocated-replica-stays-marked, harm: stuck }
 
 - title: The tablets of a failed `CREATE TABLE` stay in the inverted index for hours
   needs: a backend that has just crashed
-  unconfirmed: the kit does not check it there
   alsoSeenOn: [3.4.3, 2026-04]
+  on41: reproduced
   cause: tables.md#tablets-of-no-table
   fixtures:
     - { name: CP-4-tablets-of-a-failed-creation-leak, harm: stuck }
@@ -302,8 +328,8 @@
 
 - title: The tablets of a pending alter job stay in the inverted index for hours
   needs: '`DROP TABLE` just after the `ALTER`'
-  unconfirmed: the kit does not check it there
   alsoSeenOn: [3.4.3, 3.5.2, 2026-04]
+  on41: reproduced
   cause: tables.md#tablets-of-no-table
   fixtures:
     - { name: CP-4-tablets-of-an-alter-leak, harm: stuck }
@@ -321,6 +347,7 @@
   needs: one failed request during `OFF`
   unconfirmed: needs shared data
   alsoSeenOn: [3.5.2, 2025-12, 2026-04]
+  on41: cannot be staged
   cause: snapshots.md#failed-deletions
   fixtures:
     - { name: SN-10-not-deleted-after-OFF, harm: stuck }
@@ -338,6 +365,7 @@
   needs: '`OFF` while the job runs'
   unconfirmed: needs shared data
   alsoSeenOn: [2025-12]
+  on41: cannot be staged
   cause: snapshots.md#off-during-a-job
   fixtures:
     - { name: SN-8-finished-though-OFF, harm: stuck }
@@ -368,6 +396,7 @@
 - title: Journal replay brings back a removed table comment
   needs: a restart or leader change
   alsoSeenOn: [3.4.3, 3.5.2, 2025-12]
+  on41: reproduced
   cause: metadata.md#empty-comments
   fixtures:
     - { name: JR-1-removed-comment-returns, harm: stuck }

@@ -8,6 +8,7 @@ import { readAs } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { closed, flag, listOf, oneOf, optional, words } from '../../model/util/schema.ts';
 import type { BugRow } from './row.ts';
+import { scriptIn } from './script.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -22,7 +23,7 @@ export interface BackendBug {
   readonly seenOn: string;
   /** The first build that is known to have a fix. */
   readonly fixedIn?: string;
-  /** Whether it was also seen with a real frontend. */
+  /** Whether it was also seen with a real frontend of 3.4.3. */
   readonly onCluster?: boolean;
   /** What its fixtures did on real backends of 4.1. */
   readonly on41?: (typeof replayResults)[number];
@@ -50,7 +51,9 @@ export function backendBugs(): readonly BackendBug[] {
 /** The row of a backend's bug, titled as its report is. */
 export function backendRow(bug: BackendBug): BugRow {
   const report = `examples/${bug.report}.bug-report.md`;
-  const [heading = ''] = readFileSync(join(root, report), 'utf8').split('\n', 1);
+  const text = readFileSync(join(root, report), 'utf8');
+  const [heading = ''] = text.split('\n', 1);
+  const isConfirmedOn41 = bug.on41 === 'reproduced' && scriptIn(text) !== undefined;
   return {
     part: 'BE',
     title: heading.replace('# ', ''),
@@ -58,9 +61,10 @@ export function backendRow(bug: BackendBug): BugRow {
     needs: bug.needs,
     seenOn: bug.seenOn,
     fixedIn: bug.fixedIn,
-    isConfirmed: bug.onCluster === true,
+    isConfirmed: bug.onCluster === true || isConfirmedOn41,
     cluster: bug.onCluster ? '**yes**' : 'only real backends',
     on41: bug.on41,
+    isConfirmedOn41,
     report,
     links: bug.fixtures.map(fixtureLink),
   };

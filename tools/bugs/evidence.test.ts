@@ -5,6 +5,7 @@ import { knownBugs } from '../../fixtures/bugs.ts';
 import { backendBugs, backendRow } from './backend.ts';
 import { frontendRow } from './frontend.ts';
 import { isSevere } from './row.ts';
+import { scriptIn } from './script.ts';
 
 const root = join(import.meta.dirname, '../..');
 const bugs = [...knownBugs().map(frontendRow), ...backendBugs().map(backendRow)];
@@ -37,4 +38,30 @@ test.each(bugs.filter(isSevere))('$title: its conditions are given, and its repo
     expect(report).toContain(`\n## ${heading}\n`);
   expect(/^## Cause\n(.*?)^## /ms.exec(report)?.[1], 'a method and its file').toMatch(methodAndFile[bug.part]);
   expect(report, 'a relative link breaks in an issue').not.toMatch(/\]\((?!https:)/);
+});
+
+test('every severe bug without a known fix has a result on 4.1, and a reason unless it was reproduced', () => {
+  const open = bugs.filter((bug) => isSevere(bug) && bug.fixedIn === undefined);
+  expect(open.filter(({ on41, cluster }) => on41 === undefined || cluster === 'not tried')).toEqual([]);
+});
+
+test.each(bugs.filter((bug) => bug.isConfirmedOn41))(
+  '$title: its report has a script, and its output on 4.1',
+  (bug) => {
+    const report = readFileSync(join(root, bug.report ?? expect.fail('it has no report')), 'utf8');
+
+    expect(scriptIn(report)?.text).toContain('bug_shows');
+    expect(report).toMatch(/new cluster of 4\.1.*^BUG: /ms);
+  },
+);
+
+test('a script gets the backends, disks and spares that its report names', () => {
+  const text = 'LIMIT:=90\necho $SPARE1 $SPARE2 $SPARE1\n';
+  const script = scriptIn(`a backend for each of these disks: HDD+SSD, HDD. More.\n\n\`\`\`bash\n${text}\`\`\`\n`);
+
+  expect(script).toMatchObject({ text, spares: 2, limitSeconds: 90 });
+  expect(script?.topology.backends.map(({ disks }) => disks.map(({ medium }) => medium))).toEqual([
+    ['HDD', 'SSD'],
+    ['HDD'],
+  ]);
 });

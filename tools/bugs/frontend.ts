@@ -20,9 +20,10 @@ export function frontendRow(bug: KnownBug): BugRow {
     needs: bug.needs,
     seenOn: builds.length === searchedBuilds.length ? 'all' : builds.join(', '),
     fixedIn: bug.fixedIn,
-    isConfirmed: worstOf(bug, 'onCluster') !== undefined,
+    isConfirmed: worstOf(bug, 'onCluster') !== undefined || bug.on41 === 'reproduced',
     cluster: clusterCell(bug),
     on41: bug.on41,
+    isConfirmedOn41: bug.on41 === 'reproduced',
     report: reportOf(bug),
     links: [
       `[cause](../starrocks/${bug.cause})`,
@@ -54,6 +55,7 @@ function reportOf({ fixtures: [first] }: KnownBug): string | undefined {
 
 function clusterCell(bug: KnownBug): string {
   const harm = worstOf(bug, 'onCluster');
+  if (harm === undefined && bug.on41 === 'reproduced') return bug.unconfirmed ?? 'unconfirmed';
   if (harm === undefined) return bug.unconfirmed === undefined ? 'not tried' : `unconfirmed: ${bug.unconfirmed}`;
   const script = reportOf(bug)?.startsWith('examples/reproduced/') ? ', with script' : '';
   return `**yes**${script}${harm === worstOf(bug, 'harm') ? '' : `; measured as ${harm}`}`;

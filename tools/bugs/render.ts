@@ -7,10 +7,15 @@ import { type BugRow, isSevere } from './row.ts';
 
 const legend = `- **Backend** marks the bugs of [real backends](../targets/backend.md). The others are bugs of the frontend, found with simulated backends.
 - **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
-- **Fixed in** is the first build known to have a fix. Where the first two tables say nothing, the cause is still in the source of 2026-04.
-- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too. With "only real backends" the kit acted as the frontend; by its source, a real one can send the same tasks.
-- **On 4.1** is the result with real backends of \`branch-4.1\` at \`ad83983\`. Bugs reproduced there come first; those without a result were not tried.
-- **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first two tables are written for filing upstream.`;
+- **Fixed in** is the first build known to have a fix. Where a bug that loses rows or is stuck has none, its cause is still in the source of 2026-04.
+- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too, or why no cluster has. With "only real backends" the kit acted as the frontend; by its source, a real one can send the same tasks.
+- **On 4.1** is the result with real backends of that release. Bugs without a result have a known fix, and were not tried.
+- **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first three tables are written for filing upstream.`;
+
+const confirmedOn41 = `## Confirmed on 4.1
+
+Each report has a shell script that showed the bug on a real cluster of \`branch-4.1\` at \`ad83983\` (March 2026), without the kit. The [harm](reports.md#harm) is that of the fixtures; the scripts give the cluster at most two minutes to recover.
+To try one on your build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a checkout. It starts a [cluster](../targets/cluster.md), and exits with 1 if the bug shows.`;
 
 const sections: readonly (readonly [harm: BugRow['harm'], heading: string, meaning: string])[] = [
   [
@@ -37,7 +42,7 @@ The [recordings](../../fixtures/frontends/README.md) show many of these bugs wit
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures with one frontend, [real backends](../limits.md#tested-platforms) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
+[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../limits.md#tested-platforms) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the report's shell script showed the bug without the kit, and that a [control](../../fixtures/controls), which differs in one circumstance, passed.
 
 The harm there is what clients see about a minute after the faults have ended, and [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation.`;
@@ -49,7 +54,7 @@ const limits = `## Limits
 - Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](reports.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
-- Two further bugs have no fixture: a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
+- Three further bugs have no fixture: 4.1 [throws when it cancels a stream load](../../examples/reproduced/cancelled-stream-load-throws.bug-report.md), a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
 export function renderBugs(): string {
@@ -59,16 +64,42 @@ export function renderBugs(): string {
   const tables = sections.flatMap(([harm, heading, meaning]) => [
     `## ${heading}`,
     meaning,
-    tableOf(bugs.filter((bug) => bug.harm === harm)),
+    tableOf(bugs.filter((bug) => bug.harm === harm && !bug.isConfirmedOn41)),
   ]);
-  return page('Bugs found in StarRocks', summaryOf(bugs), legend, ...tables, replaying, onCluster, limits);
+  const first = sections.flatMap(([harm]) => bugs.filter((bug) => bug.harm === harm && bug.isConfirmedOn41));
+  return page(
+    'Bugs found in StarRocks',
+    summaryOf(bugs),
+    legend,
+    confirmedOn41,
+    confirmedTable(first),
+    ...tables,
+    replaying,
+    onCluster,
+    limits,
+  );
 }
 
 function summaryOf(bugs: readonly BugRow[]): string {
   const severe = bugs.filter(isSevere);
   const confirmed = severe.filter(({ isConfirmed }) => isConfirmed);
+  const on41 = severe.filter(({ isConfirmedOn41 }) => isConfirmedOn41);
   const open = severe.filter(({ fixedIn }) => fixedIn === undefined);
-  return `${severe.length} of these ${bugs.length} findings lose rows or leave something stuck. Of those, a real cluster has confirmed ${confirmed.length}, and ${open.length} have no known fix.`;
+  return `${severe.length} of these ${bugs.length} findings lose rows or leave something stuck. Of those, a real cluster has confirmed ${confirmed.length} (${on41.length} on 4.1), and ${open.length} have no known fix.`;
+}
+
+function confirmedTable(bugs: readonly BugRow[]): string {
+  return markdownTable(
+    ['bug', 'harm', 'needs', 'also seen on', 'real cluster of 3.4.3', 'evidence'],
+    bugs.map((bug) => [
+      titleCell(bug),
+      bug.harm ?? '',
+      bug.needs ?? '',
+      buildsCell(bug),
+      bug.cluster,
+      evidenceCell(bug),
+    ]),
+  );
 }
 
 function tableOf(bugs: readonly BugRow[]): string {

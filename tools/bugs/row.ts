@@ -13,6 +13,8 @@ export interface BugRow {
   /** What a real cluster has shown, or why none has. */
   readonly cluster: string;
   readonly on41: KnownBug['on41'];
+  /** Whether the script of its report has shown it on a real cluster of 4.1. */
+  readonly isConfirmedOn41: boolean;
   /** The path of its report from the repository's root. */
   readonly report: string | undefined;
   /** Links to its cause and fixtures. */
