@@ -54,8 +54,7 @@
 
 - title: A replica that replaces another on the same backend is recorded with a load that it lacks
   needs: a replacement between write and commit. Rows can be lost with `replication_num` 1
-  unconfirmed: real backends of 3.4.3 wrote too late for this window. A simulated 4.1 shows it, but on a real one with a delayed commit, all replicas had the rows 30 s later
-  on41: not reproduced
+  on41: reproduced
   cause: loads.md#commit
   fixtures:
     - { name: SC-15-successor-outlives-the-only-copy, harm: lost for good }
