@@ -103,3 +103,20 @@ test('as on 3.4.3, a restart overlooks versions that were merged beyond a gap wh
   const steps = await play(new SimulatedSession(table), { ...table, operations });
   expect(steps.at(-1)?.replicas).toContainEqual(expect.objectContaining({ on: 1, version: 4, rowsets: 3, oldest: 1 }));
 });
+
+test('a publication is not awaited beyond the gap of a shadow that a failed clone has left on 4.1', async () => {
+  const table = { keys: 'primary', change: 'sort' } as const;
+  const operations: Sequence['operations'] = [
+    ...[1, 3].map((on) => ({ do: 'create', on }) as const),
+    { do: 'create', on: 1, shadow: true },
+    { do: 'alter', on: 1 },
+    { do: 'write', load: 1, to: [3], keys: [1] },
+    { do: 'publish', load: 1, on: 3 },
+    { do: 'clone', on: 2, from: 1, shadow: true },
+    { do: 'write', load: 2, to: [3, 2], keys: [2], direct: true },
+    { do: 'publish', load: 2, on: 2 },
+  ];
+  const steps = await play(new SimulatedSession(table, { version: '4.1.0' }), { ...table, operations });
+  expect(steps.at(-3)?.exchanges[0]?.answer.status).toBe('failed');
+  expect(steps.at(-1)?.exchanges[0]?.request).toEqual({ do: 'publish', load: 2, on: 2, version: 3 });
+});

@@ -23,6 +23,8 @@ export class Catalog {
   readonly #lastVersions = new Map<string, number>();
   /** The backends whose shadow is filled. */
   readonly #filled = new Set<number>();
+  /** Those whose shadow may be filled although no task has succeeded: 4.1 keeps a clone that is too old, and a killed task may have ended. */
+  readonly #maybeFilled = new Set<number>();
   #held: readonly (Clone & Request)[] = [];
   /** The loads that may still get a slow replica. */
   readonly #writes = new Map<number, Write>();
@@ -80,10 +82,11 @@ export class Catalog {
     if (request.do === 'clone' && status === 'held') this.#held = [...this.#held, request];
     if (request.do === 'resume') this.#held = this.#held.filter((each) => !isAt(each, request));
     if (request.do === 'close') this.#open.delete(request.on);
+    const isCloned = (request.do === 'clone' || request.do === 'resume') && request.shadow;
+    if (isCloned || (request.do === 'alter' && status === 'killed')) this.#maybeFilled.add(request.on);
     if (status !== 'ok') return;
     if (request.do === 'open') this.#open.set(request.on, request.write);
     if (request.do === 'write' && this.#loads.get(request.load) === 'open') this.#loads.set(request.load, 'written');
-    const isCloned = (request.do === 'clone' || request.do === 'resume') && request.shadow;
     if (request.do === 'alter' || isCloned) this.#filled.add(request.on);
   }
 
@@ -92,7 +95,9 @@ export class Catalog {
     const all = [...this.replicas.filter((each) => each.on !== on), ...replicas];
     this.replicas = all.sort((one, other) => one.on - other.on || (one.shadow ? 1 : -1));
     for (const each of replicas) this.#lastVersions.set(placeName(each), each.version);
-    if (!replicas.some(({ shadow }) => shadow)) this.#filled.delete(on);
+    if (replicas.some(({ shadow }) => shadow)) return;
+    this.#filled.delete(on);
+    this.#maybeFilled.delete(on);
   }
 
   /** A backend was killed, with its tasks. */
@@ -136,9 +141,9 @@ export class Catalog {
     const version = this.#loads.get(operation.load);
     if (typeof version !== 'number') return undefined;
     // With primary keys a synchronous publication beyond a gap is not answered until the gap is filled.
-    const mayWait = this.replicas.some(
-      (each) => each.on === operation.on && this.isReady(each) && (each.hasGap || each.version < version - 1),
-    );
+    const mayWait = this.replicas
+      .filter((each) => each.on === operation.on && (this.isReady(each) || this.#maybeFilled.has(each.on)))
+      .some((each) => each.hasGap || each.version < version - 1);
     return { ...operation, version, ...((this.#table.keys === 'duplicate' || !mayWait) && { isSynchronous: true }) };
   }
 
