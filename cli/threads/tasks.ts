@@ -1,8 +1,13 @@
 /** What a thread can be asked to do. Each function takes plain data and gives plain data. */
 
+import { isMainThread } from 'node:worker_threads';
+
 export { closeTarget, workAsOrdered } from './campaignOrders.ts';
 export { generateAsOrdered, sampleAsOrdered } from './generatorOrders.ts';
 export { judgeAsOrdered, plantAsOrdered } from './mutantOrders.ts';
+
+// The YAML parser looks up a variable for each token, which is slow on the native object. A thread's variables are a copy anyway.
+if (!isMainThread) process.env = { ...process.env };
 
 /** A task whose module is loaded when it is first asked for, because the threads of a campaign never need it. */
 function lazy<Given extends unknown[], Result>(load: () => Promise<(...given: Given) => Result>) {

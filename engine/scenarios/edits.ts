@@ -44,15 +44,22 @@ export interface Prefix {
 /** The scenario with tablets of unequal sizes in each table that has several buckets. */
 export function withUnequalTablets(scenario: Scenario): Scenario {
   if (scenario.topology.sharedData !== undefined) return scenario;
-  const commands = scenario.commands.map((each) =>
-    each.do === 'createTable' && each.buckets > 1
-      ? { ...each, rowBytes: each.rowBytes ?? each.buckets * DEFAULT_ROW_BYTES, isSkewed: true }
-      : each,
-  );
-  return { ...scenario, commands };
+  return { ...scenario, commands: scenario.commands.map(skewed) };
+}
+
+/** The command with tablets of unequal sizes, if it creates several. Otherwise, or if it has them, the same object. */
+export function skewed(command: Command): Command {
+  if (command.do !== 'createTable' || command.buckets <= 1) return command;
+  if (command.isSkewed === true && command.rowBytes !== undefined) return command;
+  return { ...command, rowBytes: command.rowBytes ?? command.buckets * DEFAULT_ROW_BYTES, isSkewed: true };
 }
 
 /** The nth scenario of a series, from 0. Every other one has unequal tablets, if the target takes them. */
-export function sizedInTurn(scenario: Scenario, nth: number, { takesSkew }: Pick<Adapter, 'takesSkew'>): Scenario {
-  return takesSkew === true && nth % 2 === 1 ? withUnequalTablets(scenario) : scenario;
+export function sizedInTurn(scenario: Scenario, nth: number, target: Pick<Adapter, 'takesSkew'>): Scenario {
+  return isSkewedTurn(nth, target) ? withUnequalTablets(scenario) : scenario;
+}
+
+/** Whether `sizedInTurn` changes the nth scenario. */
+export function isSkewedTurn(nth: number, { takesSkew }: Pick<Adapter, 'takesSkew'>): boolean {
+  return takesSkew === true && nth % 2 === 1;
 }

@@ -46,8 +46,8 @@ const RENEWALS = 3;
 interface Rest {
   readonly disks: readonly DiskView[];
   readonly sinceMs: number;
-  /** Its rows in the latest statistics, and how often they have changed. */
-  rows: readonly LoadRow[];
+  /** The statistics in which its rows last changed, and how often they have. */
+  load: Step['after']['load'];
   renewals: number;
   isJudged: boolean;
 }
@@ -77,7 +77,7 @@ function watchRoom(): Watcher {
 }
 
 function newRest(step: Step, backend: BackendView): Rest {
-  return { disks: backend.disks, sinceMs: step.after.nowMs, rows: rowsOf(step, backend), renewals: 0, isJudged: false };
+  return { disks: backend.disks, sinceMs: step.after.nowMs, load: step.after.load, renewals: 0, isJudged: false };
 }
 
 function isDisturbed({ command, ledger }: Step, { name, alive }: BackendView): boolean {
@@ -85,8 +85,8 @@ function isDisturbed({ command, ledger }: Step, { name, alive }: BackendView): b
   return !alive || ledger.crashed.has(name) || isItsOwn || command.do === 'heal' || command.do === 'changeLeader';
 }
 
-function rowsOf({ after }: Step, { id }: BackendView): LoadRow[] {
-  return mediums.flatMap((medium) => after.load[medium].filter(({ BeId }) => BeId === id));
+function rowsOf(load: Rest['load'], { id }: BackendView): LoadRow[] {
+  return mediums.flatMap((medium) => load[medium].filter(({ BeId }) => BeId === id));
 }
 
 function slackOf(disks: readonly DiskView[]): number {
@@ -100,7 +100,7 @@ function areAlike(was: readonly DiskView[], is: readonly DiskView[]): boolean {
 }
 
 function judgeRest(step: Step, say: Say, backend: BackendView, rest: Rest): void {
-  if (step.isRunning === true) countRenewal(rest, rowsOf(step, backend));
+  if (step.isRunning === true) countRenewal(rest, step.after.load, backend);
   const isLong = step.after.nowMs - rest.sinceMs >= 2 * oldestMs(step);
   if (!isLong && rest.renewals < RENEWALS) return;
   rest.isJudged = isLong;
@@ -112,9 +112,10 @@ function judgeRest(step: Step, say: Say, backend: BackendView, rest: Rest): void
   }
 }
 
-function countRenewal(rest: Rest, rows: readonly LoadRow[]): void {
-  if (rows.length === 0 || isDeepStrictEqual(rows, rest.rows)) return;
-  rest.rows = rows;
+function countRenewal(rest: Rest, load: Rest['load'], backend: BackendView): void {
+  const rows = rowsOf(load, backend);
+  if (rows.length === 0 || isDeepStrictEqual(rows, rowsOf(rest.load, backend))) return;
+  rest.load = load;
   rest.renewals += 1;
 }
 

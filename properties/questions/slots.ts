@@ -1,6 +1,6 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
-import { memoizedLatest } from '../../model/util/memo.ts';
+import { memoized, memoizedLatest } from '../../model/util/memo.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
@@ -41,6 +41,13 @@ export function takersOf(path: SlotsRow, tasks: readonly TaskRow[], { profile }:
 
 /** Whether so few clones can have used the path in the step that it had a free slot at every moment. */
 export function wasNeverFull(step: Step, path: SlotsRow): boolean {
+  return neverFullIn(step)(path);
+}
+
+/** Each pair of a waiting and a started task asks about the same few paths. */
+const neverFullIn = memoizedLatest((step: Step) => memoized((path: SlotsRow) => hadFewClones(step, path)));
+
+function hadFewClones(step: Step, path: SlotsRow): boolean {
   const { before, after } = step;
   const tasks = [...before.running, ...after.running, ...after.ended];
   // In a release moves take the same slots, whatever the profile says. SL-9 objects to that.

@@ -144,6 +144,7 @@ function isInAll(moments: readonly Moment[], { name, path }: SharedTableView): b
 
 /** Whether the last of them go in this step. If a restore has moved the volume, its data and its snapshots are elsewhere. */
 function hasLostAll({ before, after }: SharedDataStep, moments: readonly Moment[], table: SharedTableView): boolean {
+  if (before.bucket.data === after.bucket.data) return false;
   const needed = objectsOf(moments, table);
   return needed.every((key) => !after.bucket.data.has(key)) && needed.some((key) => before.bucket.data.has(key));
 }

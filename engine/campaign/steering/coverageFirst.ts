@@ -5,7 +5,7 @@ import { type BaseSuite, isRelease, type Property, suites } from '../../../prope
 import { basesOf } from '../../../properties/subjects.ts';
 import type { Judge } from '../../running/checker/judge.ts';
 import { campaignDefaults, EQUAL_RUNS } from '../../scenarios/defaults.ts';
-import { sizedInTurn } from '../../scenarios/edits.ts';
+import { isSkewedTurn, withUnequalTablets } from '../../scenarios/edits.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { chanceFor, seededFor } from '../../scenarios/seeded.ts';
 import {
@@ -86,16 +86,20 @@ export function coverageFirst(
       : bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
   const drawing = { options: paced, opening, choose };
   const sources = sourcesFor(drawing);
+  // A walk that has its sizes from the start draws commands that fit them, and the reference need not take its steps again.
+  const skewedSources = sourcesFor({ ...drawing, options: { ...paced, isSkewed: true } });
   const equalRuns = options.isDense === true && seed === campaignDefaults.seed ? EQUAL_RUNS : 0;
   return {
     scenarioOf: (run) => {
       const { source, nth } = turnOf(sources, run);
+      const isSkewed = run > equalRuns && randomSources.includes(source.name) && isSkewedTurn(nth, options);
+      const sized = isSkewed ? turnOf(skewedSources, run).source : source;
       const draw = (random: Random): Scenario => ({
-        ...(source.draw(nth, random) ?? chosenWalk(drawing, random)),
+        ...(sized.draw(nth, random) ?? chosenWalk(drawing, random)),
         profile: options.profile.name,
       });
       const { value } = new ScenarioArbitrary(options, draw).generate(chanceFor(seed, source.name, nth));
-      return run > equalRuns && randomSources.includes(source.name) ? sizedInTurn(value, nth, options) : value;
+      return isSkewed ? withUnequalTablets(value) : value;
     },
     sourceOf: (run) => turnOf(sources, run).source.name,
     hasSharedData: (run) => {

@@ -62,11 +62,10 @@ function enter(faults: Map<string, string>, command: Command): void {
 }
 
 function shownFaults({ backends }: Observation): readonly string[] {
-  const disks = backends.flatMap((backend) => backend.disks);
   return wordsFor({
     decommissionBackend: backends.some(({ decommissioned }) => decommissioned),
-    failDisk: disks.some(({ online }) => !online),
-    fillDisk: disks.some(({ online, freeBytes, totalBytes }) => online && freeBytes < totalBytes / 10),
+    failDisk: backends.some(({ disks }) => disks.some(({ online }) => !online)),
+    fillDisk: backends.some(({ disks }) => disks.some((disk) => disk.online && disk.freeBytes < disk.totalBytes / 10)),
   });
 }
 

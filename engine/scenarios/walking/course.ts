@@ -1,6 +1,7 @@
 import { carriesOut } from '../../../adapters/adapter.ts';
 import type { Recall, RecordedStep } from '../../../model/recall.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { skewed } from '../edits.ts';
 import type { Random } from '../random.ts';
 import { drawCommand, type Plan, type PlanOptions } from './plan.ts';
 
@@ -63,7 +64,7 @@ export function follow<State, Result extends { readonly state: State }>(
     const at = commands.length;
     const command = drawCommand(rest, course.state, random, at + 1);
     if (command === undefined) break;
-    course.take(command);
+    course.take(options.isSkewed === true ? skewed(command) : command);
     if (commands.length > at) continue;
     refused += 1;
     rest = { ...rest, opening: rest.opening.filter((_, nth) => nth !== at) };

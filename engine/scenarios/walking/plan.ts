@@ -37,6 +37,8 @@ export interface PlanOptions extends Abilities {
   readonly isDense?: boolean;
   /** Every other random walk of a campaign gets tablets of unequal sizes. */
   readonly takesSkew?: boolean;
+  /** This walk has them. */
+  readonly isSkewed?: boolean;
   /** A dense walk also draws the commands that only such targets have. New faults are among those, so that they change no other walk. */
   readonly drawsDenseCommands?: boolean;
 }
