@@ -11,6 +11,8 @@ const settings = [
   // To see balancing fail, change the next line to: 'cluster.routing.rebalance.enable=none',
   'cluster.routing.rebalance.enable=all',
   ...['cluster.routing.allocation.disk.threshold_enabled=false', 'indices.recovery.chunk_size=4kb'],
+  // Under a limit, a node saves up bytes between its pauses. Throttled later, it would sleep them off for a minute.
+  'indices.recovery.max_bytes_per_sec=0',
   ...['network.host=127.0.0.1', 'cluster.initial_cluster_manager_nodes=a,b,c'],
 ];
 // Nodes start often. So they get one module and a frugal JVM, without the start script and its five further JVMs.
