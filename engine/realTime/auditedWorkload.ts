@@ -6,9 +6,10 @@ import { walkOptionsOf } from '../campaign/walkOptions.ts';
 import type { RealTimeWorkload } from '../campaign/workload.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
-import { seededFor } from '../scenarios/seeded.ts';
-import { chosenWalk, type RealTimeSource } from '../scenarios/sources.ts';
+import { chanceFor, generate } from '../scenarios/seeded.ts';
+import { type RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
 
 /** The core promises are checked only after the last command, so a scenario that the time limit cuts short is wasted. */
 const WALK_LENGTH = 25;
@@ -57,7 +58,7 @@ export function* openingAudits(whole: CampaignContext): Generator<readonly Scena
 function* walks(context: CampaignContext, drawing: WalkOptions, runs: number): Generator<readonly ScenarioTrial[]> {
   const { options, totals } = context;
   while (totals.runs < runs) {
-    const drawn = chosenWalk({ options: drawing }, seededFor(options.seed, source, totals.runs));
+    const drawn = generate(new ScenarioArbitrary(drawing), chanceFor(options.seed, source, totals.runs));
     const scenario = sizedInTurn(drawn, totals.runs, drawing);
     yield [{ origin: { scenario, run: totals.runs + 1, source }, context, survivesUnrest: true }];
   }

@@ -8,7 +8,7 @@ import { propertiesOf } from '../../properties/catalog.ts';
 import { missingFor } from '../../properties/questions/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
-import type { Random } from '../scenarios/random.ts';
+import { chanceOf, sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';
 
@@ -21,16 +21,6 @@ const properties = propertiesOf(['balancing']).filter(
   (property) => property.form !== 'law' && missingFor(property, { ...reference, capabilities }).length === 0,
 );
 
-function randomOf(seed: number): Random {
-  let state = seed;
-  return {
-    below: (count) => {
-      state = (state * 48_271) % 2_147_483_647;
-      return state % count;
-    },
-  };
-}
-
 function exercisedBy(scenarios: readonly Scenario[]): number {
   const judges = scenarios.map((scenario) => {
     const judge = newJudge(properties, profile);
@@ -41,7 +31,7 @@ function exercisedBy(scenarios: readonly Scenario[]): number {
 }
 
 async function drawn(draw: Seek, count: number): Promise<readonly Scenario[]> {
-  const random = randomOf(7);
+  const random = chanceOf(7);
   const scenarios: Scenario[] = [];
   while (scenarios.length < count) scenarios.push(await draw(random));
   return scenarios;
@@ -52,7 +42,7 @@ test('scenarios that are sought show more in fewer commands, and are the same fo
 }, async () => {
   const seek = (): Seek => coverageGuided(options, reference, properties, () => true);
   const sought = await drawn(seek(), 10);
-  const plain = await drawn(async (random) => walk(options, random), 10);
+  const plain = await drawn(async (random) => walk(options, sourceOf(random)), 10);
   const commandsIn = (scenarios: readonly Scenario[]): number =>
     scenarios.reduce((sum, { commands }) => sum + commands.length, 0);
   expect(exercisedBy(sought)).toBeGreaterThan(exercisedBy(plain));

@@ -1,13 +1,14 @@
+import type fc from 'fast-check';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { drawInTurns, ranked } from '../campaign/steering/candidates.ts';
 import { COMMAND_SECONDS, type Preview, previewOf } from '../campaign/steering/preview.ts';
-import type { Random } from '../scenarios/random.ts';
+import { generate } from '../scenarios/seeded.ts';
 import { offDuringJob } from '../scenarios/sharedData/episodes.ts';
 import { walkEpisode } from '../scenarios/sharedData/walk.ts';
-import { walk } from '../scenarios/walk.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
 
 /**
  * Of so many drawn scenarios one is run. Drawing them takes seconds: so many of them are new each time, and the first one is chosen of
@@ -34,7 +35,7 @@ const SLOWEST = 8;
 const SHOULD_WORTH = 0.3;
 
 /** Draws the next scenario; between two pieces of that work others get their turn. */
-export type Seek = (random: Random) => Promise<Scenario>;
+export type Seek = (random: fc.Random) => Promise<Scenario>;
 
 /**
  * Draws scenarios for a target on which each takes minutes: of many, the one that shows most, for its time, of what the scenarios
@@ -49,6 +50,7 @@ export function coverageGuided(
   properties: readonly Property[],
   isExercised: (id: string) => boolean,
 ): Seek {
+  const walks = new ScenarioArbitrary(options);
   const foreseen = properties.map(() => 0);
   let candidates: readonly Preview[] = [];
   let serial = 0;
@@ -66,16 +68,16 @@ export function coverageGuided(
     return Math.min(SLOWEST, 2 ** Math.max(0, (foreseen[nth] ?? 0) - MISSES + 1));
   };
   // It is unknown how slow the target and the connection are, so every other candidate is foreseen as on a slow one.
-  const draw = (random: Random, nth: number): Preview => {
-    const scenario = walk(options, random);
+  const draw = (random: fc.Random, nth: number): Preview => {
+    const scenario = generate(walks, random);
     return previewOf(scenario, reference, properties, options.profile, nth % 2 === 0 ? scenario : slowly(scenario));
   };
   return async (random) => {
     serial += 1;
     const cluster = serial % EPISODE_EVERY === EPISODE_AT ? clusterToSwitch(options) : undefined;
-    if (cluster !== undefined) return drawOffDuringJob(cluster, options, random);
+    if (cluster !== undefined) return generate(switchesDuringJob(cluster, options), random);
     const worth = worths();
-    if (!worth.some((each) => each > 0)) return walk(options, random);
+    if (!worth.some((each) => each > 0)) return generate(walks, random);
     const count = serial === 1 ? FIRST_CANDIDATES : Math.max(FRESH_CANDIDATES, CANDIDATES - candidates.length);
     const previews = [...candidates, ...(await drawInTurns(count, (nth) => draw(random, nth)))];
     const [best, ...others] = ranked(previews, (each) => cutOf(each, worth).gain);
@@ -121,9 +123,13 @@ function clusterToSwitch({ suite, capabilities, topology }: WalkOptions): Topolo
 }
 
 /** The reference sees nothing new in it: what it judges after OFF is the same whether a job was under way or not. */
-function drawOffDuringJob(cluster: Topology, options: WalkOptions, random: Random): Scenario {
+function switchesDuringJob(cluster: Topology, options: WalkOptions): ScenarioArbitrary {
   const { profile, suite } = options;
-  return { profile: profile.name, suite, ...walkEpisode(offDuringJob, cluster, options, random) };
+  return new ScenarioArbitrary(options, (random) => ({
+    profile: profile.name,
+    suite,
+    ...walkEpisode(offDuringJob, cluster, options, random),
+  }));
 }
 
 /** The same with the time that passes after each command while the target is looked at: clones are over in seconds. */

@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
+import type fc from 'fast-check';
 import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
@@ -13,9 +14,8 @@ import { walkOptionsOf } from '../campaign/walkOptions.ts';
 import type { RealTimeWorkload } from '../campaign/workload.ts';
 import type { Follow } from '../running/execute.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
-import type { Random } from '../scenarios/random.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
-import { seededFor } from '../scenarios/seeded.ts';
+import { arbitraryOf, chanceFor, generate, sourceOf } from '../scenarios/seeded.ts';
 import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import type { Batches } from '../search/interfaces.ts';
@@ -107,7 +107,10 @@ export class LiveWorkload implements RealTimeWorkload {
     const slow =
       topology &&
       backlogsFor(topology, suites).map((each, nth) =>
-        episodeOf(each, drawing, topology, this.#chanceFor('backlog', nth)),
+        generate(
+          arbitraryOf((random) => episodeOf(each, drawing, topology, random)),
+          this.#chanceFor('backlog', nth),
+        ),
       );
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
   }
@@ -192,8 +195,8 @@ export class LiveWorkload implements RealTimeWorkload {
 
   readonly #isExercised = (id: string): boolean => (this.#context.totals.exercised.get(id) ?? 0) > 0;
 
-  #chanceFor(source: RealTimeSource, nth: number): Random {
-    return seededFor(this.#context.options.seed, source, this.#firstDraw + nth);
+  #chanceFor(source: RealTimeSource, nth: number): fc.Random {
+    return chanceFor(this.#context.options.seed, source, this.#firstDraw + nth);
   }
 
   #runsLeft(): number {
@@ -215,9 +218,9 @@ export class LiveWorkload implements RealTimeWorkload {
     const { adapter } = options;
     const count = this.#batches.get(nth) ?? 0;
     this.#batches.set(nth, count + 1);
-    const chanceFor = (turn: number): Random => this.#chanceFor('batch', 1_000_000 * nth + turn);
+    const chanceAt = (turn: number): fc.Random => this.#chanceFor('batch', 1_000_000 * nth + turn);
     // Changing the backends takes up to 20 s, so they stay for a whole cycle of fault schedules.
-    const ofCycle = chanceFor(count - (count % SCHEDULES_PER_CYCLE));
+    const ofCycle = sourceOf(chanceAt(count - (count % SCHEDULES_PER_CYCLE)));
     const topology = drawCluster(adapter, ofCycle);
     if (topology === undefined) return [];
     const isLeaderKept = count % BATCHES_PER_LEADER !== 1;
@@ -231,7 +234,7 @@ export class LiveWorkload implements RealTimeWorkload {
       topology,
       due: faultsDue(count, ofCycle),
     };
-    return drawBatch(drawing, BATCH_SIZE, this.#steering, chanceFor(count));
+    return drawBatch(drawing, BATCH_SIZE, this.#steering, chanceAt(count));
   }
 
   async *#playBatch(adapter: Adapter, scenarios: readonly Scenario[]): Trials {

@@ -1,7 +1,8 @@
 import type { Command } from '../../model/scenario.ts';
 import { repairStartMs } from '../scenarios/fixed/tabletSteps.ts';
-import { walk } from '../scenarios/walk.ts';
+import { generate } from '../scenarios/seeded.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
 import type { Seek } from './coverageGuided.ts';
 
 /** The last commands of a walk end its faults and read its tables, so many short walks find more than one that the time limit cuts. */
@@ -13,10 +14,11 @@ const DEADLINES_EVERY = 5;
 /** Draws short random walks for a target in real time, which run to their end. */
 export function wholeWalks(options: WalkOptions): Seek {
   const { profile, length } = options;
+  const walks = new ScenarioArbitrary({ ...options, length: Math.min(length, MOST_COMMANDS) });
   let serial = 0;
   return async (random) => {
     serial += 1;
-    const scenario = walk({ ...options, length: Math.min(length, MOST_COMMANDS) }, random);
+    const scenario = generate(walks, random);
     if (serial % DEADLINES_EVERY === 0) return scenario;
     const repairMs = profile.backendDownToleranceMs + repairStartMs(profile) + profile.cloneDurationMs;
     const most = Math.ceil(

@@ -2,19 +2,36 @@ import * as fc from 'fast-check';
 import { type Shrinks, sample, shrinksOf } from '../../properties/fastCheck.ts';
 import type { Random } from './random.ts';
 
-/** Gives the source of chance itself. */
-class Chance extends fc.Arbitrary<fc.Random> {
-  override generate(random: fc.Random): fc.Value<fc.Random> {
-    return new fc.Value(random.clone(), undefined);
+/** Generates by a function. A failing scenario is shrunk by `ScenarioArbitrary`, whatever has generated it. */
+class Generated<T> extends fc.Arbitrary<T> {
+  readonly #generate: (random: fc.Random) => T;
+
+  constructor(generate: (random: fc.Random) => T) {
+    super();
+    this.#generate = generate;
   }
 
-  override canShrinkWithoutContext(_value: unknown): _value is fc.Random {
+  override generate(random: fc.Random): fc.Value<T> {
+    return new fc.Value(this.#generate(random), undefined);
+  }
+
+  override canShrinkWithoutContext(_value: unknown): _value is T {
     return false;
   }
 
-  override shrink(): Shrinks<fc.Random> {
+  override shrink(): Shrinks<T> {
     return shrinksOf([].values());
   }
+}
+
+/** The arbitrary of what a function draws. */
+export function arbitraryOf<T>(draw: (random: Random) => T): fc.Arbitrary<T> {
+  return new Generated((random) => draw(sourceOf(random)));
+}
+
+/** The next value of an arbitrary, without bias. */
+export function generate<T>(arbitrary: fc.Arbitrary<T>, chance: fc.Random): T {
+  return arbitrary.generate(chance, undefined).value;
 }
 
 /** The source that `random` of fast-check is, as scenarios are drawn from it. */
@@ -27,8 +44,9 @@ export function seeded(seed: number): Random {
   return sourceOf(chanceOf(seed));
 }
 
-function chanceOf(seed: number): fc.Random {
-  const [random] = sample(new Chance(), { seed, numRuns: 1 });
+/** The same, as arbitraries take it. */
+export function chanceOf(seed: number): fc.Random {
+  const [random] = sample(new Generated((each) => each.clone()), { seed, numRuns: 1 });
   if (random === undefined) throw new RangeError('fast-check gave no sample');
   return random;
 }

@@ -70,7 +70,7 @@ export function isSteppedSharedData({ isDense, topology }: WalkOptions): boolean
   return isDense === true && topology?.sharedData !== undefined;
 }
 
-/** The sources of a target whose time passes by itself. They share its time, not its runs, so `LiveSearch` gives them their turns. */
+/** The sources of a target whose time passes by itself. They share its time, not its runs, so `LiveWorkload` gives them their turns. */
 export type RealTimeSource = 'script' | 'backlog' | 'chosen' | 'batch' | 'walk';
 
 /** A run, as its source counts it. */

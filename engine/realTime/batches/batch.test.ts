@@ -9,7 +9,7 @@ import { metBy } from '../../campaign/steering/circumstances.ts';
 import { Steering } from '../../campaign/steering/steering.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
-import { seeded } from '../../scenarios/seeded.ts';
+import { chanceOf, seeded } from '../../scenarios/seeded.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
 import { drawBatch } from './batch.ts';
 import { drawFaultSchedule, type FaultSchedule, faultsDue, SCHEDULES_PER_CYCLE } from './faultSchedule.ts';
@@ -25,7 +25,7 @@ function aboutCluster({ commands }: Scenario) {
 }
 
 function batchOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference)) {
-  return drawBatch({ ...options, sharesFaults }, size, steering, seeded(seed));
+  return drawBatch({ ...options, sharesFaults }, size, steering, chanceOf(seed));
 }
 
 test.each([1, 2])(

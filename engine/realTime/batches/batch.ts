@@ -1,8 +1,10 @@
+import type fc from 'fast-check';
 import { type Adapter, type Capability, ownTableKinds } from '../../../adapters/adapter.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Steering } from '../../campaign/steering/steering.ts';
 import { oneOf, type Random } from '../../scenarios/random.ts';
+import { arbitraryOf, generate } from '../../scenarios/seeded.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { type DueFaults, drawFaultSchedule } from './faultSchedule.ts';
 import { drawMember } from './members.ts';
@@ -31,17 +33,18 @@ export async function drawBatch(
   given: WalkOptions & { readonly topology: Topology; readonly due?: DueFaults },
   size: number,
   steering: Steering,
-  random: Random,
+  chance: fc.Random,
 ): Promise<readonly Scenario[]> {
   const isAllowed = (capability: Capability): boolean =>
     given.sharesFaults === true || ownTableKinds.some((kind) => kind === capability);
   const options = { ...given, capabilities: new Set([...given.capabilities].filter(isAllowed)) };
-  const { schedule, scenario: first } = await steering.best(candidates.schedules, () => {
-    const drawn = drawFaultSchedule(options.topology, options.capabilities, random, given.due);
-    return { schedule: drawn, scenario: drawMember(options, drawn, random) };
-  });
-  const members = [first];
-  const draw = () => ({ scenario: drawMember(options, schedule, random) });
-  while (members.length < size) members.push((await steering.best(candidates.members, draw)).scenario);
-  return members;
+  const membersUnder = (schedule: ReturnType<typeof drawFaultSchedule>) =>
+    arbitraryOf((random) => ({ schedule, scenario: drawMember(options, schedule, random) }));
+  const schedules = arbitraryOf((random) =>
+    drawFaultSchedule(options.topology, options.capabilities, random, given.due),
+  );
+  const first = await steering.best(candidates.schedules, () => generate(schedules.chain(membersUnder), chance));
+  const [members, others] = [[first], membersUnder(first.schedule)];
+  while (members.length < size) members.push(await steering.best(candidates.members, () => generate(others, chance)));
+  return members.map(({ scenario }) => scenario);
 }

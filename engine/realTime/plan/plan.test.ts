@@ -11,7 +11,7 @@ import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { backlogsFor, episodeOf, planFor } from '../../scenarios/scripts/goals/episodes.ts';
 import { hangingClones } from '../../scenarios/scripts/goals/tablets/timeouts.ts';
-import { seeded } from '../../scenarios/seeded.ts';
+import { chanceOf, seeded } from '../../scenarios/seeded.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
 import { Plan } from './plan.ts';
 
@@ -43,7 +43,7 @@ function optionsOf({ profile = tuned, without = [], backends = 4 }: Setting) {
 function played(setting: Setting = {}) {
   const options = optionsOf(setting);
   const judged = chosen.filter((each) => missingFor(each, options).length === 0);
-  const plan = new Plan(options, seeded(1), chosen, judged);
+  const plan = new Plan(options, chanceOf(1), chosen, judged);
   const failed: string[] = [];
 
   for (const { scenario, follow } of [...plan.pass(() => true)].flat()) {
@@ -83,7 +83,7 @@ test('an episode whose situations have all come about is not played again', { ta
 });
 
 test('a situation that never comes about is tried three times, and then only for a MUST that has had nothing to judge', () => {
-  const plan = new Plan(optionsOf({}), seeded(1), chosen, chosen);
+  const plan = new Plan(optionsOf({}), chanceOf(1), chosen, chosen);
   const counts = [1, 2, 3, 4].map(() => [...plan.pass(() => true)].flat().length);
   expect(counts.map((count) => count > 0)).toEqual([true, true, true, false]);
   expect([...plan.pass((id) => id !== 'WQ-20')].flat()).toHaveLength(2);

@@ -12,7 +12,7 @@ import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { cutAfter, withUnequalTablets } from '../../../engine/scenarios/edits.ts';
 import { oneIn } from '../../../engine/scenarios/random.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { arbitraryOf, chanceFor, generate, seededFor } from '../../../engine/scenarios/seeded.ts';
 import { type Drawing, turnOf } from '../../../engine/scenarios/sources.ts';
 import { topicsOf } from '../../../engine/scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
@@ -110,7 +110,8 @@ export function* guidedScenarios(
   for (let turn = 1; ; turn += 1) {
     const { source, nth } = turnOf(sources, turn);
     if (guide?.isAstray?.(source.name) === true && !oneIn(seededFor(seed, 'astray', turn), ASTRAY_TURNS)) continue;
-    const scenario = source.draw(nth, seededFor(seed, source.name, nth));
+    const scenarios = arbitraryOf((random) => source.draw(nth, random));
+    const scenario = generate(scenarios, chanceFor(seed, source.name, nth));
     if (scenario !== undefined) yield { scenario, source: source.name };
   }
 }

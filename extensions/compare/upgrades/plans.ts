@@ -2,7 +2,7 @@ import { allowsHandover, carriesOut, metadataForms } from '../../../adapters/ada
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { arbitraryOf, chanceFor, generate, seededFor } from '../../../engine/scenarios/seeded.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import {
   changeLeader,
@@ -56,7 +56,6 @@ const RESTORE_EVERY = 20;
 /** The nth plan, from 0. */
 export function planFor({ base, target }: Pair, seed: number, nth: number): Plan {
   const { adapter, profile } = base;
-  const random = seededFor(seed, 'upgrade', nth);
   const hasSharedData = adapter.topology?.sharedData !== undefined;
   const options = walkOptionsOf({
     adapter,
@@ -64,7 +63,8 @@ export function planFor({ base, target }: Pair, seed: number, nth: number): Plan
     suites: [hasSharedData ? 'restore' : 'replication'],
     length: campaignDefaults.length,
   });
-  const drawn = (hasSharedData ? sharedScenarioFor : scenarioFor)(nth, options, random);
+  const scenarios = arbitraryOf((random) => (hasSharedData ? sharedScenarioFor : scenarioFor)(nth, options, random));
+  const drawn = generate(scenarios, chanceFor(seed, 'upgrade', nth));
   const commands = drawn.commands.filter((each) => carriesOut(adapter, each) && carriesOut(target.adapter, each));
   return {
     scenario: { ...drawn, profile: profile.name, commands, choices: commands.map(() => []) },
