@@ -99,7 +99,9 @@ test('so does every report of a comparison with a base from a file', { tags: 'lo
   ]);
 });
 
-test('a new cycle has a fixture, and an incident that was set aside has its stack on the page', async () => {
+test('a new cycle has a fixture, and an incident that was set aside has its stack on the page', {
+  tags: 'long',
+}, async () => {
   const base = inspectedAdapter(upon('advance', { ...nullPointer, kind: 'NullPointerException in Reports.compare' }));
   const out = join(folder, 'cycle');
   writeComparison(out, await compareBuilds({ ...search, base, target: faulty }));

@@ -6,23 +6,27 @@ import { expectReportFolder, writeReport } from './folder.ts';
 import { logNames } from './logs.ts';
 import { planted } from './testing/planted.ts';
 
-test.each(logNames)('%s grows while reports are written, and goes with the report of its run', async (name) => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-logs-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const out = join(folder, 'out');
-  const result = await planted('lagging-replica-read');
-  expectReportFolder(out);
-  mkdirSync(out);
-  const log = openSync(join(out, name), 'w');
-  for (const isComplete of [false, true]) {
-    writeSync(log, 'before ');
-    writeReport(out, result, isComplete);
-  }
-  writeSync(log, 'after');
-  closeSync(log);
-  expect(readFileSync(join(out, name), 'utf8')).toBe('before before after');
+test.each(logNames)(
+  '%s grows while reports are written, and goes with the report of its run',
+  { tags: 'long' },
+  async (name) => {
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-logs-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const out = join(folder, 'out');
+    const result = await planted('lagging-replica-read');
+    expectReportFolder(out);
+    mkdirSync(out);
+    const log = openSync(join(out, name), 'w');
+    for (const isComplete of [false, true]) {
+      writeSync(log, 'before ');
+      writeReport(out, result, isComplete);
+    }
+    writeSync(log, 'after');
+    closeSync(log);
+    expect(readFileSync(join(out, name), 'utf8')).toBe('before before after');
 
-  expectReportFolder(out);
-  writeReport(out, result, true);
-  expect(readdirSync(out)).not.toContain(name);
-});
+    expectReportFolder(out);
+    writeReport(out, result, true);
+    expect(readdirSync(out)).not.toContain(name);
+  },
+);

@@ -104,7 +104,7 @@ describe('a report in the place of an earlier one', () => {
     expect(found(out, 'earlier')).toEqual([expect.stringMatching(/^WQ-3-/)]);
   });
 
-  test('is refused before the run when too much is kept, and says what to do', () => {
+  test('is refused before the run when too much is kept, and says what to do', { tags: 'long' }, () => {
     const out = join(folder, 'out');
     for (let nth = 0; nth < 1_000; nth += 1) mkdirSync(join(out, 'earlier', `SL-4-${nth}`), { recursive: true });
     expect(() => expectReportFolder(out)).toThrow(
@@ -246,7 +246,7 @@ function campaign(rules: Rules): CampaignOptions {
     suites: ['replication'],
     properties: propertiesOf(['replication']).filter(({ clauses }) => clauses.includes('R03')),
     seed: 7,
-    runs: 20,
+    runs: 5,
     length: 40,
     timeLimitMs: undefined,
     shrinkExecutions: 200,

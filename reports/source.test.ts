@@ -19,7 +19,7 @@ test('a finding says which source has made its scenario, also after shrinking', 
   expect(counterexamples).toContainEqual(expect.objectContaining({ foundRun: 22, foundSource: 'outage-drill' }));
 });
 
-test('the tally of a job has the source', async () => {
+test('the tally of a job has the source', { tags: 'long' }, async () => {
   const { found } = await runJob(campaign, { do: 'scenarios', first: 22, last: 22 });
   expect(found.map((each) => unshrunk(each, judgedOf(campaign)).foundSource)).toEqual(['outage-drill']);
 });

@@ -124,7 +124,7 @@ describe('the linter finds an import against the arrow, or of what is private', 
   test.each(allowed)('%s may import %s', (file) => expect(found).not.toContain(file));
 });
 
-test('the linter finds a circle of types', () => {
+test('the linter finds a circle of types', { tags: 'long' }, () => {
   expect([...filesWithErrors('suspicious/noImportCycles')].sort()).toEqual(circle);
 });
 

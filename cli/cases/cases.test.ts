@@ -71,7 +71,7 @@ test('a new target gets shrinking and every report', async () => {
   expect(await Promise.all(replays)).toEqual([1, 0, 65, 65]);
 });
 
-test('a violation of the last report stays while its case fails', async () => {
+test('a violation of the last report stays while its case fails', { tags: 'long' }, async () => {
   const again = (...more: string[]) => codeOf('certify', '--target', 'toy:99', '--out', at('report'), ...more);
   await certify('toy:99');
   const first = read('report.json');
@@ -155,7 +155,7 @@ test('a replay does not pass unless its case has ended and its property is check
   for (const scheme of schemes) expect(await codeOf('replay', at('case.json'), '--target', `${scheme}:100`)).toBe(2);
 });
 
-test('beside a baseline only new failures count, and nothing conforms', async () => {
+test('beside a baseline only new failures count, and nothing conforms', { tags: 'long' }, async () => {
   expect((await certify('toy:50', '--baseline', 'toy:50')).code).toBe(0);
   expect(json('report.json')).toMatchObject({ verdict: 'unknown', baseline: { verdict: 'no worse' } });
   expect((await certify('toy:20', '--baseline', 'toy:50')).code).toBe(1);
@@ -173,7 +173,7 @@ describe('shards', () => {
     certify('toy:20', '--baseline', 'toy:50', '--shard', part, '--out', at(name), ...more);
   const merge = (...names: string[]) => tabletproof(['merge', ...names.map(at), '--out', at('report')]);
 
-  test('give the report of the whole run', async () => {
+  test('give the report of the whole run', { tags: 'long' }, async () => {
     await certify('toy:20', '--baseline', 'toy:50');
     const { runs, commands, properties, baseline } = json('report.json');
     for (const index of [1, 2]) await shard(`parts/${index}`, `${index}/2`);
@@ -184,7 +184,7 @@ describe('shards', () => {
     expect(await codeOf('validate', at('parts/1/shard.json'))).toBe(0);
   });
 
-  test('are refused unless they are all of one run', async () => {
+  test('are refused unless they are all of one run', { tags: 'long' }, async () => {
     await shard('one', '1/2');
     await shard('other', '2/2', '--seed', '2');
     expect(await merge('one')).toMatchObject({ code: 64, err: expect.stringContaining('missing: 2') });

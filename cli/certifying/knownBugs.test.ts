@@ -48,7 +48,7 @@ test.each([
     true,
     [`no fixture could be replayed: ${BUG}`],
   ],
-])('a search meets the symptom of a listed bug, and %s', async (_, target, staysListed, named) => {
+])('a search meets the symptom of a listed bug, and %s', { tags: 'long' }, async (_, target, staysListed, named) => {
   const { adapter } = target;
   const listing = await listingFor(target, undefined, { profile });
   const { known, judge } = knowledgeOf(listing.deviations, adapter.capabilities, new Date(0));
@@ -62,7 +62,7 @@ test.each([
   expect([hasBug(listing), hasBug(corrected ?? listing)]).toEqual([true, staysListed]);
 });
 
-test('a shard has the corrected list from its start', async () => {
+test('a shard has the corrected list from its start', { tags: 'long' }, async () => {
   const shard = { index: 1, count: 2 };
   expect(
     hasBug(

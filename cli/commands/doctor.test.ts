@@ -22,7 +22,9 @@ test('a target that is not there is one line with what to do', async () => {
   expect(code).toBe(69);
 });
 
-test('a running cluster with shared data says what it takes to judge it, and does not doubt the address', async () => {
+test('a running cluster with shared data says what it takes to judge it, and does not doubt the address', {
+  tags: 'long',
+}, async () => {
   const volumes = [{ name: 'builtin_storage_volume', location: 's3://tabletproof/cluster' }];
   const topology = { backends: [], sharedData: { volumes, frontends: ['fe1'], computeNodes: ['cn1'] } };
   const server = await startServer('starrocks-main', { topology, clock: 'real' });

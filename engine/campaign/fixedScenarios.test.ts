@@ -195,7 +195,7 @@ test('an interval that is too long for real time is named at once', async () => 
   expect(result.commands).toBeLessThan(20);
 });
 
-test('frequent snapshots do not put off the deadline of a deletion that has failed', async () => {
+test('frequent snapshots do not put off the deadline of a deletion that has failed', { tags: 'long' }, async () => {
   const frequent = { ...profile, snapshotIntervalMs: 20_000 };
   const failuresOf = async (behaviour: Behaviour) => {
     const adapter = { ...limited(memoryAdapter(frequent, behaviour), minimum.retention), inForce: frequent };

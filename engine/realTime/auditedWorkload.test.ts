@@ -33,7 +33,7 @@ function running(mutant: Mutant | undefined): AsyncAdapter {
 test.each([
   ['the reference', undefined, 'conforms'],
   ['a mutant that loses rows', mutantNamed('query-leaves-out-a-tablet'), 'violates'],
-])('in real time the core promises judge %s', async (_, mutant, verdict) => {
+])('in real time the core promises judge %s', { tags: 'long' }, async (_, mutant, verdict) => {
   const adapter = auditedFromOutside(running(mutant), profile, ['CP-1', 'CP-4']);
   const drawing = { seed: 1, runs: 6, length: 150, timeLimitMs: undefined, shrinkExecutions: 0 };
   const result = await withoutWaiting(() =>

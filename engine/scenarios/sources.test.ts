@@ -67,18 +67,22 @@ test('a source has no runs where the target or the suites are not its own', () =
 test.each<[string, Partial<Source>]>([
   ['share', { share: (runs) => Math.ceil(runs / 3) }],
   ['draw', { draw: (_, random) => walk(stepped, random) }],
-])('with another %s for the drills, the other sources keep the scenarios of a campaign', (_, change) => {
-  const before = bySource(stepped);
-  const sources = ofCampaign(stepped).map((source) => (source.name === 'drill' ? { ...source, ...change } : source));
-  const compared = new Set<string>();
-  for (const { source, nth } of upTo(70).map((run) => turnOf(sources, run))) {
-    const scenario = source.name === 'drill' ? undefined : source.draw(nth, seededFor(1, source.name, nth));
-    if (scenario === undefined) continue;
-    expect(JSON.stringify(scenario)).toBe(before[source.name]?.[nth]);
-    compared.add(source.name);
-  }
-  expect([...compared]).toEqual(expect.arrayContaining(['opening', 'script', 'swarm', 'faults', 'walk']));
-});
+])(
+  'with another %s for the drills, the other sources keep the scenarios of a campaign',
+  { tags: 'long' },
+  (_, change) => {
+    const before = bySource(stepped);
+    const sources = ofCampaign(stepped).map((source) => (source.name === 'drill' ? { ...source, ...change } : source));
+    const compared = new Set<string>();
+    for (const { source, nth } of upTo(70).map((run) => turnOf(sources, run))) {
+      const scenario = source.name === 'drill' ? undefined : source.draw(nth, seededFor(1, source.name, nth));
+      if (scenario === undefined) continue;
+      expect(JSON.stringify(scenario)).toBe(before[source.name]?.[nth]);
+      compared.add(source.name);
+    }
+    expect([...compared]).toEqual(expect.arrayContaining(['opening', 'script', 'swarm', 'faults', 'walk']));
+  },
+);
 
 test('no two sources draw from the same chance', () => {
   const firsts = ofCampaign(stepped).flatMap(({ name }) =>

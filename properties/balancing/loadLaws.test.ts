@@ -79,7 +79,7 @@ describe('the laws of the load score', () => {
     expect(await broken(dividing)).toEqual(['LB-5']);
   });
 
-  it('notice classes by absolute distance, or swapped', async () => {
+  it('notice classes by absolute distance, or swapped', { tags: 'long' }, async () => {
     const absolute: Partial<Rules> = {
       classifyLoad: (value, average, threshold) =>
         Math.abs(value - average) <= threshold ? 'MID' : value > average ? 'HIGH' : 'LOW',

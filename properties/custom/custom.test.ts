@@ -44,7 +44,7 @@ test.each<[string, object, RegExp]>([
   await expect(campaignBy({ ...named, ...code })).rejects.toThrow(why);
 });
 
-test('one that is never exercised does not pass', async () => {
+test('one that is never exercised does not pass', { tags: 'long' }, async () => {
   expect(await campaignBy(idle)).toMatchObject({ verdict: 'unknown', properties: [{ verdict: 'vacuous' }] });
 });
 

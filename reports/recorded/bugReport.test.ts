@@ -34,7 +34,7 @@ test('the slots that a real frontend has leaked give a bug report and a picture'
   expect(reportPage(findings)).toContain('3/6 free');
 });
 
-test('a recording without statements gives no bug report', async () => {
+test('a recording without statements gives no bug report', { tags: 'long' }, async () => {
   const findings = await findingsIn('../../fixtures/frontends/main-slots.jsonl.gz', 'SL-4');
   expect([findings.stories.length, bugReports(findings)]).toEqual([1, []]);
 });

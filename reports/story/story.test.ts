@@ -99,7 +99,9 @@ test('the first difference is never folded, however few changes are told', { tag
   }
 });
 
-test('the reports of a leaked slot begin with it, count free slots, and fail only its clause', async () => {
+test('the reports of a leaked slot begin with it, count free slots, and fail only its clause', {
+  tags: 'long',
+}, async () => {
   const findings = told(await planted('slot-kept-on-timeout', timeout));
   const page = reportPage(findings);
   expect(page).toMatch(/<h2>Findings.*1\/2 free.*<h2>Subjects/s);

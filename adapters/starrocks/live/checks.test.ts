@@ -27,7 +27,7 @@ test('a healthy cluster passes every check and is left as it was', async () => {
   await client.close();
 });
 
-test('of a cluster with shared data nothing about replicas is asked', async () => {
+test('of a cluster with shared data nothing about replicas is asked', { tags: 'long' }, async () => {
   const volumes = [{ name: 'builtin_storage_volume', location: 's3://tabletproof/c' }];
   const topology = { backends: [], sharedData: { volumes, frontends: ['fe1'], computeNodes: ['cn1', 'cn2'] } };
   const shared = await startServer('starrocks-main', { clock: 'real', topology });
@@ -38,7 +38,7 @@ test('of a cluster with shared data nothing about replicas is asked', async () =
   await shared.close();
 });
 
-test('a missing right is named', async () => {
+test('a missing right is named', { tags: 'long' }, async () => {
   const denied = { kind: 'error', errno: 5203, sqlState: '42000', message: 'Access denied' } as const;
   const target = await faultyTarget(server, (sql) => (sql.startsWith('CREATE TABLE') ? denied : 'pass'));
   expect(await findings(target)).toMatchObject({

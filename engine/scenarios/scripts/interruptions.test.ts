@@ -29,16 +29,20 @@ function failuresOn(adapter: SyncAdapter, profile: Profile) {
   });
 }
 
-test.each(Object.values(profiles))('the reference passes the interruptions as $name', (profile) => {
+test.each(Object.values(profiles))('the reference passes the interruptions as $name', { tags: 'long' }, (profile) => {
   expect(failuresOn(memoryAdapter(profile), profile)).toEqual([]);
 });
 
-test.each(sampled(soundVariants, 8))('the variant $name passes them, apart from its conventions', (variant) => {
-  const profile = profiles['documented-3.4'];
-  const adapter = variedAdapter(profile, [variant]);
-  const accusations = failuresOn(adapter, adapter.inForce ?? profile).filter(({ property, kind }) => {
-    const basis = basisOf(properties.find(({ id }) => id === property) ?? {}, kind);
-    return basis?.is !== 'convention' || !variant.differs?.includes(property);
-  });
-  expect(accusations).toEqual([]);
-});
+test.each(sampled(soundVariants, 8))(
+  'the variant $name passes them, apart from its conventions',
+  { tags: 'long' },
+  (variant) => {
+    const profile = profiles['documented-3.4'];
+    const adapter = variedAdapter(profile, [variant]);
+    const accusations = failuresOn(adapter, adapter.inForce ?? profile).filter(({ property, kind }) => {
+      const basis = basisOf(properties.find(({ id }) => id === property) ?? {}, kind);
+      return basis?.is !== 'convention' || !variant.differs?.includes(property);
+    });
+    expect(accusations).toEqual([]);
+  },
+);

@@ -46,7 +46,9 @@ test('a backend crashes with its process and comes back with it, also one that i
   await expect.poll(alive, { timeout: 30_000 }).toEqual(both(true, true));
 });
 
-test('a process that has just ended stores nothing any more, although nobody has noticed', async () => {
+test('a process that has just ended stores nothing any more, although nobody has noticed', {
+  tags: 'long',
+}, async () => {
   const processes = [await process(), await process(), await process()];
   const { client, alive } = await cluster(processes.map(({ port }) => `127.0.0.1:${port}`));
   await expect.poll(alive, { timeout: 30_000 }).toEqual(processes.map(({ port }) => `${port} true`));

@@ -52,7 +52,7 @@ test.each<[string, Presence, AsyncAdapter]>([
   ['fails under another schedule', 'present', showing(BUG, ({ schedule }) => schedule === 2)],
   ['always passes', 'absent', sound],
   ['is refused', 'absent', refusing],
-])('a bug whose fixture %s is %s', async (_, presence, adapter) => {
+])('a bug whose fixture %s is %s', { tags: 'long' }, async (_, presence, adapter) => {
   expect(await askerOf(adapter)(BUG)).toBe(presence);
 });
 

@@ -258,7 +258,7 @@ test('a recording has no answer to another scenario than its own', { tags: 'long
   await expect(session.apply({ do: 'dropTable', table: 'never' }, [])).rejects.toMatchObject({ fault: 'unable' });
 });
 
-test('secrets are in no text of a recording, and names of fields stay', () => {
+test('secrets are in no text of a recording, and names of fields stay', { tags: 'long' }, () => {
   const path = join(folder, 'secret.jsonl.gz');
   const file = createRecordingFile(path, (text) => text.replaceAll('sql', '***'));
   file.write({ sql: 'SELECT "sql"', ms: 1, ok: { info: 'sql' } });

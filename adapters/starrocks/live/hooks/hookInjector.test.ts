@@ -88,7 +88,7 @@ test('a restore gets the file and the leader, and leaves nothing to be ended', a
   await expect(hooks.restore?.('/tmp/x', '-oProxyCommand=x')).rejects.toThrow('gives a frontend the frontend.host');
 });
 
-test('a program that is missing, or hangs, does not stop the kit', async () => {
+test('a program that is missing, or hangs, does not stop the kit', { tags: 'long' }, async () => {
   const hanging = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
   const hooks = injector(
     { crashBackend: { run: ['no-such-program'], heal: noting() }, failWrites: { run: hanging, heal: noting() } },

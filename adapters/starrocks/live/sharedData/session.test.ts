@@ -90,7 +90,7 @@ test('dropped tables are seen in the recycle bin, and come back from it', { tags
   await adapter.close();
 });
 
-test('a cluster is not judged without what that takes, and says what', async () => {
+test('a cluster is not judged without what that takes, and says what', { tags: 'long' }, async () => {
   await expect(connect(url(), { profile, allowDestructive: true })).rejects.toThrow(
     'takes its bucket (set TABLETPROOF_S3_ENDPOINT and TABLETPROOF_S3_BUCKET), and the permission to switch',
   );
