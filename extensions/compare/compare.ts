@@ -1,6 +1,6 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import { search } from '../../engine/search/index.ts';
-import { isOver, never } from '../../engine/search/pacing/timeLimit.ts';
+import { awaitUntil, isOver, never } from '../../engine/search/pacing/timeLimit.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './examining/causes.ts';
 import type { Run } from './examining/examiner.ts';
@@ -8,7 +8,7 @@ import { Findings } from './examining/findings.ts';
 import { holdingOf, isAboutUpgrade, isAccepted } from './results/acceptances.ts';
 import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
 import { Deadlines, Enough } from './results/deadlines.ts';
-import { verdictOf, withoutRealTime } from './results/verdict.ts';
+import { NOT_CONFIRMED, verdictOf, withoutRealTime } from './results/verdict.ts';
 import { FIXTURES_AT_ONCE } from './scenarios/bugFixtures.ts';
 import { type ChangeCoverage, changeCoverageOf } from './scenarios/changeCoverage.ts';
 import { runNumbers } from './scenarios/draw.ts';
@@ -240,10 +240,14 @@ class Comparison {
       if (!(nth === 0 ? isGrave || hasTime : isGrave && hasTime && this.#options.bail !== true)) return;
       this.#options.onActivity?.('confirming');
       const [first, ...others] = change.symptoms;
-      const tried = await triedAfresh(first, this.#sides).catch((error: unknown) => {
+      const isDecisive = nth === 0 && isGrave;
+      const endMs = this.#deadlines.confirmationEndMs(isDecisive);
+      const tried = await awaitUntil(endMs, triedAfresh(first, this.#sides)).catch((error: unknown) => {
         if (error instanceof UnconfirmedError) this.#changes = this.#changes?.slice(0, nth);
         throw error;
       });
+      if (tried === undefined && isDecisive) throw new TargetError('timeout', NOT_CONFIRMED);
+      if (tried === undefined) return;
       this.#changes = this.#changes.with(nth, { ...change, symptoms: [tried, ...others] });
     }
   }

@@ -157,7 +157,7 @@ export interface Symptom {
   /** Absent for a law and an incompatibility. */
   readonly example?: Example;
   readonly law?: Counterexample;
-  /** Whether a violation was seen again on fresh processes; false if it was not tried. Only on the first symptom of stepped builds. */
+  /** Whether a violation was seen again on fresh processes; false if it was not tried to its end. Only on the first symptom of stepped builds. */
   readonly isConfirmed?: boolean;
 }
 
@@ -284,6 +284,11 @@ export interface ComparisonOptions extends SearchOptions {
   readonly bail?: boolean | undefined;
   /** Unless false, stepped builds run the first change and the violations again on fresh processes, which log all that they do. */
   readonly confirm?: boolean | undefined;
+  /**
+   * How much more than the time that is left the confirmation of a first violation may take; a minute when absent. After that the verdict
+   * is `unknown`. A run that was given up goes on until its adapter is closed.
+   */
+  readonly overtimeMs?: number | undefined;
   /** Called for each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
   readonly onFinding?: (finding: Change) => void;
   /** Called at the start with a function that gives the result so far, as if the search had ended early for this reason. */

@@ -17,3 +17,15 @@ export function fairEnd(endMs: EndMs, pieces: number): EndMs {
   const nowMs = performance.now();
   return nowMs + Math.max(0, endMs - nowMs) / pieces;
 }
+
+/** A timer that is set for longer fires at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
+/** Waits for work that cannot watch the time itself; undefined if the time ends first. The work then goes on, and its errors are ignored. */
+export function awaitUntil<T>(endMs: EndMs, work: Promise<T>): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    const leftMs = Math.max(0, endMs - performance.now());
+    const timer = setTimeout(() => resolve(undefined), Math.min(leftMs, LONGEST_TIMER_MS));
+    void work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}

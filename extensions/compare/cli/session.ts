@@ -15,6 +15,7 @@ import {
   verdictOf,
 } from '../index.ts';
 import { isAboutUpgrade } from '../results/acceptances.ts';
+import { OVERTIME_MS } from '../results/deadlines.ts';
 import { mergedResults } from '../results/merge.ts';
 import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
 import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
@@ -190,6 +191,8 @@ export class Session {
         (each) => isAboutUpgrade(each.kind) || fits(each.example?.scenario.topology.sharedData !== undefined),
       ),
       timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
+      // A violation may use the time of the other kind of cluster.
+      overtimeMs: OVERTIME_MS + (1 - share) * (timeMs ?? 0),
       onStart: (soFar) => {
         this.#soFar = soFar;
       },

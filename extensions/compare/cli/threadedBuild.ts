@@ -14,8 +14,9 @@ export type OpenBuild = Pick<OpenTarget, 'adapter' | 'close' | 'redact' | 'remar
 
 /** Starts a stepped frontend in a thread of its own. It takes turns with its backends, so a thread that drove two would keep both waiting. */
 export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
-  const thread = await startThreads(1);
-  const adapter = await adapterIn(thread, order).catch(async (error: unknown) => {
+  // The order to close must not wait behind a run that was given up.
+  const thread = await startThreads(1, 2);
+  const adapter = await adapterIn(oneAtATime(thread), order).catch(async (error: unknown) => {
     await thread.end();
     throw error;
   });
@@ -27,6 +28,17 @@ export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
     redact: (text) => text,
     remarks: () => remarks,
     close: () => (closing ??= close().finally(thread.end)),
+  };
+}
+
+function oneAtATime(thread: Threads): Threads {
+  let last: Promise<unknown> = Promise.resolve();
+  return {
+    run: (name, order) => {
+      const result = last.then(() => thread.run(name, order));
+      last = Promise.allSettled([result]);
+      return result;
+    },
   };
 }
 

@@ -1,8 +1,9 @@
-import { afterEach, expect, test, vi } from 'vitest';
-import type { Incident } from '../../../adapters/adapter.ts';
-import { inspectedAdapter, lockCycle } from '../../../adapters/testing/inspected.ts';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { Incident, Stepping } from '../../../adapters/adapter.ts';
+import { inspectedAdapter, lockCycle, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
 import { compareBuilds } from '../compare.ts';
 import type { ComparisonOptions } from '../index.ts';
+import { mergedResults } from './merge.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -42,3 +43,31 @@ test('the first difference is decided even after it', async () => {
   const { verdict, seconds, firstFound } = await timed({ timeLimitMs: 2_000 });
   expect([verdict, seconds]).toEqual(['changed', firstFound]);
 });
+
+test.each([
+  { incident: nullPointer, takes: 150, verdict: 'violates', ends: 150 },
+  { incident: nullPointer, takes: 600, verdict: 'unknown', ends: 158 },
+  { incident: lockCycle, takes: 600, verdict: 'changed', ends: 98 },
+])(
+  'with 100 s, a fresh process that takes $takes s gives $verdict after $ends s',
+  async ({ incident, takes, verdict, ends }) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { stepping = expect.unreachable(), ...adapter } = inspectedAdapter(upon('createTable', incident));
+    const afresh: Stepping['afresh'] = async (use) => {
+      setImmediate(() => vi.advanceTimersToNextTimer());
+      await new Promise((resolve) => setTimeout(resolve, 1000 * takes));
+      return stepping.afresh(use);
+    };
+    const builds = { base: inspectedAdapter(() => []), target: { ...adapter, stepping: { ...stepping, afresh } } };
+    const result = await compareBuilds({
+      ...builds,
+      suites: ['replication'],
+      runs: 1,
+      length: 12,
+      timeLimitMs: 100_000,
+    });
+    expect([result.verdict, result.changes.length, performance.now() / 1000]).toEqual([verdict, 1, ends]);
+    expect(mergedResults({ ...result, changes: [] }, result).verdict).toBe(verdict);
+  },
+);

@@ -12,6 +12,9 @@ const reserves = {
 /** With `bail`, so long after a first change the kit may still shrink, and still look for a violation behind that change. */
 const afterBail = { shrinkingMs: 10_000, examiningMs: 30_000 };
 
+/** The first violation decides the verdict, so its confirmation may take so much more than the time that is left. */
+export const OVERTIME_MS = 60_000;
+
 /** Ends an examination whose time is over. What was found before it stands. */
 export class Enough extends Error {}
 
@@ -26,10 +29,11 @@ export class Deadlines {
   /** How long a run on fresh processes takes. */
   readonly confirmationMs: number;
   readonly #lastMs: number;
+  readonly #overtimeMs: number;
   readonly #bails: boolean;
   #bailedMs = never;
 
-  constructor({ timeLimitMs, target, confirm, bail }: ComparisonOptions) {
+  constructor({ timeLimitMs, target, confirm, bail, overtimeMs = OVERTIME_MS }: ComparisonOptions) {
     const msOf = ({ share, mostMs }: typeof reserves.search): number => Math.min(mostMs, share * (timeLimitMs ?? 0));
     const endMs = endAfter(timeLimitMs);
     this.#lastMs = endMs - msOf(reserves.alike);
@@ -39,6 +43,7 @@ export class Deadlines {
     this.shrinkingMs = endMs - msOf(reserves.shrinking);
     this.leastShrinkingMs = msOf(reserves.search) - msOf(reserves.shrinking);
     this.confirmationMs = confirm === false ? 0 : (target.stepping?.startMs ?? 0);
+    this.#overtimeMs = overtimeMs;
     this.#bails = bail === true;
   }
 
@@ -73,6 +78,11 @@ export class Deadlines {
   /** Whether shrinking ends, even that of the first finding. */
   endsShrinking(): boolean {
     return isOver(Math.min(this.#lastMs, this.#bailedMs + afterBail.shrinkingMs));
+  }
+
+  /** When a run on fresh processes that begins now is given up. */
+  confirmationEndMs(isDecisive: boolean): number {
+    return isDecisive ? Math.max(this.#lastMs, performance.now()) + this.#overtimeMs : this.#lastMs;
   }
 
   /** Whether a run on fresh processes would end in time. */

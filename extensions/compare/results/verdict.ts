@@ -1,7 +1,12 @@
 import type { Change, ComparisonResult } from '../types.ts';
 
+/** The reason of a comparison that has given up the confirmation of its first violation. */
+export const NOT_CONFIRMED =
+  'the time ran out before fresh JVMs had confirmed a violation; replay it, or give the run more --time';
+
 /** @param reason why the search has ended early */
 export function verdictOf([worst]: readonly Change[], reason: string | undefined): ComparisonResult['verdict'] {
+  if (reason === NOT_CONFIRMED && worst?.symptoms[0].isConfirmed !== true) return 'unknown';
   if (worst?.severity === 'violation') return 'violates';
   if (reason !== undefined) return 'unknown';
   return worst === undefined ? 'unchanged' : 'changed';
