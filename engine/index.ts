@@ -6,7 +6,7 @@ export { examineFailure } from './campaign/confirmed.ts';
 export { fits } from './campaign/earlier.ts';
 export { fittedToTarget } from './campaign/fitted.ts';
 export { tallyFixedScenarios } from './campaign/fixedScenarios.ts';
-export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
+export { jobsOf, judgedOf } from './campaign/jobs.ts';
 export {
   type AsyncModelCommands,
   asyncModelCommands,
@@ -35,9 +35,8 @@ export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';
 export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
 export { missingPointIn } from './running/checker/pauses.ts';
-export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
-export { branchesOf, probed } from './running/coverage.ts';
-export { type Execution, executeScenario, type OnStep, runAsync, runSync } from './running/execute.ts';
+export { sharedDataPlan } from './running/checker/plan.ts';
+export { type Execution, executeScenario, runAsync, runSync } from './running/execute.ts';
 export type {
   Counterexample,
   Found,
@@ -56,7 +55,6 @@ export {
 } from './running/findings.ts';
 export { judgeLaw } from './running/laws.ts';
 export { auditedFromOutside } from './running/outsideAudit.ts';
-export { Aliases } from './running/timeline/aliases.ts';
 export { rowsOf } from './running/timeline/timeline.ts';
 export type { Alias, Row, Subject, Timeline } from './running/timeline/types.ts';
 export { subjects } from './running/timeline/types.ts';
@@ -72,28 +70,17 @@ export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
 export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededFor } from './scenarios/seeded.ts';
-export { OPENING_RUNS, sourcesFor } from './scenarios/sources.ts';
-export type { Source } from './scenarios/sourceTable.ts';
-export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
-export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
-export { emphases } from './scenarios/tablets/emphasis.ts';
-export { drawPlan } from './scenarios/tablets/plan.ts';
-export { settling } from './scenarios/tablets/settling.ts';
+export { OPENING_RUNS } from './scenarios/sources.ts';
+export { topicsOf } from './scenarios/swarm/topics.ts';
 export { walk, walkDrill } from './scenarios/walk.ts';
-export { drawCommand, type WalkOptions } from './scenarios/walking/plan.ts';
 export { drawableSuites, isSharedDataSuite } from './scenarios/walking/suites.ts';
 export { type FailureKind, findingKey, interruption, type Repetition, type Shard } from './search/index.ts';
 export { inLanes } from './search/pacing/lanes.ts';
-export { endAfter, isOver } from './search/pacing/timeLimit.ts';
-export { yielding } from './search/pacing/yielding.ts';
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './shrinking/arbitrary.ts';
 export { fewerKinds } from './shrinking/candidates/edits/fewerKinds.ts';
-export { shrinking } from './shrinking/candidates/shrink.ts';
-export { shrinkingInSteps } from './shrinking/candidates/stepped.ts';
-export { minimize } from './shrinking/minimize.ts';
 export { triedWithDefaultTimings } from './shrinking/recovery/defaultTimings.ts';
 export { harmRank, measureHarm } from './shrinking/recovery/measure.ts';
-export { checked, failsOnSoundSystem } from './tolerating/accusations.ts';
+export { checked } from './tolerating/accusations.ts';
 export { causeNames } from './tolerating/causes/causes.ts';
 export {
   type Deviations,
@@ -107,7 +94,6 @@ export {
 } from './tolerating/deviation.ts';
 export { mustComeAgain, unconfirmedIn } from './tolerating/doubts.ts';
 export { judgeOf, neededFor } from './tolerating/knowingJudge.ts';
-export { isNote } from './tolerating/notes.ts';
 export { joined } from './tolerating/occurrences.ts';
 export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
@@ -130,4 +116,4 @@ export type {
   Tally,
 } from './verdict/types.ts';
 export { oldBugStatuses } from './verdict/types.ts';
-export { gateVerdict, isUnfinished, overallVerdict, situationsLacking, verdictsOf } from './verdict/verdict.ts';
+export { gateVerdict, isUnfinished, situationsLacking, verdictsOf } from './verdict/verdict.ts';

@@ -3,54 +3,40 @@ import type {
   CampaignResult,
   Counterexample,
   JudgedDeviations,
-  LastingHarm,
   PropertyResult,
   SessionAccount,
   SituationResult,
 } from '../engine/index.ts';
 import { type SubjectResult, subjectResults, unconfirmedIn } from '../engine/index.ts';
-import type { Basis } from '../properties/questions/index.ts';
+import type { Failure, FailureKind } from '../engine/search/index.ts';
 import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
 
 /** Longest message of a target that is kept, in UTF-16 units. */
 export const MESSAGE_LENGTH = 20_000;
 
+type Origin = Pick<Counterexample, 'foundRun' | 'foundSource'>;
+type Effort = Pick<Counterexample, 'foundCommands' | 'shrinkExecutions'>;
+type Details = Pick<Counterexample, 'clauses' | 'basis' | 'stacks' | 'facts' | 'harm' | 'exceptions' | 'tolerated'>;
+
 /** One counterexample as the report lists it. */
-export interface ReportedCounterexample extends Pick<Counterexample, 'stacks' | 'facts'> {
-  readonly property: string;
-  readonly clauses: readonly string[];
-  readonly kind: string;
-  readonly message: string;
+export interface ReportedCounterexample extends Failure, Origin, Effort, Details {
   /** What it is about; absent for the cluster as a whole. */
   readonly subject?: ReportedSubject;
-  /** What the demand rests on. */
-  readonly basis?: Basis;
   /** Length of the shrunk scenario; 0 for a law. */
   readonly commands: number;
-  readonly foundCommands: number;
-  readonly foundRun: number;
-  /** The source that has made the scenario of that run. */
-  readonly foundSource?: string;
-  readonly shrinkExecutions: number;
   readonly repetition?: Counterexample['repetition'];
-  /** What is left of it long after the faults have ended. */
-  readonly harm?: LastingHarm;
   /** Whether it shows on a frontend with StarRocks' default timings; absent if that was not tried. */
   readonly showsWithDefaultTimings?: boolean;
   /** The file that replays it, within the report's folder. */
   readonly path: string;
-  /** What the system's log had of exceptions when it first showed, a few lines each. */
-  readonly exceptions?: readonly string[];
-  /** It is a known deviation of the target. */
-  readonly tolerated?: true;
 }
 
 /** A failure that may be an accident of timing, and has not come again. */
-export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'message' | 'foundRun' | 'foundSource'> & {
+export interface UnconfirmedFailure extends Failure, Origin {
   /** How often its scenario was played again; with 0 the verdict is not `conforms`. */
   readonly repetitions: number;
-};
+}
 
 /**
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
@@ -150,7 +136,7 @@ export function printedReport(report: Report, out: string): Report {
  * The folders of counterexamples within a report, one each: named after the property, and after the kind of divergence too
  * where one property broke in several ways.
  */
-export function foldersOf(counterexamples: readonly Pick<Counterexample, 'property' | 'kind'>[]): readonly string[] {
+export function foldersOf(counterexamples: readonly FailureKind[]): readonly string[] {
   const taken = new Set<string>();
   return counterexamples.map(({ property, kind }) => {
     const name = [slug(property), `${slug(property)}-${slug(kind)}`].find((candidate) => !taken.has(candidate));

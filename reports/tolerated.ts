@@ -1,4 +1,4 @@
-import type { CampaignResult, Counterexample, Toleration } from '../engine/index.ts';
+import type { CampaignResult, Counterexample, FailureKind, Toleration } from '../engine/index.ts';
 import type { Subject } from '../properties/questions/index.ts';
 import { clip } from './text.ts';
 
@@ -6,7 +6,7 @@ import { clip } from './text.ts';
 export type ReportedSubject = Omit<Subject, 'tablets'>;
 
 /** A kind of failure that is not held against the target, with the subject of one occurrence. */
-export interface ToleratedFailure extends Toleration, Pick<Counterexample, 'property' | 'kind'> {
+export interface ToleratedFailure extends Toleration, FailureKind {
   readonly subject?: ReportedSubject;
 }
 

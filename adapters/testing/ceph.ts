@@ -36,8 +36,6 @@ export interface RunningCeph extends S3Keys {
   readonly region: string;
   /** Makes another user, who has a right to nothing yet. */
   addUser(name: string): Promise<S3Keys>;
-  /** Of the daemons that run now. */
-  processIds(): readonly number[];
   /** Ends the daemons without any warning, as a power cut does; resolves once they are gone. */
   kill(): Promise<void>;
   /** Starts the daemons again after a kill, with what `bluestore` holds; resolves once the gateway answers. */
@@ -103,7 +101,6 @@ export async function startCeph(options: CephOptions): Promise<RunningCeph> {
       await addUser(start, name, made);
       return made;
     },
-    processIds: () => daemons.map(({ processId }) => processId),
     kill,
     restart: () => orKill(startAgain(start)),
     // Nothing of a store in memory is worth the wait.

@@ -33,26 +33,24 @@ export function followSearch(
     writeCaseReport(caseReport(kind, recorded(soFar), { out, complete: false })),
   );
   let saved: readonly unknown[] | undefined;
-  const name = (key: string): void => {
-    if (quiet || named.has(key)) return;
-    named.add(key);
-    line?.clear();
-    stderr.write(`found after ${Math.ceil((performance.now() - startMs) / 1000)} s: ${inert(plain(key))}\n`);
-  };
   const rerun = new Set<string>();
-  const announceRerun = (key: string): void => {
-    if (quiet || rerun.has(key)) return;
-    rerun.add(key);
+  const sayOnce = (said: Set<string>, lead: string, key: string): void => {
+    if (quiet || said.has(key)) return;
+    said.add(key);
     line?.clear();
-    stderr.write(`running a case again, to decide whether this counts: ${inert(plain(key))}\n`);
+    stderr.write(`${lead}: ${inert(plain(key))}\n`);
   };
   return {
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
       if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
       saved = state;
-      for (const { status, failure } of soFar.findings) if (status === 'violation') name(findingKey(failure));
-      for (const { status, failure } of soFar.findings) if (status === 'untried') announceRerun(findingKey(failure));
+      const found = `found after ${Math.ceil((performance.now() - startMs) / 1000)} s`;
+      for (const { status, failure } of soFar.findings)
+        if (status === 'violation') sayOnce(named, found, findingKey(failure));
+      for (const { status, failure } of soFar.findings)
+        if (status === 'untried')
+          sayOnce(rerun, 'running a case again, to decide whether this counts', findingKey(failure));
       line?.show(
         `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
       );

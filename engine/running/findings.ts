@@ -1,6 +1,6 @@
 import type { Transcript } from '../../adapters/adapter.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
-import type { Basis, Facts, Property, Subject } from '../../properties/questions/index.ts';
+import type { Basis, Property } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import type { FailureKind, Finding, Repetition } from '../search/finding.ts';
 import type { Failure } from './checker/judge.ts';
@@ -24,14 +24,8 @@ export interface Harmful {
 }
 
 /** What broke, with the shortest scenario that shows it. */
-export interface Counterexample extends Pick<Failure, 'stacks' | 'facts'> {
-  readonly property: string;
+export interface Counterexample extends Omit<Failure, 'index' | 'isKnown'> {
   readonly clauses: readonly string[];
-  /** The kind of divergence; shrinking never leaves it. */
-  readonly kind: string;
-  readonly message: string;
-  /** What it is about; absent for the cluster as a whole. */
-  readonly subject?: Subject;
   /** What the demand rests on, where its property says so. */
   readonly basis?: Basis;
   /** The sound system that fails alike: the kit is at fault, not the target. */
@@ -59,8 +53,6 @@ export interface Counterexample extends Pick<Failure, 'stacks' | 'facts'> {
   readonly repetition?: Repetition;
   /** It may be an accident of timing, and has not come again: it is not held against the target. */
   readonly unconfirmed?: true;
-  /** The facts of each way in which it has shown; only where the campaign was given known deviations. */
-  readonly circumstances?: readonly Facts[];
   /** What the system's log had of exceptions when it first showed, a few lines each. */
   readonly exceptions?: readonly string[];
   /** What the fresh process of a stepped frontend was sent while it confirmed the finding. */

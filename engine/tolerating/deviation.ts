@@ -1,5 +1,6 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import type { Facts } from '../../properties/questions/index.ts';
+import type { Failure } from '../running/checker/judge.ts';
 
 /** What a deviation can leave in a state that the properties cannot reason about. */
 export const subjectKinds = ['tablet', 'replica', 'load', 'job', 'path', 'catalog'] as const;
@@ -129,11 +130,7 @@ export function names({ kinds }: KnownDeviation, kind: string): boolean {
 }
 
 /** A kind of failure, with the facts of each way in which it has shown. */
-export interface Shown {
-  readonly property: string;
-  readonly kind: string;
-  readonly circumstances?: readonly Facts[];
-}
+export type Shown = Pick<Failure, 'property' | 'kind' | 'circumstances'>;
 
 /**
  * Whether the entry is about one occurrence of a failure.

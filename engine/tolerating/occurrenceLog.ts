@@ -1,4 +1,5 @@
 import type { Inspection } from '../../adapters/adapter.ts';
+import { distinctBy } from '../../model/util/lists.ts';
 import { type Facts, losesRows, type Property } from '../../properties/questions/index.ts';
 import type { Failure, Judge } from '../running/checker/judge.ts';
 import type { Toleration } from '../running/findings.ts';
@@ -20,8 +21,7 @@ function keyOf({ failure, facts }: Occurrence): string {
 
 /** The first of those that are alike. A long wait can have hundreds, and each is compared with all of the other judge. */
 function distinct(occurrences: readonly Occurrence[]): readonly Occurrence[] {
-  const seen = new Set<string>();
-  return occurrences.filter((each) => seen.size < seen.add(keyOf(each)).size);
+  return distinctBy(occurrences, keyOf);
 }
 
 /** Notes the facts of each occurrence of a failure in one run, and lays the objections by the documents beside those by the release. */

@@ -1,3 +1,4 @@
+import { distinctBy } from '../../model/util/lists.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { findingKey } from '../search/finding.ts';
 import type { Totals } from './result.ts';
@@ -19,8 +20,7 @@ export function mergeShards(shards: readonly Tally[]): Totals {
   );
   // Failures that were only met while others were shrunk come last.
   const ranked = [...laws, ...earliest, ...all.toSorted((one, other) => one.foundRun - other.foundRun)];
-  const keys = ranked.map(findingKey);
-  return { ...totals, counterexamples: ranked.filter((each, nth) => keys.indexOf(findingKey(each)) === nth) };
+  return { ...totals, counterexamples: distinctBy(ranked, findingKey) };
 }
 
 /** The most harmful run may have been that of another shard. */

@@ -3,6 +3,7 @@ import type { StepIncident } from '../../engine/running/checker/incidents.ts';
 import type { Failure } from '../../engine/running/checker/judge.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import type { Alias, Row, Subject } from '../../engine/running/timeline/types.ts';
+import type { FailureKind } from '../../engine/search/finding.ts';
 import type { Limit } from '../../fixtures/documents.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
@@ -240,7 +241,7 @@ export interface BugScenario {
   readonly id: string;
   readonly scenario: Scenario;
   /** How it fails there. A base that fails in this way has the bug, and the scenario is left out. Absent if it is always compared. */
-  readonly failure?: Pick<Broken, 'property' | 'kind'>;
+  readonly failure?: FailureKind;
   /** The classes that its fix changed. If the builds differ in one, it runs first, and whatever the time limit. */
   readonly fixedClasses?: readonly string[];
 }

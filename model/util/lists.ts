@@ -61,6 +61,12 @@ export function grouped<Key, T>(members: Iterable<T>, keyOf: (member: T) => Key 
   return groups;
 }
 
+/** The first member of each key, in their order. */
+export function distinctBy<T>(members: readonly T[], keyOf: (member: T) => unknown): T[] {
+  const keys = new Set<unknown>();
+  return members.filter((each) => keys.size < keys.add(keyOf(each)).size);
+}
+
 /** Whether two lists hold the same objects in the same order. */
 export function sameElements<T>(left: readonly T[], right: readonly T[]): boolean {
   return left.length === right.length && left.every((element, nth) => element === right[nth]);

@@ -26,7 +26,7 @@ export interface Evidenced {
 }
 
 /** A failure in the nth run of a recording, and the others of that run. */
-interface Sighting {
+interface FailedRun {
   readonly nth: number;
   readonly failure: Failure;
   readonly failures: readonly Failure[];
@@ -68,9 +68,9 @@ async function sightingsIn(
   judged: readonly Property[],
   profile: Profile,
   known: readonly KnownDeviation[] | undefined,
-): Promise<Sighting[]> {
+): Promise<FailedRun[]> {
   const adapter = replayingAdapter(recording);
-  const sightings: Sighting[] = [];
+  const sightings: FailedRun[] = [];
   for (const [nth, run] of recording.runs.entries()) {
     const judge = judgeOf({ adapter, profile, known }, judged);
     await interruption(() => runAsync(adapter, scenarioOf(recording, run), judge));
@@ -82,9 +82,9 @@ async function sightingsIn(
 /** Of equally short ones the last, which shrinking has made the simplest. A violation is not told by a known deviation. */
 function shortestOf(
   counterexample: Counterexample,
-  sightings: readonly Sighting[],
+  sightings: readonly FailedRun[],
   known: readonly KnownDeviation[] = [],
-): Sighting | undefined {
+): FailedRun | undefined {
   const { property, kind } = counterexample;
   const own = sightings
     .filter(({ failure }) => failure.property === property && failure.kind === kind)
@@ -93,7 +93,7 @@ function shortestOf(
 }
 
 async function evidenceOf(
-  { nth, failure, failures }: Sighting,
+  { nth, failure, failures }: FailedRun,
   recording: RecordedCampaign,
 ): Promise<Partial<Counterexample>> {
   const run = recording.runs[nth];

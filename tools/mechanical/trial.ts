@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
-import { campaignDefaults, type Judge, judgeLaw, newJudge } from '../../engine/index.ts';
+import { campaignDefaults, type FailureKind, type Judge, judgeLaw, newJudge } from '../../engine/index.ts';
 import { scenariosOnReference } from '../../engine/selfCheck/mutation.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
@@ -133,7 +133,7 @@ export async function fateOf(baseline: Baseline, site: number): Promise<Fate> {
 async function tried({ model, profile, laws, runs }: Baseline, site: number): Promise<Fate> {
   const adapter = adapterOf(model, profile);
   const notes = new Set<string>();
-  const accuses = (failure: { readonly property: string; readonly kind: string }): boolean => {
+  const accuses = (failure: FailureKind): boolean => {
     const isNote =
       basisOf(properties.find(({ id }) => id === failure.property) ?? {}, failure.kind)?.is === 'convention';
     if (isNote) notes.add(failure.property);

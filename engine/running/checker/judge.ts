@@ -16,15 +16,13 @@ import {
   subjectOfCommand,
   validUnderPauses,
 } from '../../../properties/questions/index.ts';
+import type { Failure as BasicFailure } from '../../search/finding.ts';
 import { goalsMetBy } from '../overlaps.ts';
 import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 
 /** One divergence of one property, where it was first seen in a run. */
-export interface Failure extends Pick<Incident, 'stacks' | 'facts'> {
-  readonly property: string;
-  readonly kind: string;
-  readonly message: string;
+export interface Failure extends BasicFailure, Pick<Incident, 'stacks' | 'facts'> {
   /** What it is about; absent for the cluster as a whole. */
   readonly subject?: Subject;
   /** Index of the command after which it was seen. */

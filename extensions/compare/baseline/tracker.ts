@@ -65,7 +65,7 @@ export class Tracker {
    * The stored bugs, and those that were seen for the first time.
    * @param reported the old failures that the result has a counterexample of
    */
-  results(reported: readonly Pick<OldBug, 'property' | 'kind'>[], today: string): readonly OldBugResult[] {
+  results(reported: readonly FailureKind[], today: string): readonly OldBugResult[] {
     const seen = reported
       .filter((each) => !this.#isReworded(findingKey(each)))
       .map(({ property, kind }): OldBugResult => {

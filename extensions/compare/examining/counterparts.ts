@@ -1,6 +1,7 @@
 import type { Incident } from '../../../adapters/adapter.ts';
 import type { StepIncident } from '../../../engine/running/checker/incidents.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
 import { divergenceOf, stepsBeforePause } from '../traces/divergence.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, opposite, type Side } from '../types.ts';
@@ -15,8 +16,7 @@ export function incidentKey({ check, kind, isHarmless }: Incident): string {
 
 /** The first occurrence of each. */
 export function distinct(incidents: readonly StepIncident[]): StepIncident[] {
-  const keys = new Set<string>();
-  return incidents.filter((each) => keys.size < keys.add(incidentKey(each)).size);
+  return distinctBy(incidents, incidentKey);
 }
 
 /** How many commands the builds have gone through alike. */

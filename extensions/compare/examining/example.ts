@@ -1,6 +1,7 @@
 import { Aliases } from '../../../engine/running/timeline/aliases.ts';
 import type { Alias } from '../../../engine/running/timeline/types.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
 import { consequencesFor } from '../recovery/consequences.ts';
 import { acknowledgedIn } from '../recovery/damage.ts';
 import type { Recovery } from '../recovery/recovery.ts';
@@ -63,8 +64,7 @@ function orderFrom(first: number, scenario: Scenario, traces: Both<Trace>): Diff
 
 /** Many rows that differ alike must not crowd out one that tells something else. */
 function oneOfEachFirst(differences: readonly Difference[]): Difference[] {
-  const aspects = differences.map(aspectOf);
-  return [...new Set([...differences.filter((each, nth) => aspects.indexOf(aspectOf(each)) === nth), ...differences])];
+  return [...new Set([...distinctBy(differences, aspectOf), ...differences])];
 }
 
 /** What first ran after the builds had parted is no cause. */

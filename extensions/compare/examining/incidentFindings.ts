@@ -11,7 +11,7 @@ import { isOfThread, type Upheld } from './incidents.ts';
 /** So often an incident is followed up in vain, before it counts as one that both builds can show. */
 const ATTEMPTS = 3;
 
-interface Finding extends Upheld {
+interface UpheldIncident extends Upheld {
   readonly side: Side;
   readonly key: string;
   readonly symptom: Symptom;
@@ -26,7 +26,7 @@ interface SeenIncident extends Pick<Run, 'scenario'> {
 /** What the checks inside two builds have shown so far. It needs no list: in each scenario, one build is the measure of the other. */
 export class IncidentFindings {
   readonly #examiner: Examiner;
-  readonly #findings: Finding[] = [];
+  readonly #findings: UpheldIncident[] = [];
   readonly #attempts = new Map<string, number>();
   readonly #shown = { base: new Map<string, SeenIncident>(), target: new Map<string, SeenIncident>() };
   readonly #accepted: readonly Acceptance[];
@@ -152,7 +152,7 @@ export class IncidentFindings {
   }
 
   /** Nothing is fixed that the target still shows elsewhere. */
-  #standing(): readonly Finding[] {
+  #standing(): readonly UpheldIncident[] {
     return this.#findings.filter(
       ({ side, key, isUsual }) => (isUsual && side === 'target') || !this.#shown[opposite[side]].has(key),
     );

@@ -1,5 +1,6 @@
 import { findingKey } from '../../../engine/index.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
+import type { FailureKind } from '../../../engine/search/finding.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
 import type { Build } from '../traces/build.ts';
@@ -17,10 +18,7 @@ export function brokenOnlyBy(side: Side, traces: Both<Trace>, steps = Number.POS
 }
 
 /** Whether that property is broken in that way. */
-export function isAmong(
-  all: readonly Pick<Broken, 'property' | 'kind'>[],
-  one: Pick<Broken, 'property' | 'kind'>,
-): boolean {
+export function isAmong(all: readonly FailureKind[], one: FailureKind): boolean {
   return all.some((each) => findingKey(each) === findingKey(one));
 }
 

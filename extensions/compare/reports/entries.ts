@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { allowsHandover, type Stack } from '../../../adapters/adapter.ts';
+import type { FailureKind } from '../../../engine/search/finding.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Topology } from '../../../model/scenario.ts';
 import { grouped } from '../../../model/util/lists.ts';
@@ -130,7 +131,7 @@ function upgradeWords(
   };
 }
 
-function titleOfPromise({ property, kind }: Pick<Broken, 'property' | 'kind'>): string {
+function titleOfPromise({ property, kind }: FailureKind): string {
   return [...allProperties, ...Object.values(comparedPromises)].find(({ id }) => id === property)?.title ?? kind;
 }
 

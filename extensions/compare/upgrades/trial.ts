@@ -22,12 +22,12 @@ export interface Trial extends Plan {
 }
 
 /** A promise about upgrades that is broken. */
-export type Failure = Broken & Flaw;
+export type UpgradeFailure = Broken & Flaw;
 
 /** What has come of giving one build the other's metadata. */
 export interface Exchange {
   readonly hasTakenOver: boolean;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly UpgradeFailure[];
 }
 
 /** The index of the command in which the metadata is exchanged; -1 if there is none. */
@@ -90,7 +90,7 @@ async function unrestored(
   scenario: Scenario,
   side: Side,
   { writer, mixed }: Omit<Trio<Trace>, 'reader'>,
-): Promise<Failure[]> {
+): Promise<UpgradeFailure[]> {
   const index = handoverIn(scenario);
   const flaws = restoreFlaws(scenario, index, writer, mixed);
   if (flaws.length === 0) return [];

@@ -10,12 +10,12 @@ import { type Route, routeTo } from './releases.ts';
 import {
   type Exchange,
   exchanged,
-  type Failure,
   handoverIn,
   hasRestore,
   type Plan,
   type Trial,
   trialOf,
+  type UpgradeFailure,
 } from './trial.ts';
 
 /** Each shorter scenario takes three runs. */
@@ -25,7 +25,7 @@ const SCHEDULES = [1, 3, 5, 7];
 
 /** A trial that shows a failure. */
 interface Shown extends Trial {
-  readonly failure: Failure;
+  readonly failure: UpgradeFailure;
 }
 
 /** Gives each of two frontends the other's journal and image, and lets it take over from there. */
@@ -93,9 +93,9 @@ export class Upgrades {
   async #follow(trial: Trial, route: Route, { failures, hasTakenOver }: Exchange): Promise<void> {
     this.counts.readings += 1;
     this.counts[hasRestore(trial.scenario) ? 'restores' : 'takeOvers'] += Number(hasTakenOver);
-    const isAccepted = (each: Failure): boolean =>
+    const isAccepted = (each: UpgradeFailure): boolean =>
       !isViolation(route, each) && this.#accepted.some(({ kind }) => kind === kindOf(route, each));
-    const firstOf = (promise: keyof typeof comparedPromises): Failure | undefined =>
+    const firstOf = (promise: keyof typeof comparedPromises): UpgradeFailure | undefined =>
       failures.find((each) => each.property === comparedPromises[promise].id && !isAccepted(each));
     for (const failure of [
       firstOf('journal'),
@@ -134,18 +134,18 @@ export class Upgrades {
     return true;
   }
 
-  async #showing(trial: Trial, reader: Side, { kind }: Failure, isFresh = false): Promise<Shown | undefined> {
+  async #showing(trial: Trial, reader: Side, { kind }: UpgradeFailure, isFresh = false): Promise<Shown | undefined> {
     const failure = (await exchanged(this.#pair, trial, reader, isFresh))?.failures.find((each) => each.kind === kind);
     return failure && { ...trial, failure };
   }
 }
 
-function kindOf({ direction }: Route, { kind }: Failure): string {
+function kindOf({ direction }: Route, { kind }: UpgradeFailure): string {
   return `${direction}: ${kind}`;
 }
 
 /** Nothing promises that a snapshot can be restored by another build. */
-function isViolation({ support }: Route, { isGuessed, property }: Failure): boolean {
+function isViolation({ support }: Route, { isGuessed, property }: UpgradeFailure): boolean {
   return support === 'promised' && isGuessed !== true && property !== comparedPromises.restore.id;
 }
 

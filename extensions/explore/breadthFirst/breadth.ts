@@ -1,9 +1,10 @@
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { mix } from '../keys/fingerprint.ts';
 import { VisitedSet } from '../keys/visited.ts';
 import { noObjections } from './judging.ts';
 import { newOdometer } from './odometer.ts';
-import type { Objection, SearchResult, Violation } from './result.ts';
+import type { SearchResult, Violation } from './result.ts';
 import { type Move, movesAfter } from './scope.ts';
 import type { SearchOptions, World } from './world.ts';
 
@@ -32,7 +33,7 @@ interface Entry<Node> {
 
 interface Transition<Node, Taken> extends Path, Move {
   readonly taken: Taken;
-  objections: readonly Objection[];
+  objections: readonly Failure[];
   reached: Node | undefined;
 }
 
@@ -161,7 +162,7 @@ export class BreadthFirstSearch<Node, Taken> {
   }
 
   /** Keeps the first, and therefore shortest, violation of each kind. */
-  private note(objection: Objection, path: Path): void {
+  private note(objection: Failure, path: Path): void {
     const name = `${objection.property}: ${objection.kind}`;
     if (this.violations.has(name)) return;
     this.violations.set(name, violationOf(this.options, objection, path));
@@ -174,7 +175,7 @@ function continued(before: Path | undefined, command: Command): Path {
 }
 
 /** An objection with the scenario that replays it. */
-function violationOf({ scope, profile, properties }: SearchOptions, objection: Objection, path: Path): Violation {
+function violationOf({ scope, profile, properties }: SearchOptions, objection: Failure, path: Path): Violation {
   const steps: Path[] = [];
   for (let step: Path | undefined = path; step !== undefined; step = step.before) steps.unshift(step);
   const suite = properties.find(({ id }) => id === objection.property)?.suite ?? 'replication';

@@ -1,5 +1,5 @@
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Property, Say } from '../../../properties/questions/index.ts';
-import type { Objection } from './result.ts';
 
 /** How often a property had something to say. */
 interface Counter {
@@ -8,12 +8,12 @@ interface Counter {
 
 /** What the properties said about one transition. */
 export interface Judgement {
-  readonly objections: readonly Objection[];
+  readonly objections: readonly Failure[];
   readonly exercised: readonly Counter[];
 }
 
 /** Nothing is wrong. */
-export const noObjections: readonly Objection[] = [];
+export const noObjections: readonly Failure[] = [];
 
 /** Collects what properties say during a search. */
 export class Verdicts {
@@ -54,7 +54,7 @@ export class Verdicts {
 }
 
 /** Counts a judgement for one transition, and returns what is wrong with that. */
-export function counted({ objections, exercised }: Judgement): readonly Objection[] {
+export function counted({ objections, exercised }: Judgement): readonly Failure[] {
   for (const counter of exercised) counter.count += 1;
   return objections;
 }

@@ -1,14 +1,8 @@
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 
-/** What a property said against one transition. */
-export interface Objection {
-  readonly property: string;
-  readonly kind: string;
-  readonly message: string;
-}
-
 /** The first, and therefore shortest, violation of a property of one kind. */
-export interface Violation extends Objection {
+export interface Violation extends Failure {
   readonly scenario: Scenario;
 }
 

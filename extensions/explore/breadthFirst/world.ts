@@ -1,3 +1,4 @@
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Choose } from '../../../model/replication/draft.ts';
 import type { Rules } from '../../../model/replication/rules.ts';
@@ -7,7 +8,6 @@ import type { SnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import type { Fingerprint } from '../keys/fingerprint.ts';
 import type { Verdicts } from './judging.ts';
-import type { Objection } from './result.ts';
 import type { Scope } from './scope.ts';
 
 /** What to search. */
@@ -42,7 +42,7 @@ export interface World<Node, Taken> {
   readonly verdicts: Verdicts;
   take(node: Node, command: Command, choose: Choose): Taken;
   /** What is wrong with a transition. */
-  judge(taken: Taken): readonly Objection[];
+  judge(taken: Taken): readonly Failure[];
   /** Where a transition leads; undefined if it has changed nothing. Called right after `judge`. */
   reached(taken: Taken): Node | undefined;
   /** Equal only for nodes with the same future. The caller may change it, and the next call overwrites it. */
@@ -57,6 +57,6 @@ export interface World<Node, Taken> {
 
 /** Something that is wrong once these further commands were taken. */
 export interface Ending {
-  readonly objection: Objection;
+  readonly objection: Failure;
   readonly commands: readonly Command[];
 }

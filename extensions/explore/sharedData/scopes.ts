@@ -1,3 +1,4 @@
+import { snapshotInterval, write } from '../../../model/commands/script.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { SnapshotPart } from '../../../model/snapshot/commands.ts';
 import { type CommandGroup, once, type Scope } from '../breadthFirst/scope.ts';
@@ -14,21 +15,13 @@ function advance(seconds: number): Command {
 /** An interval in which a job and the hand-over after it have room, in seconds. */
 const INTERVAL = 20;
 
-const often = interval(INTERVAL);
-
-function interval(seconds: number): Command {
-  return { do: 'setConfig', name: 'automated_cluster_snapshot_interval_seconds', value: String(seconds) };
-}
+const often = snapshotInterval(INTERVAL);
 
 /** The steps of jobs one by one: larger ones would have too many ways in which uploads can fall. */
 const stepByStep: CommandGroup = { commands: [advance(1)] };
 
 function fails(request: 'put' | 'delete'): Command {
   return { do: 'failStore', request, nth: 1 };
-}
-
-function write(load: string): Command {
-  return { do: 'writeTable', load, table: 't1' };
 }
 
 /** A restore that is broken off after so many of its steps. */
@@ -41,7 +34,7 @@ function damage(part: SnapshotPart, how: 'remove' | 'truncate'): Command {
 }
 
 /** Long enough for every clean-up, and then for another job; few jobs make it a quick look. */
-const settle: readonly Command[] = [interval(600), { do: 'heal' }, advance(400), advance(600)];
+const settle: readonly Command[] = [snapshotInterval(600), { do: 'heal' }, advance(400), advance(600)];
 
 /** The scopes of shared-data clusters that have a name. */
 export const sharedDataScopes: readonly Scope[] = [

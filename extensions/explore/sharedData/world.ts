@@ -1,4 +1,5 @@
 import { sharedDataPlan } from '../../../engine/running/checker/plan.ts';
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Choose } from '../../../model/snapshot/draft.ts';
@@ -16,7 +17,6 @@ import {
 } from '../../../properties/questions/index.ts';
 import { branch } from '../breadthFirst/branch.ts';
 import { counted, Verdicts } from '../breadthFirst/judging.ts';
-import type { Objection } from '../breadthFirst/result.ts';
 import type { Ending, SearchOptions, World } from '../breadthFirst/world.ts';
 import type { Fingerprint } from '../keys/fingerprint.ts';
 import { sameExcept } from '../keys/shapes.ts';
@@ -90,7 +90,7 @@ export class SharedDataWorld implements World<Node, Taken> {
     return { from, step, to: { state, look: after, story: entered(story, step), steps: [...steps, step] } };
   }
 
-  judge({ step }: Taken): readonly Objection[] {
+  judge({ step }: Taken): readonly Failure[] {
     this.plan.judge(step);
     return counted(this.verdicts.take());
   }
@@ -105,7 +105,7 @@ export class SharedDataWorld implements World<Node, Taken> {
 
   end(node: Node, epilogue: readonly Command[]): readonly Ending[] {
     const endings: Ending[] = [];
-    const note = ({ index }: SharedDataStep, objections: readonly Objection[]): void => {
+    const note = ({ index }: SharedDataStep, objections: readonly Failure[]): void => {
       const taken = Math.max(0, index + 1 - node.steps.length);
       for (const objection of objections) endings.push({ objection, commands: epilogue.slice(0, taken) });
     };

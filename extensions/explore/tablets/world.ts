@@ -1,5 +1,6 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import { tabletPlan } from '../../../engine/running/checker/plan.ts';
+import type { Failure } from '../../../engine/search/finding.ts';
 import type { Choose } from '../../../model/replication/draft.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
@@ -7,7 +8,6 @@ import { initialState, type StepResult, step } from '../../../model/replication/
 import type { Command } from '../../../model/scenario.ts';
 import { enter, type Property, type Step } from '../../../properties/questions/index.ts';
 import { counted, type Judgement, judgesTransitions, noObjections, Verdicts } from '../breadthFirst/judging.ts';
-import type { Objection } from '../breadthFirst/result.ts';
 import type { SearchOptions, World } from '../breadthFirst/world.ts';
 import type { Fingerprint } from '../keys/fingerprint.ts';
 import { Recall } from '../keys/recall.ts';
@@ -123,7 +123,7 @@ export class TabletWorld implements World<Node, Taken> {
     return { node, from, command, result, to, way, topic: 3 * number + way, after: undefined };
   }
 
-  judge(taken: Taken): readonly Objection[] {
+  judge(taken: Taken): readonly Failure[] {
     const { node, from, result, to, way } = taken;
     this.scene.leave(from, node.history);
     if (way === ways.seen) this.scene.turnToSeen(from.record, result, to.row);
@@ -151,7 +151,7 @@ export class TabletWorld implements World<Node, Taken> {
     return this.opened;
   }
 
-  private judgeBy(group: Group, taken: Taken): readonly Objection[] {
+  private judgeBy(group: Group, taken: Taken): readonly Failure[] {
     return counted(group.judgements.find(taken.topic) ?? this.judgeAnew(group, taken));
   }
 
