@@ -1,14 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { type GateCost, gateArguments, gateTable } from './gate.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn } from './usage.ts';
 
 test('a tree counts grandchildren and processes that have ended, and no strangers', () => {
-  const proc = mkdtempSync(join(tmpdir(), 'tabletproof-proc-'));
-  onTestFinished(() => rmSync(proc, { recursive: true }));
+  const proc = tempFolder();
   const put = (id: number, parent: number, ticks: number, kilobytes: number): void => {
     mkdirSync(join(proc, `${id}`), { recursive: true });
     writeFileSync(join(proc, `${id}/stat`), `${id} (a) b) S ${parent} 0 0 0 0 0 0 0 0 0 ${ticks} 100 7 7`);

@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { attempts, scoreTable, ways } from './history.ts';
 
 function scored(builds: readonly string[], statusOf: (line: string) => number) {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-history-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   for (const build of builds) mkdirSync(join(folder, build, 'lib'), { recursive: true });
   return [
     ...attempts({ folder, ways, options: [], out: 'out' }, (args) => ({ status: statusOf(args.join(' ')), wallS: 1 })),

@@ -1,9 +1,9 @@
 /** Holds the table of `docs/reference/formats.md` against the command line. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { reporterNames } from '../reports/reporters.ts';
 import { errorsOf, itfSchema, junitSchema, sarifSchema } from '../reports/testing/schemas.ts';
 import { caseTargetFor } from './cases/targets.ts';
@@ -44,8 +44,7 @@ test.each([
     'compare --base memory --target memory:clones-take-1-second --suite replication --runs 5 --length 30 --shrink 0',
   ],
 ])('%s writes every format, and takes shards if the table says so', { tags: 'long' }, async (name, line) => {
-  const out = mkdtempSync(join(tmpdir(), 'tabletproof-formats-'));
-  onTestFinished(() => rmSync(out, { recursive: true }));
+  const out = tempFolder();
   const run = (...more: string[]) => tabletproof([...line.split(' '), '--out', out, ...more]);
   expect((await run('--reporter', reporterNames.join())).err).toMatch(/^::(error|warning) /m);
   const files = readdirSync(out, { recursive: true, encoding: 'utf8' });

@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter, Capability } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { inspectedAdapter, lockCycle, nullPointer, upon } from '../adapters/testing/inspected.ts';
 import { mergeShards, resultOf, runCampaign, runJob } from '../engine/index.ts';
 import { recordBase } from '../extensions/compare/bases.ts';
@@ -30,8 +30,7 @@ import { replay } from './library.ts';
 import { saveFailure } from './saveFailure.ts';
 import { tabletproof } from './testing/judging.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-incidents-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 const read = (...path: string[]): string => readFileSync(join(folder, ...path), 'utf8');
 
 const profile = profiles['documented-3.4'];

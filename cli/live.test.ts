@@ -1,42 +1,34 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { mutants } from '../adapters/mutants/catalog.ts';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../adapters/testing/servers.ts';
 import type { RunningServer } from '../extensions/server/serve.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { referenceRules } from '../model/replication/rules.ts';
 import { exits } from './exits.ts';
-import { run } from './program.ts';
+import { tabletproof } from './testing/judging.ts';
 
 const fault = 'percent-of-tablets';
 const topology = plainCluster(2);
 const faulty = mutants.find(({ name }) => name === fault)?.rules ?? referenceRules;
 
-let folder = '';
+const folder = tempFolder();
 const servers: RunningServer[] = [];
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-live-'));
   for (const rules of [referenceRules, faulty]) {
     servers.push(await startServer('documented-3.4', { clock: 'real', rules, topology, hasStatisticsTables: true }));
   }
 });
 afterAll(async () => {
   for (const server of servers) await server.close();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 async function runOn(nth: number, command: string, ...args: readonly string[]) {
   const { host, port } = servers[nth] ?? expect.fail('no such server');
-  const printed: string[] = [];
   const target = ['--target', `mysql://root@${host}:${port}/`, '--allow-destructive', '--profile', 'documented-3.4'];
-  const code = await run([command, ...args, ...target], {
-    stdout: { write: () => true },
-    stderr: { write: (text) => printed.push(text) > 0 },
-    env: { XDG_STATE_HOME: folder },
-  });
-  return { code, err: printed.join('') };
+  const { code, err } = await tabletproof([command, ...args, ...target], { XDG_STATE_HOME: folder });
+  return { code, err };
 }
 
 test('a recorded case tells a running system with the fault from one without', { tags: 'long' }, async () => {

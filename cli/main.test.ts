@@ -1,22 +1,18 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { builtProgram } from './testing/builtProgram.ts';
 
 const root = join(import.meta.dirname, '..');
 const password = 'hush-hush-4711';
 const started: ChildProcess[] = [];
-let folder = '';
+const folder = tempFolder();
 
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-main-'));
-});
 afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL');
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 interface Running {
   readonly child: ChildProcess;

@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
+import { testScenario } from '../engine/testing/index.ts';
 import { tabletproof } from './testing/judging.ts';
 
 describe('wrong usage is one sentence and 64', () => {
@@ -57,17 +58,12 @@ describe('wrong usage is one sentence and 64', () => {
 });
 
 describe('a mistyped name gets a short answer with the nearest names', () => {
-  const scenario = {
-    ...{ profile: 'documented-3.4', suite: 'replication', choices: [] },
-    ...{ topology: { backends: [] }, commands: [{ do: 'crashBackends' }] },
-  };
-  let folder = '';
+  const scenario = { ...testScenario([]), commands: [{ do: 'crashBackends' }] };
+  const folder = tempFolder();
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-names-'));
     mkdirSync(join(folder, 'counterexamples'));
     writeFileSync(join(folder, 'scenario.json'), JSON.stringify(scenario));
   });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   test.each([
     ['a planted fault', ['certify', '--target', 'memory:slot-kept'], 'slot-kept-on-cancel or slot-kept-on-timeout'],

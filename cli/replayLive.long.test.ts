@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { useServer } from '../adapters/testing/servers.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { plainCluster } from '../model/plainCluster.ts';
@@ -13,8 +13,7 @@ import { builtProgram } from './testing/builtProgram.ts';
 import { tabletproof } from './testing/judging.ts';
 
 const { server, client } = useServer('starrocks-3.4', { clock: 'real', topology: plainCluster(4) });
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-replays-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 const env = { XDG_STATE_HOME: folder };
 const target = () => ['--target', `mysql://root@${server.host}:${server.port}/`, '--allow-destructive'];
 const hint = join(import.meta.dirname, '../examples/found/CK-6-hint-lasts-seconds.json');

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { sampled } from '../adapters/testing/effort.ts';
 import { builtProgram } from './testing/builtProgram.ts';
 
@@ -25,9 +25,8 @@ const compilerOptions = {
 /** Processes that start one after the other may each have to wait for others. */
 const TIMEOUT_MS = 600_000;
 
-let folder = '';
+const folder = tempFolder();
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-regression-'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(root, join(folder, 'node_modules', 'tabletproof'));
   for (const name of ['vitest', 'typescript']) symlinkSync(join(modules, name), join(folder, 'node_modules', name));
@@ -36,7 +35,6 @@ beforeAll(() => {
   const config = 'export default { test: { server: { deps: { external: [/[/]dist[/]/] } } } };';
   writeFileSync(join(folder, 'vitest.config.mjs'), config);
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function node(...args: readonly string[]): { readonly code: number | null; readonly said: string } {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });

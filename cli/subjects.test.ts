@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import fixture from '../fixtures/schemas/fixture.schema.json' with { type: 'json' };
 import scenario from '../fixtures/schemas/scenario.schema.json' with { type: 'json' };
 import { profiles } from '../model/profile.ts';
@@ -17,15 +17,9 @@ const fileOf = (subject: string): string => join(root, 'examples', 'subjects', `
 const store = `module:${fileOf('quorum')}`;
 const brief = ['--runs', '20', '--jobs', '1'];
 
-function scratch(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-subjects-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
-
 /** An example with one piece of its text replaced. */
 function changed(subject: string, from: string, to: string): string {
-  const [text, file] = [readFileSync(fileOf(subject), 'utf8'), join(scratch(), 'system.mts')];
+  const [text, file] = [readFileSync(fileOf(subject), 'utf8'), join(tempFolder(), 'system.mts')];
   expect(text).toContain(from);
   writeFileSync(
     file,
@@ -37,7 +31,7 @@ function changed(subject: string, from: string, to: string): string {
 const wrongMajority = (): string => changed('quorum', 'Math.floor(replicas / 2) + 1', 'Math.ceil(replicas / 2)');
 
 test('init writes an example with what it builds on, and names one line to break', async () => {
-  const folder = scratch();
+  const folder = tempFolder();
   expect((await tabletproof(['init', 'slots', '--to', folder])).code).toBe(0);
   const files = readdirSync(folder).sort();
   expect(files).toEqual(['quorum.ts', 'scheduler.ts', 'slots.test.ts', 'slots.ts']);
@@ -47,7 +41,7 @@ test('init writes an example with what it builds on, and names one line to break
 });
 
 test('init writes nothing where one of its files is there, or the subject is unknown', async () => {
-  const folder = scratch();
+  const folder = tempFolder();
   mkdirSync(join(folder, 'slots.test.ts'));
   expect((await tabletproof(['init', 'slots', '--to', folder])).err).toMatch(/there\s+already/);
   expect((await tabletproof(['init', 'slot', '--to', folder])).code).toBe(64);
@@ -112,7 +106,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
   });
 
   test('its test vectors are valid for plain ajv, pass, and catch a wrong majority', async () => {
-    const folder = scratch();
+    const folder = tempFolder();
     await tabletproof(['generate', '--suite', 'quorum', '--target', store, '--jobs', '1', '--out', folder]);
     const files = readdirSync(folder)
       .filter((name) => name.endsWith('.json'))

@@ -1,27 +1,24 @@
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import type { AsyncAdapter } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
+import { asAsync } from '../adapters/testing/doubles.ts';
 import { profiles } from '../model/profile.ts';
 import { propertiesOf } from '../properties/catalog.ts';
 import type { CampaignOptions } from './campaign/options.ts';
 import { runCampaign } from './runCampaign.ts';
+import { testCampaign } from './testing/index.ts';
 
 const profile = profiles['documented-3.4'];
 function options(more: Partial<CampaignOptions> = {}): CampaignOptions {
-  return {
+  return testCampaign({
     adapter: memoryAdapter(profile),
-    profile,
-    suites: ['replication'],
-    properties: propertiesOf(['replication']),
     seed: 7,
     runs: 120,
     length: 150,
-    timeLimitMs: undefined,
     shrinkExecutions: 400,
     ...more,
-  };
+  });
 }
 
 function mutantAdapter(name: string): CampaignOptions['adapter'] {
@@ -107,26 +104,18 @@ describe('campaign', () => {
   it('has closed every session when it ends, also one that the time limit has cut off', async () => {
     const inner = memoryAdapter(profile);
     let sessions = 0;
-    const adapter: AsyncAdapter = {
-      ...inner,
-      mode: 'async',
-      open: async (topology) => {
-        const session = inner.open(topology);
-        sessions += 1;
-        return {
-          apply: async (command, choices) => {
-            await setTimeout(2);
-            return session.apply(command, choices);
-          },
-          observe: async () => session.observe(),
-          close: async () => {
-            sessions -= 1;
-          },
-        };
-      },
-      law: async (call) => inner.law(call),
-      close: async () => undefined,
-    };
+    const adapter = asAsync(inner, (session) => {
+      sessions += 1;
+      return {
+        apply: async (command, choices) => {
+          await setTimeout(2);
+          return session.apply(command, choices);
+        },
+        close: async () => {
+          sessions -= 1;
+        },
+      };
+    });
     const properties = propertiesOf(['replication']).filter(({ form }) => form !== 'law');
     const result = await runCampaign(options({ adapter, properties, timeLimitMs: 100, shrinkExecutions: 0 }));
     expect(result.commands).toBeGreaterThan(0);

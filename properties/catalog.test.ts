@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { type Behaviour, memoryAdapter } from '../adapters/memory.ts';
 import { withFault } from '../adapters/mutants/mutant.ts';
 import { runCampaign } from '../engine/index.ts';
+import { testCampaign } from '../engine/testing/index.ts';
 import { profiles } from '../model/profile.ts';
 import { properties, propertiesOf, propertiesWithSafety } from './catalog.ts';
 import { operationsProperties } from './operations/index.ts';
@@ -41,17 +42,16 @@ test('safety is judged with every suite of its kind of cluster, and no more than
 test('a result lists the safety of another suite when it fails, and only then', { tags: 'long' }, async () => {
   const profile = profiles['documented-3.4'];
   const strangers = async (behaviour?: Behaviour): Promise<string[]> => {
-    const result = await runCampaign({
-      adapter: memoryAdapter(profile, behaviour),
-      profile,
-      suites: ['operations'],
-      properties: propertiesWithSafety(['operations']).filter(({ id }) => ['WQ-3', 'SC-15'].includes(id)),
-      seed: 1,
-      runs: 10,
-      length: 80,
-      shrinkExecutions: 0,
-      timeLimitMs: undefined,
-    });
+    const result = await runCampaign(
+      testCampaign({
+        adapter: memoryAdapter(profile, behaviour),
+        profile,
+        suites: ['operations'],
+        properties: propertiesWithSafety(['operations']).filter(({ id }) => ['WQ-3', 'SC-15'].includes(id)),
+        runs: 10,
+        length: 80,
+      }),
+    );
     return result.properties.map(({ id, verdict }) => `${id} ${verdict}`);
   };
   expect(await strangers()).toEqual([]);

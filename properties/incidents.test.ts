@@ -3,6 +3,7 @@ import { type Adapter, checks, TargetError } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { inspectedAdapter, lockCycle, nullPointer, upon } from '../adapters/testing/inspected.ts';
 import { type CampaignOptions, executeScenario, runCampaign } from '../engine/index.ts';
+import { testScenario } from '../engine/testing/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
@@ -91,13 +92,7 @@ test('the model judges no step after a deadlock', async () => {
     judge: (_, say) => say.exercised(),
   };
   const adapter = inspectedAdapter(upon('changeLeader', { ...nullPointer, check: 'deadlock' }));
-  const scenario = {
-    profile: profile.name,
-    suite: 'replication',
-    topology: plainCluster(3),
-    commands: [wait, election, wait],
-    choices: [],
-  };
+  const scenario = testScenario([wait, election, wait]);
   const { exercised } = await executeScenario(adapter, scenario, [...incidentProperties, counting], profile);
   expect(exercised.get('XX-1')).toBe(2);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { newJudge } from '../engine/index.ts';
+import { judgeFor } from '../engine/testing/index.ts';
+import { createTable } from '../model/commands/script.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { set } from '../model/util/vector.ts';
-import { properties } from './catalog.ts';
 import { Cluster } from './questions/index.ts';
 
 const profile = profiles['documented-3.4'];
@@ -23,10 +23,7 @@ function kindsFound(
 ): readonly string[] {
   const session = memoryAdapter(profile).open(plainCluster(3));
   for (const command of unknownToKit) session.apply(command, []);
-  const judge = newJudge(
-    properties.filter((property) => property.id === id),
-    profile,
-  );
+  const judge = judgeFor(id, profile);
   const looks = [session.observe()];
   let before = session.observe();
   judge.pass(before, before);
@@ -41,13 +38,7 @@ function kindsFound(
   return judge.failures.map(({ kind }) => kind);
 }
 
-const table = (name: string): Command => ({
-  do: 'createTable',
-  table: name,
-  replicationNum: 3,
-  partitions: ['p1'],
-  buckets: 1,
-});
+const table = (name: string): Command => createTable({ table: name });
 
 test('CK-13 objects to a removed replica that the next leader has again', () => {
   const commands: readonly Command[] = [
@@ -126,10 +117,7 @@ test('WQ-10 objects to a commit that has counted a replica with a gap, though no
   const load = (label: string): Command => ({ do: 'load', load: label, table: 't1', partitions: ['p1'] });
   const kindsAfter = (commands: readonly Command[]): readonly string[] => {
     const session = memoryAdapter(profile).open(plainCluster(3));
-    const judge = newJudge(
-      properties.filter(({ id }) => id === 'WQ-10'),
-      profile,
-    );
+    const judge = judgeFor('WQ-10', profile);
     for (const command of commands) {
       const before = session.observe();
       judge.feed(command, session.apply(command, []), before, session.observe());

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
-import { newJudge } from '../engine/index.ts';
+import { judgeFor } from '../engine/testing/index.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { type Profile, profiles } from '../model/profile.ts';
 import type { Command, Outcome } from '../model/scenario.ts';
-import { properties } from './catalog.ts';
 
 /** As `--tune` leaves a frontend, whose scenarios last less than a minute. */
 const tuned: Profile = {
@@ -19,10 +18,7 @@ const tuned: Profile = {
 /** What a property says of a system that is looked at as a running one is. */
 function kindsIn(id: string, commands: readonly Command[], fault = ''): readonly string[] {
   const session = memoryAdapter({ ...tuned, statisticsIntervalMs: 2_000 }, mutantNamed(fault)).open(plainCluster(3));
-  const judge = newJudge(
-    properties.filter((each) => each.id === id),
-    tuned,
-  );
+  const judge = judgeFor(id, tuned);
   let before = session.observe();
   for (const command of commands) {
     const outcome = session.apply(command, []);
@@ -71,10 +67,7 @@ test('statistics that leave other files out show as soon as they have been renew
 /** What a property says of a command that takes so many seconds, and may be answered otherwise than by the reference. */
 function kindsOfSlow(id: string, earlier: readonly Command[], last: Command, took: number, answer?: Outcome) {
   const session = memoryAdapter(tuned).open(plainCluster(3));
-  const judge = newJudge(
-    properties.filter((each) => each.id === id),
-    tuned,
-  );
+  const judge = judgeFor(id, tuned);
   let before = session.observe();
   judge.pass(before, before);
   for (const command of [...earlier, last]) {

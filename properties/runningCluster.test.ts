@@ -1,25 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../adapters/adapter.ts';
-import { memoryAdapter } from '../adapters/memory.ts';
-import { type Judge, newJudge } from '../engine/index.ts';
-import { plainCluster } from '../model/plainCluster.ts';
+import type { Judge } from '../engine/index.ts';
+import { judgeFor, seenAfter } from '../engine/testing/index.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { at, set } from '../model/util/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../model/views/replication.ts';
-import { properties } from './catalog.ts';
 import { Cluster, Tablets, Tasks } from './questions/index.ts';
 
 /** False alarms that a real frontend has raised, each beside the nearest case that must still fail. */
 
 const profile = profiles['documented-3.4'];
 const table: Command = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 8 };
-
-function seenAfter(...commands: readonly Command[]): Observation {
-  const session = memoryAdapter(profile).open(plainCluster(3));
-  for (const command of commands) session.apply(command, []);
-  return session.observe();
-}
 
 function withFirstReplica(seen: Observation, change: Partial<ReplicaStatusRow>, index = 0): Observation {
   const tablet = at(seen.tablets, index) ?? expect.unreachable();
@@ -32,10 +24,7 @@ function firstTaskOf(seen: Observation): TaskRow {
 }
 
 function failuresOf(id: string, play: (judge: Judge) => void): string[] {
-  const judge = newJudge(
-    properties.filter((each) => each.id === id),
-    profile,
-  );
+  const judge = judgeFor(id, profile);
   play(judge);
   return judge.failures.map(({ kind }) => kind);
 }
@@ -320,10 +309,7 @@ describe('a move by numbers of replicas', () => {
     ['is sound', {}, ['too few replicas to move one']],
   ] as const)('LB-11: goes from two replicas to one that %s', (_, change, expected) => {
     const seen = withFirstReplica(before, change, alone);
-    const judge = newJudge(
-      properties.filter(({ id }) => id === 'LB-11'),
-      profiles['starrocks-main'],
-    );
+    const judge = judgeFor('LB-11', profiles['starrocks-main']);
     judge.pass(seen, { ...seen, nowMs: 2_000, pending: [move] });
     expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
   });
@@ -339,10 +325,7 @@ test.each([
   const before = { ...seenAfter(table, fewer), pending: [{ ...waiting, ErrMsg: 'set watermark txn 1' }] };
   const after = { ...before, pending: [{ ...waiting, ErrMsg }] };
   const hint: Command = { do: 'repairTable', table: 't1' };
-  const judge = newJudge(
-    properties.filter(({ id }) => id === 'CK-4'),
-    profile,
-  );
+  const judge = judgeFor('CK-4', profile);
   judge.feed(hint, { kind: 'done' }, before, after);
   expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
   // A task that is excused does not count.

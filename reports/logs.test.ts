@@ -1,7 +1,7 @@
-import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { expectReportFolder, writeReport } from './folder.ts';
 import { logNames } from './logs.ts';
 import { planted } from './testing/planted.ts';
@@ -10,8 +10,7 @@ test.each(logNames)(
   '%s grows while reports are written, and goes with the report of its run',
   { tags: 'long' },
   async (name) => {
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-logs-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = tempFolder();
     const out = join(folder, 'out');
     const result = await planted('lagging-replica-read');
     expectReportFolder(out);

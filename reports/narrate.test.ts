@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { createTable } from '../model/commands/script.ts';
 import type { Command, ResultSet } from '../model/scenario.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
@@ -7,16 +8,7 @@ import { markdown } from './text.ts';
 describe('commands in words', () => {
   test.each<[Command, string]>([
     [
-      {
-        do: 'createTable',
-        table: 't1',
-        replicationNum: 3,
-        partitions: ['p1', 'p2'],
-        buckets: 1,
-        writeQuorum: 'ONE',
-        medium: 'SSD',
-        rowBytes: 1024,
-      },
+      createTable({ partitions: ['p1', 'p2'], writeQuorum: 'ONE', medium: 'SSD', rowBytes: 1024 }),
       'create table t1 (p1, p2; 3 replicas, 1 bucket, write quorum "ONE", SSD, 1 KiB a row)',
     ],
     [{ do: 'repairTable', table: 't1' }, 'ask for the repair of t1'],

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import type { CampaignResult } from '../engine/index.ts';
 import { convention } from '../properties/questions/index.ts';
 import { noteLines } from './basis.ts';
@@ -30,8 +30,7 @@ function noting(...kinds: readonly string[]): CampaignResult {
 }
 
 test('a note that the last report did not have comes first, and report.json does not depend on that', () => {
-  const out = mkdtempSync(join(tmpdir(), 'tabletproof-notes-'));
-  onTestFinished(() => rmSync(out, { recursive: true }));
+  const out = tempFolder();
   expect(lastReport(out)).toBeUndefined();
   writeReport(out, noting('late'), true);
   const marked = withNewNotes(noting('late', 'early'), lastReport(out));

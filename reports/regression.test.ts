@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { writeFileAtomically } from '../fixtures/files.ts';
 import { earlierFindings } from './earlier.ts';
 import { targetIn } from './kept.ts';
@@ -13,12 +13,6 @@ const cluster = {
   tune: true,
   faults: 'a "b".yaml',
 } as const;
-
-function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-kept-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
 
 test('a test of a cluster names it, and leaves the permission to whoever runs it', () => {
   const text = regressionTest('WQ-3', 'fixture.json', cluster);
@@ -34,13 +28,13 @@ test('a test without a target fails rather than skips, and its name cannot end a
 });
 
 test('the test in an older report still tells its target', () => {
-  const folder = newFolder();
+  const folder = tempFolder();
   writeFileSync(join(folder, 'regression.test.ts'), regressionTest('WQ-3', 'fixture.json', cluster));
   expect(targetIn(folder, 'documented-3.4')).toEqual(cluster);
 });
 
 test('and the next report keeps it as text', () => {
-  const folder = newFolder();
+  const folder = tempFolder();
   writeFileAtomically(join(folder, 'counterexamples', 'WQ-3', 'regression.test.ts'), '');
   expect([...earlierFindings(folder, new Map(), true).files.keys()]).toEqual([
     expect.stringMatching(/\/regression\.txt$/),

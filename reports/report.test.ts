@@ -1,11 +1,12 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { executeFixture } from '../cli/executeFixture.ts';
 import type { CampaignOptions, CampaignResult, Counterexample } from '../engine/index.ts';
 import { runCampaign } from '../engine/index.ts';
+import { testCampaign, testScenario } from '../engine/testing/index.ts';
 import { parseStatement } from '../extensions/server/sql/index.ts';
 import { readFixture, readReplayable } from '../fixtures/read.ts';
 import { checkReportForm } from '../fixtures/schemas.ts';
@@ -18,9 +19,8 @@ import { foldersOf, reportOf } from './report.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-report-'));
+  folder = tempFolder();
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const profile = profiles['documented-3.4'];
 const broken: Rules = { ...referenceRules, quorumSize: () => 1 };
@@ -218,13 +218,9 @@ const hostile: Counterexample = {
   message: 'a message',
   evidence: {
     form: 'scenario',
-    scenario: {
-      profile: 'documented-3.4',
-      suite: 'replication',
+    scenario: testScenario([{ do: 'query', table: 'nowhere' }], {
       topology: { backends: [{ name: 'b1', disks: [{ medium: 'SSD', totalBytes: 10 }] }] },
-      commands: [{ do: 'query', table: 'nowhere' }],
-      choices: [],
-    },
+    }),
     trace: [
       {
         command: { do: 'query', table: 'nowhere' },
@@ -240,17 +236,14 @@ const hostile: Counterexample = {
 };
 
 function campaign(rules: Rules): CampaignOptions {
-  return {
+  return testCampaign({
     adapter: memoryAdapter(profile, { rules }, 'memory:broken'),
-    profile,
-    suites: ['replication'],
     properties: propertiesOf(['replication']).filter(({ clauses }) => clauses.includes('R03')),
     seed: 7,
     runs: 5,
     length: 40,
-    timeLimitMs: undefined,
     shrinkExecutions: 200,
-  };
+  });
 }
 
 const results = new Map<Rules, Promise<CampaignResult>>();

@@ -1,12 +1,15 @@
 import { type Connection, createConnection } from 'mysql2/promise';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { type RunningServer, serve } from '../extensions/server/serve.ts';
+import { closeAfterTest } from '../adapters/testing/cleanup.ts';
+import { startServer } from '../adapters/testing/servers.ts';
+import { testScenario } from '../engine/testing/index.ts';
+import type { RunningServer } from '../extensions/server/serve.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import { type Rules, referenceRules } from '../model/replication/rules.ts';
-import type { Command, Scenario, TabletRef } from '../model/scenario.ts';
+import type { Command, TabletRef } from '../model/scenario.ts';
 import { transcriptOf } from './transcript.ts';
 
 const onReplica: TabletRef & { backend: string } = { table: 't1', partition: 'p2', bucket: 1, backend: 'b2' };
@@ -46,18 +49,7 @@ const commands: readonly Command[] = [
   { do: 'dropTable', table: 't1' },
 ];
 
-const scenario: Scenario = {
-  profile: 'documented-3.4',
-  suite: 'replication',
-  topology: plainCluster(4),
-  commands,
-  choices: commands.map((_, nth) => [nth, 1, 2]),
-};
-
-const servers: RunningServer[] = [];
-afterEach(async () => {
-  for (const server of servers.splice(0)) await server.close();
-});
+const scenario = testScenario(commands, { topology: plainCluster(4), choices: commands.map((_, nth) => [nth, 1, 2]) });
 
 test.each<[string, Rules]>([
   ['the reference', referenceRules],
@@ -113,9 +105,7 @@ async function accepts(connection: Connection, statements: readonly string[]): P
 }
 
 async function started(rules: Rules): Promise<RunningServer> {
-  const server = await serve({ host: '127.0.0.1', port: 0, profile, rules });
-  servers.push(server);
-  return server;
+  return closeAfterTest(await startServer(profile.name, { rules }));
 }
 
 const profile = profiles['documented-3.4'];

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 
 const dist = join(import.meta.dirname, '..', 'dist');
 const extensions = `${pathToFileURL(join(dist, 'extensions')).href}/`;
@@ -19,8 +19,7 @@ const moduleOf = (code: string): string => `data:text/javascript,${encodeURIComp
 
 /** The modules below `extensions/` that a process loads. */
 function loadedBy(file: string, args: readonly string[], exitCode: number): readonly string[] {
-  const cwd = mkdtempSync(join(tmpdir(), 'tabletproof-loading-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = tempFolder();
   const hook = moduleOf(`import { appendFileSync } from 'node:fs';
     export const load = (url, context, next) => (appendFileSync('loaded', url + ' '), next(url, context));`);
   const preload = moduleOf(`import { register } from 'node:module'; register(${JSON.stringify(hook)});`);

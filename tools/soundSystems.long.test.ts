@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { isWhole } from '../adapters/testing/effort.ts';
 import { builtProgram } from '../cli/testing/builtProgram.ts';
 import { certified } from './certified.ts';
@@ -10,8 +8,7 @@ import { bucketKeys, startProgram } from './released/startProgram.ts';
 // A system that can do everything gets the default certificate: all suites, and no list of deviations.
 // Over MySQL it has the twenty runs of the manual's example, as the default number takes a quarter of an hour.
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-sound-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 const conforms = { code: 0, verdict: expect.stringMatching(/^conforms: /) };
 

@@ -1,6 +1,9 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build as bundle } from 'rolldown';
+import type { TestProject } from 'vitest/node';
 import { builtReference } from '../cli/targets/testing/builtReference.ts';
 import { writeFileAtomically } from '../fixtures/files.ts';
 import { build } from './build.js';
@@ -9,9 +12,13 @@ import { builtPathOf } from './testOnBuild.ts';
 const root = join(import.meta.dirname, '..');
 
 /** Tests start the program as users do, which takes a fraction of the time that it takes from the sources. */
-export default async function setup(): Promise<void> {
+export default async function setup(project: TestProject): Promise<() => void> {
   if ((await build()) !== 0) throw new Error('the program cannot be built: see above');
   await buildReference();
+  // For `tempFolder`. The name is short, since the path of a socket must be.
+  const tempRoot = mkdtempSync(join(tmpdir(), 'tests-'));
+  project.provide('tempRoot', tempRoot);
+  return () => rmSync(tempRoot, { recursive: true, force: true });
 }
 
 /** It imports from `dist`, but lies elsewhere, because `dist` is packed. */

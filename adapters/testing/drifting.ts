@@ -1,4 +1,5 @@
 import type { AsyncAdapter, AsyncSession, Capability, SyncAdapter, SyncSession } from '../adapter.ts';
+import { asAsync } from './doubles.ts';
 
 /** What a system whose time nobody holds cannot promise. */
 const timeless: readonly Capability[] = ['virtualTime', 'laws', 'choices'];
@@ -15,15 +16,8 @@ export interface Drift {
 
 /** The same target in real time; the same seconds pass every time. */
 export function drifting(adapter: SyncAdapter, drift: Drift): AsyncAdapter {
-  return {
-    mode: 'async',
-    target: adapter.target,
-    profile: adapter.profile,
-    capabilities: new Set([...adapter.capabilities].filter((capability) => !timeless.includes(capability))),
-    open: async (topology) => driftingSession(adapter.open(topology), drift),
-    law: async (call) => adapter.law(call),
-    close: async () => undefined,
-  };
+  const capabilities = new Set([...adapter.capabilities].filter((capability) => !timeless.includes(capability)));
+  return asAsync({ ...adapter, capabilities }, (session) => driftingSession(session, drift));
 }
 
 function driftingSession(session: SyncSession, { looks, commands, mostSeconds = 1 }: Drift): AsyncSession {

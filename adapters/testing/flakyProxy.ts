@@ -1,5 +1,6 @@
 import { createServer, connect as openSocket, type Socket } from 'node:net';
 import type { RunningServer } from '../../extensions/server/serve.ts';
+import type { Listening } from './servers.ts';
 
 /** What becomes of a statement on its way. */
 const mishaps = ['lost', 'unanswered', 'halfAnswered', 'late'] as const;
@@ -19,7 +20,7 @@ export interface FlakyProxy extends RunningServer {
  * middle of it; or lets the answer come late.
  * @param share of the statements that meet one of these, from 0 to 1
  */
-export async function flakyProxy(real: RunningServer, share: number, seed: number): Promise<FlakyProxy> {
+export async function flakyProxy(real: Listening, share: number, seed: number): Promise<FlakyProxy> {
   const counts = { statements: 0, mishaps: 0 };
   const sockets = new Set<Socket>();
   const mishapOfNext = (): Mishap | undefined => {

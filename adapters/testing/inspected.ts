@@ -2,6 +2,7 @@ import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { type AsyncAdapter, type Capability, checks, type Incident } from '../adapter.ts';
 import { memoryAdapter } from '../memory.ts';
+import { stubStepping } from './doubles.ts';
 
 /** How far a scenario has come. */
 export interface Moment {
@@ -87,11 +88,6 @@ export function inspectedAdapter(report: Reporting, answer?: (moment: Moment) =>
     capabilities: new Set<Capability>([...commands, 'inspection']),
     law: async (call) => reference.law(call),
     close: async () => undefined,
-    stepping: {
-      jobs: 1,
-      startMs: 0,
-      repeated: () => 0,
-      afresh: async (use) => ({ result: await use(open), exceptions: [], transcript }),
-    },
+    stepping: { ...stubStepping, afresh: async (use) => ({ result: await use(open), exceptions: [], transcript }) },
   };
 }

@@ -2,6 +2,7 @@ import { createServer, connect as openSocket, type Server, type Socket } from 'n
 import mysql, { type Connection } from 'mysql2/promise';
 import type { Reply } from '../../extensions/server/protocol/index.ts';
 import type { RunningServer } from '../../extensions/server/serve.ts';
+import { listen } from '../loopback.ts';
 import { cellsOf, type Listening } from './servers.ts';
 import { startSqlServer } from './sqlServer.ts';
 
@@ -101,19 +102,14 @@ function errorFrom(error: unknown): Reply {
   return { kind: 'disconnect' };
 }
 
-function listening(server: Server): Promise<RunningServer> {
+async function listening(server: Server): Promise<RunningServer> {
   const sockets = new Set<Socket>();
   server.on('connection', (socket: Socket) => sockets.add(socket));
-  return new Promise((resolve) => {
-    server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      const port = typeof address === 'object' && address !== null ? address.port : 0;
-      const close = (): Promise<void> =>
-        new Promise((closed) => {
-          for (const socket of sockets) socket.destroy();
-          server.close(() => closed());
-        });
-      resolve({ host: '127.0.0.1', port, close });
+
+  const close = (): Promise<void> =>
+    new Promise((closed) => {
+      for (const socket of sockets) socket.destroy();
+      server.close(() => closed());
     });
-  });
+  return { host: '127.0.0.1', port: await listen(server, 0), close };
 }

@@ -3,6 +3,7 @@ import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
 import { type ConnectOptions, connect } from '../starrocks/adapter.ts';
+import { closeAfterTest } from './cleanup.ts';
 import type { Listening } from './servers.ts';
 import { faultyTarget, type Interception } from './targets.ts';
 
@@ -27,7 +28,7 @@ export function connectTo(
   return connect(`mysql://root@127.0.0.1:${port}/`, { profile, allowDestructive: true, timeoutMs: 20_000, ...more });
 }
 
-/** A session on a target that does one kind of statement wrong once `smallTable` is there; the caller closes the target. */
+/** A session on a target that does one kind of statement wrong once `smallTable` is there. */
 export async function sessionOnWrong(
   real: Listening,
   statement: RegExp,
@@ -35,7 +36,7 @@ export async function sessionOnWrong(
   more: Partial<ConnectOptions> = {},
 ): Promise<{ readonly session: AsyncSession; readonly target: RunningServer }> {
   let isOpen = false;
-  const target = await faultyTarget(real, (sql) => (isOpen && statement.test(sql) ? wrong : 'pass'));
+  const target = closeAfterTest(await faultyTarget(real, (sql) => (isOpen && statement.test(sql) ? wrong : 'pass')));
   const session = await (await connectTo(target, more)).open(smallTopology);
   await session.apply(smallTable, []);
   await session.observe();

@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
 import { TargetError } from '../../adapters/adapter.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import type { CaseKind, OpenCaseTarget } from '../../reports/cases/kind.ts';
 import { reporterNames } from '../../reports/reporters.ts';
 import { errorsOf, itfSchema, junitSchema, sarifSchema } from '../../reports/testing/schemas.ts';
@@ -17,8 +17,7 @@ const shipped = caseTargets.length;
 afterAll(() => void caseTargets.splice(shipped));
 caseTargets.push({ form: 'toy:LIMIT', load: async () => await import('./testing/toy.ts') });
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-cases-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 const at = (path: string): string => join(folder, path);
 const read = (path: string): string => readFileSync(at(`report/${path}`), 'utf8');

@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { readOldBugs } from '../../reports/oldBugs/folder.ts';
 import { tabletproof } from '../testing/judging.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'tabletproof-baseline-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 const FAULTY = 'memory:lagging-replica-read';
 const at = (...parts: string[]): string => join(root, ...parts);

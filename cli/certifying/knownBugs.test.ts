@@ -2,11 +2,11 @@ import { expect, test, vi } from 'vitest';
 import type { Incident } from '../../adapters/adapter.ts';
 import { inspectedAdapter, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { runCampaign } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { sharedDataAbilities } from '../../extensions/simulation/sharedData/stepped/abilities.ts';
 import { capabilities as ofFrontend } from '../../extensions/simulation/virtualTime/adapter.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { heal } from '../../model/commands/script.ts';
-import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertyOfCheck } from '../../properties/incidents.ts';
 import { knowledgeOf } from './deviations.ts';
@@ -21,13 +21,7 @@ const symptom: Incident = {
   message: 'it differs',
   facts: entry?.when ?? {},
 };
-const scenario = {
-  profile: profile.name,
-  suite: 'replication',
-  topology: plainCluster(3),
-  commands: [heal],
-  choices: [],
-};
+const scenario = testScenario([heal]);
 
 function targetWith(report: Reporting, isReconfigured = false) {
   const capabilities = new Set(['createTable', 'statement', 'heal', 'inspection', 'virtualTime'] as const);

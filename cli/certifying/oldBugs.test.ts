@@ -1,11 +1,10 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { tabletproof } from '../testing/judging.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'tabletproof-old-bugs-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 const FAULTY = 'memory:lagging-replica-read';
 

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Topology } from '../../model/scenario.ts';
@@ -45,8 +44,7 @@ function target({ onAnswer }: Recorder): AsyncAdapter {
 }
 
 test('the steps of concurrent scenarios have their own statements, and those about the whole cluster', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-recorder-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   const recorder = startRecorder(join(folder, 'report'));
   const adapter = recorder.attach(target(recorder), { profile, suites: ['replication'], seed: 1 }, (text) => text);
   await Promise.all(

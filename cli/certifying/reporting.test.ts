@@ -1,8 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import type { CampaignResult } from '../../engine/index.ts';
 import { writeReport } from '../../reports/folder.ts';
@@ -19,11 +19,10 @@ beforeAll(async () => {
   result = await planted('lagging-replica-read');
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+  folder = tempFolder();
   out = join(folder, 'out');
   writeReport(out, result, true);
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Too short to find the bug that the report already holds, and without a command of the fixed scenarios that would. */
 function certify(more: readonly string[] = [], env = {}) {

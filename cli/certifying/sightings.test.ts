@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { runCampaign } from '../../engine/index.ts';
 import { checkReportForm } from '../../fixtures/schemas.ts';
 import { profiles } from '../../model/profile.ts';
@@ -42,8 +42,7 @@ test('the log is read for the step that failed, not for the end of its scenario'
 test('the last exceptions before a finding, the log and the remarks are in every report', {
   tags: 'long',
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-sightings-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   const profile = profiles['documented-3.4'];
   const logs = [['Old', 'First', 'Second', 'Broken: <b>hush\n\tat Tablet.java:7']];
   const target: OpenTarget = {

@@ -1,13 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { connect } from '../../adapters/starrocks/adapter.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { openClient, startServer } from '../../adapters/testing/servers.ts';
 import { withoutWaiting } from '../../adapters/testing/skippingClock.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { starrocks } from '../../extensions/cluster/containers/starrocks.ts';
 import type { RunningServer, ServeOptions } from '../../extensions/server/serve.ts';
 import { profiles } from '../../model/profile.ts';
@@ -19,8 +20,7 @@ import { tabletproof, unwrapped } from '../testing/judging.ts';
 // The reference as a release. Unless something is configured, it checks every 20 s, and hears of tablets once a minute.
 
 const root = join(import.meta.dirname, '../..');
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-cluster-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 type Use = (server: RunningServer, url: string) => Promise<void>;
 
@@ -130,13 +130,7 @@ test('loads and queries that meet a lost replica fail, and nobody is accused of 
       { do: 'query', table: 't1' },
     ];
     const { inForce: profile = expect.fail('no profile'), topology = expect.fail('no topology') } = adapter;
-    const scenario = {
-      profile: profile.name,
-      suite: 'replication',
-      topology,
-      commands,
-      choices: commands.map(() => []),
-    };
+    const scenario = testScenario(commands, { profile: profile.name, topology });
     const judged = propertiesOf(['replication']).filter(({ needs }) =>
       needs.every((need) => adapter.capabilities.has(need)),
     );

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
@@ -20,11 +20,10 @@ const minutes = Number(process.env.TABLETPROOF_LIVE_MINUTES ?? 0);
 const START_MS = 120_000;
 
 const root = join(import.meta.dirname, '../..');
-let folder: string;
+const folder = tempFolder();
 let server: RunningServer;
 let client: TestClient;
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-release-'));
   const settings = ['tablet_sched_checker_interval_seconds', 'heartbeat_timeout_second'].map((name) => ({
     name,
     value: '1',
@@ -37,7 +36,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await client.close();
   await server.close();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const config = () => client.query('ADMIN SHOW FRONTEND CONFIG');

@@ -1,16 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { writeComparison } from '../../extensions/compare/reports/folder.ts';
 import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import { type Said, tabletproof, unwrapped } from '../testing/judging.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'tabletproof-compare-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 const FASTER = 'memory:clones-take-1-second';
 const search = ['--suite', 'replication', '--runs', '5', '--length', '30', '--shrink', '40'];

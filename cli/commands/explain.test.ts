@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { useServer } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
 import type { ExplanationDocument } from '../../extensions/operators/explain/document.ts';
@@ -13,8 +13,7 @@ import { exits } from '../exits.ts';
 import { certify, tabletproof, unwrapped } from '../testing/judging.ts';
 
 const brought = (name: string): string => join(import.meta.dirname, '../../fixtures/operators', name);
-const folder = mkdtempSync(join(tmpdir(), 'explain-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = tempFolder();
 
 async function documentFor(...args: readonly string[]): Promise<ExplanationDocument & { readonly code: number }> {
   const { code, out } = await tabletproof(['explain', ...args, '--format', 'json']);

@@ -1,10 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { profiles } from '../../model/profile.ts';
@@ -40,14 +40,12 @@ const drawnFaults = [
   ['more-than-n-is-healthy', 'a tablet keeps a replica too many'],
 ] as const;
 
-let folder = '';
+const folder = tempFolder();
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-pack-'));
   expect(await tabletproof(['generate', ...selection, '--out', join(folder, 'pack')])).toMatchObject({ code: 0 });
   writeDrawn();
   if (hasGo) execFileSync('go', ['build', '-o', join(folder, 'run'), join(root, 'examples/runners/run.go')]);
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A pack with the shortest drawn scenario that shows each of these faults. All of them would take minutes. */
 function writeDrawn(): void {

@@ -1,14 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { tabletproof } from '../testing/judging.ts';
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-cli-'));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 describe('replay', () => {
   test('of several files tells each and ends with the worst', { tags: 'long' }, async () => {
@@ -61,14 +58,8 @@ describe('replay', () => {
 
   test('of nothing that can be judged is 2', async () => {
     const empty = join(folder, 'empty.json');
-    const backends = [{ name: 'b1', disks: [{ medium: 'HDD', totalBytes: 1 }] }];
-    const scenario = {
-      profile: 'documented-3.4',
-      suite: 'replication',
-      topology: { backends },
-      commands: [],
-      choices: [],
-    };
+    const backends = [{ name: 'b1', disks: [{ medium: 'HDD', totalBytes: 1 }] }] as const;
+    const scenario = testScenario([], { topology: { backends } });
     writeFileSync(empty, JSON.stringify(scenario));
     expect(await tabletproof(['replay', empty])).toMatchObject({ code: 2, out: expect.stringContaining('vacuous') });
   });

@@ -1,19 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { openClient, type TestClient } from '../../adapters/testing/servers.ts';
 import { startObjectEndpoint } from '../../extensions/server/s3/endpoint.ts';
 import { type ServedProcess, startServed, until } from '../testing/servedProcess.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-kill-'));
+const folder = tempFolder();
 const keys = { accessKey: 'access-4711', secretKey: 'hush-hush-4711' };
 const started: ServedProcess[] = [];
 
 afterEach(async () => {
   for (const server of started.splice(0)) await server.kill();
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const bucket = 'kill-bucket';
 /** More of them take as many times as long; `TABLETPROOF_KILLS=50 npx vitest run cli/commands/serve.kill.test.ts` is for a release. */

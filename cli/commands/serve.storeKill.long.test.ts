@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createS3Store } from '../../adapters/objects/s3/store.ts';
 import { missingCephTools, startCeph } from '../../adapters/testing/ceph.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { seeded } from '../../adapters/testing/scenarios.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
@@ -16,9 +15,7 @@ const chosen = process.env.TABLETPROOF_KILLS;
 const kills = Number(chosen ?? 2);
 const bucket = 'store-kill';
 const missing = missingCephTools();
-const folder = mkdtempSync(join(tmpdir(), 'tp-kill-'));
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 describe.skipIf(missing.length > 0 || !(isWhole || chosen !== undefined))(
   `a killed store${missing.map((tool) => `, ${tool} is not installed`).join('')}`,

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { createBucketOf, realStores } from '../../adapters/testing/stores.ts';
 import { certify } from '../testing/judging.ts';
@@ -13,8 +12,7 @@ test.for(realStores)(
   'snapshots and restores on $name, with keys that cannot create a bucket',
   async (store, { skip }) => {
     skip(!store.isInstalled, `${store.name} is not installed`);
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-store-'));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = tempFolder();
     const access = await store.start(folder);
     await expect(createBucketOf({ ...access, bucket: 'another' })).rejects.toThrow(/did not create itself/);
 

@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { checkFile } from './checkFile.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-check-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = tempFolder();
 
 /** What the file is, or each flaw with its line. */
 async function told(name: string, text: string): Promise<string> {

@@ -1,13 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { tabletproof } from '../../cli/testing/judging.ts';
 import { started } from '../../extensions/fleet/testing/processes.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-division-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = tempFolder();
 
 const at = (name: string): string => join(folder, name);
 const reportIn = (name: string): string => readFileSync(at(`${name}/report.json`), 'utf8');

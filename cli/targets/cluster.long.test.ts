@@ -1,19 +1,18 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { askRows } from '../../adapters/starrocks/connection/ask.ts';
 import { openWire } from '../../adapters/starrocks/connection/wire.ts';
 import { cell, rowsIn } from '../../adapters/starrocks/sharedData/catalog.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { type ClusterPlan, launchOf, startCluster } from '../../extensions/cluster/local/cluster.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { certify } from '../testing/judging.ts';
 import { writeReferenceRelease } from './testing/referenceRelease.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'tabletproof-releases-'));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+const scratch = tempFolder();
 const patience = { timeout: 90_000, interval: 200 };
 
 function planOf(name: string, changed = {}): ClusterPlan {

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { filledIn } from '../../extensions/cluster/containers/definition.ts';
 import { readClusterDefinition } from '../../extensions/cluster/containers/file.ts';
 import { starrocks, starrocksSharedData, tagOfVersion } from '../../extensions/cluster/containers/starrocks.ts';
@@ -37,11 +37,7 @@ describe('a definition of containers', () => {
 });
 
 describe('a target in containers that cannot be', () => {
-  let folder = '';
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-containers-'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder();
 
   const image = 'image: a';
   test.each([

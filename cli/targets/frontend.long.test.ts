@@ -1,12 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { tabletproof } from '../testing/judging.ts';
 
 const folder = process.env.TABLETPROOF_TEST_FRONTEND;
-const root = mkdtempSync(join(tmpdir(), 'gate-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
   test.each(['virtual', 'real'])('the gate is green on the %s clock, in ten lines at most', async (clock) => {

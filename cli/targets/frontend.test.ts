@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { tabletproof } from '../testing/judging.ts';
 import { nameWithRelease } from './frontend.ts';
 import { parseTarget } from './registry.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'frontend-target-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 function conf(name: string, content: string | Buffer): string {
   writeFileSync(join(root, name), content);

@@ -3,6 +3,7 @@ import { connect } from '../../adapters/starrocks/adapter.ts';
 import type { Owner } from '../../adapters/starrocks/live/owner.ts';
 import { useServer } from '../../adapters/testing/servers.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { vouchBy } from '../../extensions/simulation/launching/owner.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Property } from '../../properties/questions/index.ts';
@@ -43,13 +44,10 @@ async function judgedWith(refusals: number) {
     allowDestructive: true,
     live: { profile, owner },
   });
-  const scenario = {
+  const scenario = testScenario([{ do: 'advance', seconds: 1 } as const], {
     profile: profile.name,
-    suite: 'replication',
     topology: adapter.topology ?? expect.unreachable(),
-    commands: [{ do: 'advance', seconds: 1 } as const],
-    choices: [],
-  };
+  });
   return executeScenario(adapter, scenario, [objecting], profile).finally(() => adapter.close());
 }
 

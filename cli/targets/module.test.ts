@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { type PlainSystem, plainAdapter } from '../../adapters/module/plainSystem.ts';
@@ -9,6 +8,7 @@ import { withUserCode } from '../../adapters/module/userCode.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
 import { wireObservation, wireShown } from '../../adapters/stdio/wireObservation.ts';
 import type { WireSharedData, WireShown, WireTask } from '../../adapters/stdio/wireTypes.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { runCampaign } from '../../engine/index.ts';
 import { profiles } from '../../model/profile.ts';
@@ -54,11 +54,7 @@ const wrong: readonly (readonly [holds: string, exported: string, code: number, 
 ];
 
 describe('a module', () => {
-  let folder = '';
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
 
   it.each(wrong.map((each, nth) => [nth, ...each] as const))(
     '(%i) that holds %s is told what is wrong',
@@ -175,10 +171,9 @@ it.runIf(isWhole)(
   },
   async () => {
     const profile = profiles['documented-3.4'];
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
+    const folder = tempFolder();
     onTestFinished(() => {
       vi.unstubAllGlobals();
-      rmSync(folder, { recursive: true });
     });
     // A file that imported the model would have all of it compiled once more.
     vi.stubGlobal('completeSystem', plainAdapter(sparingSystem(memoryAdapter(profile)), profile));
@@ -211,8 +206,7 @@ describe('a system that lists no hints', { tags: 'long' }, () => {
 });
 
 it("gives a user's stepped adapter the scenarios of the simulation, in whichever thread opens it", async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   const file = join(folder, 'stepped.mjs');
   writeFileSync(file, `export default { ${bare}, capabilities: new Set(), open() {}, stepping: { jobs: 1 } };`);
   const { adapter } = await moduleTargets.parse(`module:${file}`, {}).open(profiles['documented-3.4'], {});

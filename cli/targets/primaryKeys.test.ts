@@ -6,7 +6,9 @@ import type { Answer } from '../../adapters/starrocks/connection/wire.ts';
 import type { TwoStepLoad } from '../../adapters/starrocks/live/owner.ts';
 import { PrimaryKeyTables } from '../../adapters/starrocks/loads/primaryKeys.ts';
 import { Names } from '../../adapters/starrocks/names.ts';
+import { asAsync } from '../../adapters/testing/doubles.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
@@ -91,22 +93,13 @@ function adapterWith(store: Store): AsyncAdapter {
   const reference = memoryAdapter(profile);
   const session = reference.open(plainCluster(1));
   const tables = new PrimaryKeyTables(namesOfOneTablet(), store);
-  const close = async () => {};
+
   const apply = async (command: Command): Promise<Outcome> => {
     session.apply(command, []);
     return (await tables.carryOut(store, command)) ?? store.carryOut(command);
   };
-  const { target, capabilities } = reference;
-  const open = async () => ({ apply, observe: async () => session.observe(), close });
-  return {
-    mode: 'async',
-    target,
-    profile: profile.name,
-    capabilities,
-    open,
-    close,
-    law: async () => expect.fail('no law is asked'),
-  };
+  const adapter = asAsync(reference, () => ({ apply, observe: async () => session.observe() }));
+  return { ...adapter, law: async () => expect.fail('no law is asked') };
 }
 
 const into = { table: 't1', partitions: ['p1'] };
@@ -127,13 +120,7 @@ const commands: readonly Command[] = [
 ];
 
 async function run(flaw?: Flaw) {
-  const scenario: Scenario = {
-    profile: profile.name,
-    suite: 'replication',
-    topology: plainCluster(1),
-    commands,
-    choices: [],
-  };
+  const scenario = testScenario(commands, { topology: plainCluster(1) });
   const { failures, trace } = await executeScenario(
     adapterWith(new Store(flaw)),
     scenario,

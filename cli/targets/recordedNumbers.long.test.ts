@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { tabletproof } from '../testing/judging.ts';
 
 test('a recording of a tuned cluster keeps its numbers when a list of deviations is given', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-numbers-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder();
   const target = `recording:${join(import.meta.dirname, '../../fixtures/frontends/main-episodes.jsonl.gz')}`;
   const { out } = await tabletproof([
     'certify',

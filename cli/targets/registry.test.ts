@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { profiles } from '../../model/profile.ts';
 import { exits } from '../exits.ts';
 import { tabletproof } from '../testing/judging.ts';
@@ -23,11 +21,7 @@ describe('targets in memory', () => {
 });
 
 describe('the main branch, judged by the documents', () => {
-  let folder = '';
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-main-'));
-  });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = tempFolder();
 
   it('does not keep what they promise of snapshots', { tags: 'long' }, async () => {
     const target = ['--target', 'memory:starrocks-main', '--profile', 'documented-3.4', '--suite', 'snapshot'];

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -9,6 +8,7 @@ import type { AsyncAdapter, Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { connectProgram } from '../../adapters/stdio/adapter.ts';
 import { wireObservation } from '../../adapters/stdio/wireObservation.ts';
+import { closeAfterTest, tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { drawCommand, drawTopology, seeded } from '../../adapters/testing/scenarios.ts';
 import { drawSharedDataCommand, drawSharedDataTopology } from '../../adapters/testing/sharedDataScenarios.ts';
@@ -42,31 +42,27 @@ describe('the reference as a program', { tags: 'long' }, () => {
   it.each(['together', 'apart'])(
     'shows through the protocol what it shows in memory (observations %s)',
     async (manner) => {
-      const program = await connectProgram([process.execPath, builtReference, '', manner], {
-        profile,
-        target: 'stdio:',
-        timeoutMs: patient,
-      });
-      try {
-        for (const seed of [1, 2, 3]) await expectSameRun(program, seed);
-        expect(await program.law({ law: 'quorumSize', args: [4, 'MAJORITY'] })).toBe(3);
-      } finally {
-        await program.close();
-      }
+      const program = closeAfterTest(
+        await connectProgram([process.execPath, builtReference, '', manner], {
+          profile,
+          target: 'stdio:',
+          timeoutMs: patient,
+        }),
+      );
+      for (const seed of [1, 2, 3]) await expectSameRun(program, seed);
+      expect(await program.law({ law: 'quorumSize', args: [4, 'MAJORITY'] })).toBe(3);
     },
   );
 
   it('shows clusters with shared data as well', async () => {
-    const program = await connectProgram([process.execPath, builtReference], {
-      profile,
-      target: 'stdio:',
-      timeoutMs: patient,
-    });
-    try {
-      for (const seed of [1, 2, 3]) await expectSameSharedData(program, seed);
-    } finally {
-      await program.close();
-    }
+    const program = closeAfterTest(
+      await connectProgram([process.execPath, builtReference], {
+        profile,
+        target: 'stdio:',
+        timeoutMs: patient,
+      }),
+    );
+    for (const seed of [1, 2, 3]) await expectSameSharedData(program, seed);
   });
 
   it('with a planted fault is found by the case that is recorded of it', async () => {
@@ -298,7 +294,7 @@ describe('a program that', () => {
     'never ends by itself ends with the kit (%s)',
     { tags: 'long' },
     async (signal) => {
-      const folder = mkdtempSync(join(tmpdir(), 'tabletproof-stubborn-'));
+      const folder = tempFolder();
       const note = join(folder, 'pid');
       const stubborn = `import {writeFileSync} from "node:fs"; setInterval(() => {}, 1000); writeFileSync("${note}", String(process.pid))`;
       const certifying = [builtProgram, 'certify', '--target', `stdio:node --input-type=module -e '${stubborn}'`];
@@ -309,7 +305,6 @@ describe('a program that', () => {
       kit.kill(signal);
       await once(kit, 'exit');
       await expect.poll(() => isRunning(program), { timeout: 30_000 }).toBe(false);
-      rmSync(folder, { recursive: true });
     },
   );
 });

@@ -1,9 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { inspectedAdapter, upon } from '../../adapters/testing/inspected.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { incidentProperties } from '../../properties/incidents.ts';
 import { exits } from '../exits.ts';
 import { run } from '../program.ts';
@@ -33,7 +32,7 @@ test('a command that there is not is refused with the nearest one', async () => 
 });
 
 test('what is left out forbids no certificate, and is named in it', { tags: 'long' }, async () => {
-  const out = mkdtempSync(join(tmpdir(), 'tabletproof-without-'));
+  const out = tempFolder();
   let said = '';
   const stdout = { write: (more: string) => (said += more) };
   const options = [
@@ -50,7 +49,6 @@ test('what is left out forbids no certificate, and is named in it', { tags: 'lon
     out,
   ];
   const code = await run(['certify', ...options], { stdout, stderr: stdout, env: {} });
-  rmSync(out, { recursive: true });
   expect([code, said]).toEqual([
     exits.conforms,
     expect.stringMatching(/not checked, .*left\sout\sby\s+--without\squery,readReplica/s),
@@ -61,13 +59,10 @@ test('the checks inside a target go on with --without', async () => {
   const incident = { check: 'exception', kind: 'null pointer', message: 'in a report' } as const;
   const target = await openTarget(parseTarget('memory', {}), profile, false);
   const { adapter } = withoutCommands({ ...target, adapter: inspectedAdapter(upon('query', incident)) }, ['load']);
-  const scenario = {
+  const scenario = testScenario([query], {
     profile: profile.name,
-    suite: 'replication',
     topology: { backends: [{ name: 'b1', disks: [] }] },
-    commands: [query],
-    choices: [],
-  };
+  });
   expect((await executeScenario(adapter, scenario, incidentProperties, profile)).failures).toMatchObject([
     { property: 'EX-1' },
   ]);

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { thisKit } from '../sharding/manifest.ts';
 import { otherFrontends } from './otherFrontends.ts';
@@ -14,7 +14,7 @@ const noScenarios = { do: 'scenarios', first: 1, last: 0 } as const;
 
 /** A module stands in for the frontend: it is slow to start, and logs its start and its end. */
 async function startedEarly(whileStarting = '') {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-others-'));
+  const folder = tempFolder();
   const [module, log] = [join(folder, 'slow.mjs'), join(folder, 'log')];
   writeFileSync(
     module,
@@ -30,7 +30,7 @@ async function startedEarly(whileStarting = '') {
     };`,
   );
   const others = await otherFrontends(1, { manifest, target: `module:${module}`, without: [], env: {} });
-  onTestFinished(() => others.end().finally(() => rmSync(folder, { recursive: true })));
+  onTestFinished(() => others.end());
   others.startEarly();
   return { others, events: () => readFileSync(log, 'utf8') };
 }

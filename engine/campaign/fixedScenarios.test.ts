@@ -3,6 +3,7 @@ import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts
 import { type Behaviour, memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { withFault, withSnapshotFault } from '../../adapters/mutants/mutant.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
@@ -40,13 +41,9 @@ function limited(adapter: SyncAdapter, commands: readonly Capability[]): SyncAda
 function varied(adapter: SyncAdapter, seed: number, answer?: (command: Command) => Outcome | undefined): SyncAdapter {
   const random = seeded(seed);
   const choices = (): number[] => Array.from({ length: seed === 0 ? 0 : 64 }, () => random.below(60));
-  const open: SyncAdapter['open'] = (topology) => {
-    const session = adapter.open(topology);
-    return {
-      apply: (command) => answer?.(command) ?? session.apply(command, choices()),
-      observe: () => session.observe(),
-    };
-  };
+  const { open } = overriding(adapter, (session) => ({
+    apply: (command) => answer?.(command) ?? session.apply(command, choices()),
+  }));
   return {
     ...adapter,
     capabilities: new Set([...adapter.capabilities].filter((each) => each !== 'choices')),

@@ -6,23 +6,21 @@ import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
 import type { Found } from '../running/findings.ts';
+import { testCampaign } from '../testing/index.ts';
 import { sumOf } from '../verdict/tally.ts';
 import { jobsOf } from './jobs.ts';
-import type { CampaignOptions, Checkpoint, Pool } from './options.ts';
+import type { Checkpoint, Pool } from './options.ts';
 import { runJob } from './work.ts';
 
 const profile = profiles['documented-3.4'];
-const options: CampaignOptions = {
+const options = testCampaign({
   adapter: memoryAdapter(profile, mutantNamed('any-failure-fails-the-load')),
-  profile,
-  suites: ['replication'],
   properties: propertiesOf(['replication']).filter(({ id }) => id.startsWith('WQ-')),
   seed: 3,
   runs: 43,
   length: 15,
-  timeLimitMs: undefined,
   shrinkExecutions: 30,
-};
+});
 
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value));
 

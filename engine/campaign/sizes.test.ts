@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
@@ -20,16 +20,12 @@ test.each([false, true])(
   { tags: 'long' },
   async (takesSkew) => {
     let hasHadSkew = false;
-    const open: SyncAdapter['open'] = (topology) => {
-      const session = reference.open(topology);
-      return {
-        observe: () => session.observe(),
-        apply: (command, choices) => {
-          hasHadSkew ||= 'isSkewed' in command;
-          return session.apply(command, choices);
-        },
-      };
-    };
+    const { open } = overriding(reference, (session) => ({
+      apply: (command, choices) => {
+        hasHadSkew ||= 'isSkewed' in command;
+        return session.apply(command, choices);
+      },
+    }));
     const { counterexamples } = await runCampaign({
       ...{
         adapter: withUserCode({ ...reference, open, takesSkew }),

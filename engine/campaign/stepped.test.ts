@@ -1,49 +1,26 @@
 import { expect, test, vi } from 'vitest';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { asAsync, steppingLike } from '../../adapters/testing/doubles.ts';
 import { profiles } from '../../model/profile.ts';
-import type { Property } from '../../properties/questions/index.ts';
 import { runCampaign } from '../runCampaign.ts';
+import { noCrash } from '../testing/index.ts';
 import type { CampaignOptions, Pool } from './options.ts';
 import { runJob } from './work.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
 
-const noCrash: Property = {
-  ...{ id: 'XX-1', title: 'no query crashes', clauses: ['R01'], level: 'must', suite: 'replication', needs: [] },
-  form: 'step',
-  of: 'all',
-  judge: ({ outcome }, say) => {
-    say.exercised();
-    if (outcome.kind === 'refused' && outcome.message === 'crash') say.violated('crash', 'a query has crashed');
-  },
-};
-
-function opening(crashes: boolean): AsyncAdapter['open'] {
-  return async (topology) => {
-    const session = reference.open(topology);
-    return {
-      apply: async (command) =>
-        crashes && command.do === 'query' ? { kind: 'refused', message: 'crash' } : session.apply(command, []),
-      observe: async () => session.observe(),
-      close: async () => undefined,
-    };
-  };
+function crashing(crashes: boolean): AsyncAdapter {
+  return asAsync({ ...reference, target: 'stepped' }, (session) => ({
+    apply: async (command) =>
+      crashes && command.do === 'query' ? { kind: 'refused', message: 'crash' } : session.apply(command, []),
+  }));
 }
 
 /** A campaign on a stepped target whose queries crash, perhaps only once it has been reset. */
 function campaign(jobs: number, crashesAfresh: boolean, onJobElsewhere?: () => void) {
-  const adapter: AsyncAdapter = {
-    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities: reference.capabilities },
-    open: opening(true),
-    law: async (call) => reference.law(call),
-    close: async () => undefined,
-    stepping: {
-      ...{ jobs, startMs: 0, repeated: () => 0 },
-      afresh: async (use) => ({ result: await use(opening(crashesAfresh)), exceptions: ['its own'] }),
-    },
-  };
+  const adapter = { ...crashing(true), stepping: { ...steppingLike(crashing(crashesAfresh), ['its own']), jobs } };
   const size = { seed: 1, runs: 30, length: 12, shrinkExecutions: 50, timeLimitMs: undefined };
   const options: CampaignOptions = { adapter, profile, suites: ['replication'], properties: [noCrash], ...size };
   const runElsewhere: Pool['run'] = (job) => runJob(options, job).finally(onJobElsewhere);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
+import type { Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
@@ -24,17 +25,13 @@ const scenario: Scenario = { profile: profile.name, suite: 'replication', topolo
 /** What fails on a system that forgets tablets, where others have so many replicas on each backend. */
 async function failuresAmong(foreignReplicas: number): Promise<readonly string[]> {
   const adapter = memoryAdapter(profile, mutantNamed('checker-skips-tablets'));
-  const among: SyncAdapter = {
-    ...adapter,
-    open: (wanted) => {
-      const session = adapter.open(wanted);
-      const observe = (): Observation => {
-        const seen = session.observe();
-        return { ...seen, backends: seen.backends.map((backend) => ({ ...backend, foreignReplicas })) };
-      };
-      return { apply: (command, choices) => session.apply(command, choices), observe };
-    },
-  };
+  const among = overriding(adapter, (session) => {
+    const observe = (): Observation => {
+      const seen = session.observe();
+      return { ...seen, backends: seen.backends.map((backend) => ({ ...backend, foreignReplicas })) };
+    };
+    return { observe };
+  });
   const { failures } = await executeScenario(among, scenario, replicationProperties, profile);
   return failures.map(({ property, kind }) => `${property} (${kind})`);
 }

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { type AsyncAdapter, type AsyncSession, GoneError } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { asAsync } from '../../adapters/testing/doubles.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
@@ -21,25 +22,20 @@ async function sharedIn(runs: number): Promise<readonly Command[]> {
   let open = 0;
   const adapter: AsyncAdapter = {
     ...reference,
-    mode: 'async',
-    topology: plainCluster(3),
-    capabilities: new Set(['createTable', 'load', 'advance', 'crashBackend', 'setConfig', 'heal']),
-    law: async (call) => reference.law(call),
-    close: async () => undefined,
-    open: async (topology) => {
-      const session = reference.open(topology);
+    ...asAsync(reference, (session) => {
       open += 1;
       return {
         apply: async (command, choices) => {
           if (open > 1) shared.push(command);
           return session.apply(command, choices);
         },
-        observe: async () => session.observe(),
         close: async () => {
           open -= 1;
         },
       };
-    },
+    }),
+    topology: plainCluster(3),
+    capabilities: new Set(['createTable', 'load', 'advance', 'crashBackend', 'setConfig', 'heal']),
   };
   const suites = ['replication'] as const;
   const properties = propertiesOf(suites).filter(({ id }) => id === 'RF-2');

@@ -2,6 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { AsyncAdapter, Code } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { asAsync, stubStepping } from '../../adapters/testing/doubles.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { CampaignOptions, Checkpoint } from '../campaign/options.ts';
@@ -22,22 +23,13 @@ async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasPr
   const [played, checkpoints]: [(readonly Command[])[], Checkpoint[]] = [[], []];
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
     for (let left = played.push(commands) === 1 ? 200 : 1; left > 0; left -= 1) await turn();
-    const session = reference.open(topology);
     return {
-      apply: async (command, choices) => session.apply(command, choices),
-      observe: async () => session.observe(),
+      ...(await asAsync(reference).open(topology)),
       hits: async () => new Map(commands.map((each, nth) => [kinds.indexOf(each.do), nth + 1] as const).reverse()),
-      close: async () => undefined,
     };
   };
-  const adapter: AsyncAdapter = {
-    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities, open },
-    ...{ law: async (call) => reference.law(call), close: async () => undefined },
-    stepping: {
-      ...{ jobs, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable() },
-      ...(hasProbes && { code: async () => code }),
-    },
-  };
+  const stepping = { ...stubStepping, jobs, ...(hasProbes && { code: async () => code }) };
+  const adapter = { ...asAsync(reference), target: 'stepped', capabilities, open, stepping };
   const result = await runCampaign({
     ...{ adapter, profile, suites: ['replication'], properties: [], seed: 1, runs: 110, length: 8 },
     ...{ shrinkExecutions: 0, timeLimitMs: undefined, ...more },

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Adapter, type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { asAsync, overriding } from '../../adapters/testing/doubles.ts';
 import { profiles } from '../../model/profile.ts';
 import { tabletRuns } from '../../model/replication/recall.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
@@ -37,14 +38,9 @@ async function certify(
 
 /** The honest model with its answers bent. */
 function bent(bend: (outcome: Outcome) => Outcome): Adapter {
-  return {
-    ...honest,
-    target: 'bent',
-    open: (topology) => {
-      const session = honest.open(topology);
-      return { apply: (command, choices) => bend(session.apply(command, choices)), observe: () => session.observe() };
-    },
-  };
+  return overriding({ ...honest, target: 'bent' }, (session) => ({
+    apply: (command, choices) => bend(session.apply(command, choices)),
+  }));
 }
 
 /** The honest model behind a wire that breaks after some answers. */
@@ -55,22 +51,11 @@ function breakingAfter(answers: number, fault: 'disconnected' | 'timeout' | 'non
     if (left < 0) throw new TargetError(fault, `the target is gone (${fault})`);
     return value();
   };
-  return {
-    mode: 'async',
-    target: 'wire',
-    profile: honest.profile,
-    capabilities: honest.capabilities,
-    law: (call) => answer(() => honest.law(call)),
-    close: async () => undefined,
-    open: async (topology) => {
-      const session = honest.open(topology);
-      return {
-        apply: (command, choices) => answer(() => session.apply(command, choices)),
-        observe: () => answer(() => session.observe()),
-        close: async () => undefined,
-      };
-    },
-  };
+  const adapter = asAsync(honest, (session) => ({
+    apply: (command, choices) => answer(() => session.apply(command, choices)),
+    observe: () => answer(() => session.observe()),
+  }));
+  return { ...adapter, target: 'wire', law: (call) => answer(() => honest.law(call)) };
 }
 
 describe('an adapter', () => {

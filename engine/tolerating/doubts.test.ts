@@ -2,9 +2,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { AsyncAdapter, AsyncSession } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
-import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
-import type { Outcome, Scenario } from '../../model/scenario.ts';
+import type { Outcome } from '../../model/scenario.ts';
 import { implied, type Property, type Say, type Step } from '../../properties/questions/index.ts';
 import type { CampaignContext } from '../campaign/context.ts';
 import { newContext } from '../campaign/context.ts';
@@ -14,6 +13,7 @@ import type { ScenarioTrial } from '../campaign/trial.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { isUnconfirmed } from '../running/findings.ts';
 import { testAll } from '../search/search.ts';
+import { testScenario } from '../testing/index.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
 import type { CampaignResult } from '../verdict/types.ts';
 import { unconfirmedIn } from './doubts.ts';
@@ -77,13 +77,12 @@ function judgeScenario(context: CampaignContext, origin: ScenarioTrial['origin']
   return testAll(scenarioTester(context), [[{ origin }]]);
 }
 
-const twentyTables: Scenario = {
-  ...{ profile: profile.name, suite: 'replication', topology: plainCluster(3), choices: [] },
-  commands: Array.from({ length: 20 }, (_, nth) => ({
+const twentyTables = testScenario(
+  Array.from({ length: 20 }, (_, nth) => ({
     do: 'createTable',
     ...{ table: `t${nth + 1}`, partitions: ['p1'], buckets: 1, replicationNum: 1 },
   })),
-};
+);
 
 const today = { today: '2026-01-01', capabilities: still.capabilities, complete: true };
 const nothingKnown = { profile: profile.name, deviations: [], unable: [] };

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Capability, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Outcome } from '../../model/scenario.ts';
@@ -32,23 +33,17 @@ function answering(
   adapter: SyncAdapter,
   change: (outcome: Outcome, choices: readonly number[]) => Outcome,
 ): SyncAdapter {
-  const open: SyncAdapter['open'] = (topology) => {
-    const session = adapter.open(topology);
-    return {
-      observe: () => session.observe(),
-      apply: (command, choices) => change(session.apply(command, choices), choices),
-    };
-  };
-  return { ...adapter, open };
+  return overriding(adapter, (session) => ({
+    apply: (command, choices) => change(session.apply(command, choices), choices),
+  }));
 }
 
 /** The same system, which ignores the scenario's choices and takes these. */
 function choosing(adapter: SyncAdapter, choice: () => number): SyncAdapter {
-  const open: SyncAdapter['open'] = (topology) => {
-    const [session, choices] = [adapter.open(topology), Array(50).fill(choice())];
-    return { observe: () => session.observe(), apply: (command) => session.apply(command, choices) };
-  };
-  return { ...lacking(adapter, 'choices'), open };
+  return overriding(lacking(adapter, 'choices'), (session) => {
+    const choices = Array(50).fill(choice());
+    return { apply: (command) => session.apply(command, choices) };
+  });
 }
 
 function withColumn(outcome: Outcome, cell: string): Outcome {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Adapter, Code, Incident } from '../../adapters/adapter.ts';
 import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../adapters/testing/inspected.ts';
 import { shrinkingInSteps } from '../../engine/shrinking/candidates/stepped.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
@@ -211,13 +212,7 @@ describe('against a frontend that another kit has recorded', () => {
   ])('%s, an exception of the target is judged by what the file can tell', async (_, report, checksum, expected) => {
     const fixedBugs = [election, heal].map((command) => ({
       id: command.do,
-      scenario: {
-        profile: profile.name,
-        suite: 'replication',
-        topology: plainCluster(3),
-        commands: [command],
-        choices: [],
-      },
+      scenario: testScenario([command]),
     }));
     // Only the newer kit has probes in Alter.java.
     const older = withCode(report, { methods: [], others: { 'Alter.java': 7, 'Main.java': 1 } });

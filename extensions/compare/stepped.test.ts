@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter, Details } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { asAsync, steppingLike } from '../../adapters/testing/doubles.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
@@ -20,28 +22,16 @@ interface Quirks {
 
 /** The reference in the place of a stepped frontend. */
 function stepped({ details, outcome = (same) => same }: Quirks, system = reference): AsyncAdapter {
-  const open: AsyncAdapter['open'] = async (topology) => {
-    const session = system.open(topology);
+  const adapter = asAsync(system, (session) => {
     const now: { schedule: number; command?: Command } = { schedule: 0 };
     return {
       apply: async (command) => outcome(session.apply(Object.assign(now, { command }).command, []), now.schedule),
-      observe: async () => session.observe(),
       details: async () => ({ views: [], orders: [], ...details?.(now.command, now.schedule) }),
       reschedule: async (schedule) => void Object.assign(now, { schedule }),
-      close: async () => undefined,
     };
-  };
+  });
   const capabilities = new Set([...reference.capabilities].filter((each) => each !== 'laws' && each !== 'choices'));
-  return {
-    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities, open },
-    ...{ law: () => expect.unreachable(), close: async () => undefined },
-    stepping: {
-      jobs: 1,
-      startMs: 0,
-      repeated: () => 0,
-      afresh: async (use) => ({ result: await use(open), exceptions: [] }),
-    },
-  };
+  return { ...adapter, target: 'stepped', capabilities, stepping: steppingLike(adapter) };
 }
 
 const compare = (base: Quirks, target: Quirks) =>
@@ -149,14 +139,7 @@ test('no property is checked after an unmodelled command', async () => {
 
 test('a stepped build tries no other schedules where each would boot a JVM', () => {
   const build = new Build(stepped({}), profile, []);
-  const hasSchedules = (...commands: Command[]) =>
-    build.hasSchedulesFor({
-      profile: profile.name,
-      suite: 'restore',
-      topology: plainCluster(3),
-      commands,
-      choices: [],
-    });
+  const hasSchedules = (...commands: Command[]) => build.hasSchedulesFor(testScenario(commands, { suite: 'restore' }));
   expect(hasSchedules({ do: 'restartFrontend' })).toBe(true);
   expect(hasSchedules({ do: 'restore', source: { from: 'meta' } })).toBe(false);
 });

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
 import { tabletproof } from '../../cli/testing/judging.ts';
 import { sumOf, tallyOf } from '../../engine/index.ts';
@@ -16,15 +16,13 @@ const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? (isWhole ? 2_000 : 500
 const password = 'a-secret-of-the-test';
 
 describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-server)', () => {
-  let folder: string;
+  const folder = tempFolder();
   let server: Awaited<ReturnType<typeof startRedis>>;
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'tabletproof-queue-'));
     server = await startRedis(password);
   });
   afterAll(async () => {
     await server.stop();
-    rmSync(folder, { recursive: true });
   });
 
   const campaign = (...args: string[]) => tabletproof(['campaign', ...args], { TABLETPROOF_REDIS_URL: server.url });

@@ -1,30 +1,20 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { startFrontend } from '../../cli/startFrontend.ts';
 
 let root: string;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'life-'));
+  root = tempFolder();
   mkdirSync(join(root, 'java', 'bin'), { recursive: true });
   writeFileSync(join(root, 'java', 'bin', 'java'), '');
   vi.stubEnv('JAVA_HOME', join(root, 'java'));
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(root, { recursive: true });
 });
 
 /** A folder that is laid out as a release is. In place of Java, its script does this. */

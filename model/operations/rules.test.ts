@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { markBad } from '../commands/script.ts';
 import { plainCluster } from '../plainCluster.ts';
 import { profiles } from '../profile.ts';
 import { type Rules, referenceRules } from '../replication/rules.ts';
 import { step } from '../replication/step.ts';
-import type { Command } from '../scenario.ts';
 import type { AnswerFaultPoints } from './faultPoints.ts';
 import { type OperationRules, referenceOperationRules } from './rules.ts';
 import type { ShowCommand } from './show.ts';
@@ -115,15 +115,6 @@ const faults: Readonly<Record<keyof OperationRules | keyof AnswerFaultPoints | '
   remainingMs: { rule: { remainingMs: (untilMs) => untilMs }, shows: proc('/cluster_balance/priority_repair') },
 };
 
-const setBad = (backend: string): Command => ({
-  do: 'setReplicaStatus',
-  table: 't1',
-  partition: 'p1',
-  bucket: 0,
-  backend,
-  status: 'bad',
-});
-
 /** One backend is down, one replica bad and others are behind, more replicas are asked for, and a hint holds. */
 const state = stateAfter(
   [
@@ -135,7 +126,7 @@ const state = stateAfter(
     { do: 'crashBackend', backend: 'b1' },
     { do: 'advance', seconds: 5 },
     { do: 'load', load: 'l2', table: 't1', partitions: ['p1', 'p2'] },
-    setBad('b3'),
+    markBad('b3'),
     { do: 'repairTable', table: 't1', partitions: ['p1'] },
     { do: 'stallClones', backend: 'b3', on: true },
     { do: 'stallClones', backend: 'b4', on: true },

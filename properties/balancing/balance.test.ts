@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
+import type { Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { createTable, setting } from '../../model/commands/script.ts';
 import { type ProfileName, profileNames, profiles } from '../../model/profile.ts';
 import { type Rules, referenceRules } from '../../model/replication/rules.ts';
 import type { Command, DiskSpec, Scenario } from '../../model/scenario.ts';
@@ -42,19 +44,15 @@ async function judged(
 async function judgedAmongOthers(foreignReplicas: number, counted: number): Promise<readonly string[]> {
   const profile = profiles['documented-3.4'];
   const adapter = memoryAdapter(profile);
-  const among: SyncAdapter = {
-    ...adapter,
-    open: (topology) => {
-      const session = adapter.open(topology);
-      const observe = (): Observation => {
-        const seen = session.observe();
-        const more = (row: LoadRow): LoadRow => ({ ...row, ReplicaNum: row.ReplicaNum + counted });
-        const backends = seen.backends.map((backend) => ({ ...backend, foreignReplicas }));
-        return { ...seen, backends, load: { HDD: seen.load.HDD.map(more), SSD: seen.load.SSD.map(more) } };
-      };
-      return { apply: (command, choices) => session.apply(command, choices), observe };
-    },
-  };
+  const among = overriding(adapter, (session) => {
+    const observe = (): Observation => {
+      const seen = session.observe();
+      const more = (row: LoadRow): LoadRow => ({ ...row, ReplicaNum: row.ReplicaNum + counted });
+      const backends = seen.backends.map((backend) => ({ ...backend, foreignReplicas }));
+      return { ...seen, backends, load: { HDD: seen.load.HDD.map(more), SSD: seen.load.SSD.map(more) } };
+    };
+    return { observe };
+  });
   const scenario = scenarioOf([hdd], 'documented-3.4', [table, load, ...seconds(5, 60)]);
   // The scores are still those of the replicas without the others, which LB-24 rightly sees.
   const judged = balanceProperties.filter(({ id }) => id !== 'LB-24');
@@ -66,21 +64,17 @@ async function judgedAmongOthers(foreignReplicas: number, counted: number): Prom
 async function judgedWithDropped(): Promise<readonly string[]> {
   const profile = profiles['documented-3.4'];
   const adapter = memoryAdapter(profile);
-  const keeping: SyncAdapter = {
-    ...adapter,
-    open: (topology) => {
-      const session = adapter.open(topology);
-      const [first] = session.observe().load.HDD;
-      const observe = (): Observation => {
-        const seen = session.observe();
-        const isKnown = seen.load.HDD.some(({ BeId }) => BeId === first?.BeId);
-        return isKnown || first === undefined
-          ? seen
-          : { ...seen, load: { ...seen.load, HDD: [first, ...seen.load.HDD] } };
-      };
-      return { apply: (command, choices) => session.apply(command, choices), observe };
-    },
-  };
+  const keeping = overriding(adapter, (session) => {
+    const [first] = session.observe().load.HDD;
+    const observe = (): Observation => {
+      const seen = session.observe();
+      const isKnown = seen.load.HDD.some(({ BeId }) => BeId === first?.BeId);
+      return isKnown || first === undefined
+        ? seen
+        : { ...seen, load: { ...seen.load, HDD: [first, ...seen.load.HDD] } };
+    };
+    return { observe };
+  });
   const scenario = scenarioOf([hdd], 'documented-3.4', [{ do: 'dropBackend', backend: 'b1' }, ...seconds(5, 60)]);
   const { failures } = await executeScenario(keeping, scenario, balanceProperties, profile);
   return failures.map(({ property, kind }) => `${property} ${kind}`);
@@ -90,18 +84,7 @@ function seconds(count: number, each = 1): Command[] {
   return Array.from({ length: count }, () => ({ do: 'advance', seconds: each }));
 }
 
-function config(name: string, value: string): Command {
-  return { do: 'setConfig', name, value };
-}
-
-const table: Command = {
-  do: 'createTable',
-  table: 't1',
-  replicationNum: 3,
-  partitions: ['p1'],
-  buckets: 8,
-  rowBytes: gigabyte,
-};
+const table: Command = createTable({ buckets: 8, rowBytes: gigabyte });
 const load: Command = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] };
 
 /** A backend joins a cluster whose tablets are all on the other ones. */
@@ -135,10 +118,10 @@ describe('balancing', () => {
   });
 
   it('must not happen while it is switched off', async () => {
-    const off = [config('disable_balance', 'TRUE'), ...joining];
+    const off = [setting('disable_balance', 'TRUE'), ...joining];
     expect((await judged(off)).failed).toEqual([]);
     expect((await judged(off, { balances: () => true })).failed).toContain('LB-9');
-    expect((await judged([...off, config('tablet_sched_disable_balance', 'false'), ...seconds(100)])).failed).toEqual(
+    expect((await judged([...off, setting('tablet_sched_disable_balance', 'false'), ...seconds(100)])).failed).toEqual(
       [],
     );
   });
@@ -219,7 +202,7 @@ describe('balancing', () => {
   });
 
   it('picks no more moves than are allowed', async () => {
-    const few = [config('tablet_sched_max_balancing_tablets', '1'), ...joining];
+    const few = [setting('tablet_sched_max_balancing_tablets', '1'), ...joining];
     expect(await judged(few)).toMatchObject({ failed: [], exercised: expect.arrayContaining(['LB-16']) });
     expect((await judged(few, { mostMoves: () => 100 })).failed).toContain('LB-16');
   });

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
-import { type Judge, newJudge, runSync } from '../../engine/index.ts';
+import { type Judge, runSync } from '../../engine/index.ts';
+import { judgeFor } from '../../engine/testing/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { Rules } from '../../model/replication/rules.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { operationsProperties } from './index.ts';
 
 const documented = profiles['documented-3.4'];
 const main = profiles['starrocks-main'];
@@ -31,19 +31,12 @@ function setBad(table: string): readonly Command[] {
   );
 }
 
-function judgeOf(id: string, profile = documented): Judge {
-  return newJudge(
-    operationsProperties.filter((each) => each.id === id),
-    profile,
-  );
-}
-
 function kindsOf({ failures }: Judge): readonly string[] {
   return failures.map(({ kind }) => kind);
 }
 
 function judged(id: string, profile: Profile, commands: readonly Command[], fault: Partial<Rules> = {}): Judge {
-  const judge = judgeOf(id, profile);
+  const judge = judgeFor(id, profile);
   const scenario = { profile: profile.name, suite: 'operations', topology: plainCluster(3), choices: [] };
   const adapter = memoryAdapter(profile, { rules: withFault(fault) });
   runSync(adapter, { ...scenario, commands: [create('t1'), create('t2'), ...commands] }, judge);
@@ -116,7 +109,7 @@ describe('a tablet may have two tasks of one moment', () => {
     ['SC-5', advance(1), withTasks([low, high]), withTasks([low, high]), []],
     ['SC-5', advance(1), withTasks([low, low]), withTasks([low, high]), ['rises too far']],
   ])('%s, case %#', (id, command, before, after, expected) => {
-    const judge = judgeOf(id);
+    const judge = judgeFor(id, documented);
     judge.feed(advance(0), { kind: 'done' }, before, before);
     judge.feed(command, { kind: 'done' }, before, after);
     expect(kindsOf(judge)).toEqual(expected);
@@ -128,7 +121,7 @@ test.each([
   [main, 15, []],
   [main, 75, ['never rises']],
 ])('SC-5 waits for the rare looks of a release only under its profile, case %#', (profile, seconds, expected) => {
-  const judge = judgeOf('SC-5', { ...profile, priorityAgingMs: 10_000, checkerIntervalMs: 1_000 });
+  const judge = judgeFor('SC-5', { ...profile, priorityAgingMs: 10_000, checkerIntervalMs: 1_000 });
   const waiting: TaskRow[] = [{ ...task, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL', LstAdjPrio: seen.nowMs }];
   judge.pass(seen, withTasks(waiting));
   judge.pass(withTasks(waiting), withTasks(waiting, [], seconds * 1000));

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import { executeScenario } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profileNames, profiles } from '../../model/profile.ts';
@@ -40,16 +41,10 @@ function bent(
   see: (seen: Observation) => Observation = (seen) => seen,
 ): SyncAdapter {
   const honest = memoryAdapter(profile);
-  return {
-    ...honest,
-    open: (at) => {
-      const session = honest.open(at);
-      return {
-        apply: (command, choices) => bend(session.apply(command, choices)),
-        observe: () => see(session.observe()),
-      };
-    },
-  };
+  return overriding(honest, (session) => ({
+    apply: (command, choices) => bend(session.apply(command, choices)),
+    observe: () => see(session.observe()),
+  }));
 }
 
 function bentResults(bend: (results: readonly ResultSet[]) => readonly ResultSet[]): SyncAdapter {

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { newJudge } from '../../engine/index.ts';
+import { judgeFor } from '../../engine/testing/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at, set } from '../../model/util/vector.ts';
-import { properties } from '../catalog.ts';
 
 interface Case {
   readonly profile?: Profile;
@@ -18,10 +17,7 @@ interface Case {
 function saidBy(id: string, commands: readonly Command[], given: Case = {}): readonly string[] {
   const { profile = profiles['documented-3.4'], spoil = (seen) => seen } = given;
   const session = memoryAdapter(profile).open(plainCluster(3));
-  const judge = newJudge(
-    properties.filter((property) => property.id === id),
-    profile,
-  );
+  const judge = judgeFor(id, profile);
   let before = session.observe();
   let earlier = new Map<string, number>();
   for (const [nth, command] of commands.entries()) {

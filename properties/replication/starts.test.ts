@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
 import { executeScenario } from '../../engine/index.ts';
+import { fault, load } from '../../model/commands/script.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import { comparePriority } from '../../model/replication/decisions/priority.ts';
@@ -18,14 +19,6 @@ function seconds(count: number): Command[] {
 
 function table(name: string, partitions: readonly string[], buckets: number): Command {
   return { do: 'createTable', table: name, replicationNum: 3, partitions, buckets };
-}
-
-function load(label: string, name: string, partitions: readonly string[]): Command {
-  return { do: 'load', load: label, table: name, partitions };
-}
-
-function fault(kind: 'failWrites' | 'stallClones', backend: string, on: boolean): Command {
-  return { do: kind, backend, on };
 }
 
 /** What the properties say of one run under these rules. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { testScenario } from '../../engine/testing/index.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
@@ -25,13 +26,7 @@ function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario
     ...rest,
   ];
   const backends = ['b1', 'b2', 'b3'].map((name) => ({ name, disks: [plainDisk] }));
-  return {
-    profile: 'documented-3.4',
-    suite: 'replication',
-    topology: { backends },
-    commands,
-    choices: commands.map(() => []),
-  };
+  return testScenario(commands, { topology: { backends } });
 }
 
 const load = (name: string): Command => ({ do: 'load', load: name, table: 't1', partitions: ['p1'] });

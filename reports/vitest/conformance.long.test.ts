@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { executeFixture } from '../../cli/executeFixture.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 
@@ -29,12 +29,11 @@ const projects = {
 /** A process that starts vitest and judges four times may have to wait for others. */
 const TIMEOUT_MS = 300_000;
 
-let folder = '';
+const folder = tempFolder();
 let told: readonly { readonly name: string; readonly assertionResults: readonly Told[] }[] = [];
 
 /** A project of somebody else, in which this repository is the installed package, and failures are tried again. */
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-vitest-'));
   const kit = JSON.stringify(join(root, 'dist', 'index.js'));
   const door = JSON.stringify(join(root, 'dist', 'cli', 'vitest.js'));
   for (const [name, options] of Object.entries(projects)) {
@@ -53,8 +52,6 @@ conformance({ ${quick}, ${options} });
   expect(status).toBe(1);
   told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')).testResults;
 }, TIMEOUT_MS);
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** The tests of a file that ended so. */
 function testsOf(project: keyof typeof projects, status: string): readonly Told[] {

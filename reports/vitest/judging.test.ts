@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
+import { overriding } from '../../adapters/testing/doubles.ts';
 import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
 import { selectedAmong } from '../../properties/selection.ts';
@@ -14,8 +14,7 @@ import { type ConformanceSettings, expectNoOtherTarget } from './options.ts';
 import { endingOf, whyNoVerdict } from './telling.ts';
 
 function judged(options: ConformanceSettings) {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-judging-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   return judge({ ...options, out: join(folder, 'report') }, ['replication'], selectedAmong(properties, options));
 }
 
@@ -64,13 +63,10 @@ test('a finding is shrunk although the system throws in a later run', { tags: 'l
 
 test('a command of the user is mixed in, shrunk and told', { tags: 'long' }, async () => {
   // After a large eviction this system answers queries without their rows.
-  const adapter = (profile: Profile): SyncAdapter => ({
-    ...memoryAdapter(profile),
-    open: (topology) => {
-      const session = memoryAdapter(profile).open(topology);
+  const adapter = (profile: Profile): SyncAdapter =>
+    overriding(memoryAdapter(profile), (session) => {
       let isEvicted = false;
       return {
-        observe: () => session.observe(),
         apply: (command, choices) => {
           isEvicted ||= command.do === 'advance' && Number(command.own?.pages) >= 40;
           const outcome = session.apply(command, choices);
@@ -78,8 +74,7 @@ test('a command of the user is mixed in, shrunk and told', { tags: 'long' }, asy
           return { ...outcome, contents: outcome.contents.map((each) => ({ ...each, loads: [] })) };
         },
       };
-    },
-  });
+    });
   const ownCommands = fc.record({ do: fc.constant('evict'), pages: fc.nat(99) });
   const findings = await judged({ adapter, ownCommands, runs: 2, length: 40, properties: ['DU-1'] });
   expect(endingOf('DU-1', findings)).toMatchObject({

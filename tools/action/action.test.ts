@@ -1,9 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { parseTarget } from '../../cli/targets/registry.ts';
 import { profileNames } from '../../model/profile.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
@@ -11,8 +11,7 @@ import { argumentsOf, artifactOf, type Inputs, inputChecks, mistakesIn, releases
 import { manifest } from './manifest.ts';
 
 const root = join(import.meta.dirname, '../..');
-const workspace = mkdtempSync(join(tmpdir(), 'tabletproof-action-'));
-afterAll(() => rmSync(workspace, { recursive: true }));
+const workspace = tempFolder();
 
 function frontendFolder(name: string): string {
   for (const part of ['bin', 'conf', 'lib']) mkdirSync(join(workspace, name, part), { recursive: true });

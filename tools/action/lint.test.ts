@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { pages, root } from '../pages/pages.ts';
 import { manifest } from './manifest.ts';
 
@@ -24,11 +24,10 @@ function workflowOf(job: object, on: unknown = 'push'): string {
 
 describe.skipIf(spawnSync('actionlint', ['-version']).status !== 0)('actionlint, where it is installed,', () => {
   beforeAll(() => {
-    project = mkdtempSync(join(tmpdir(), 'tabletproof-actionlint-'));
+    project = tempFolder();
     // It reads a local action only in a repository that has both folders.
     for (const folder of ['.git', '.github/workflows']) mkdirSync(join(project, folder), { recursive: true });
     cpSync(join(root, 'action.yml'), join(project, 'action.yml'));
-    return () => rmSync(project, { recursive: true });
   });
 
   // It does not look into a composite action, so it gets the same steps as a reusable workflow.

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ContainerRuntimeClient } from 'testcontainers';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
 import { type ContainerCluster, startCluster } from '../../extensions/cluster/containers/cluster.ts';
 import { readClusterDefinition } from '../../extensions/cluster/containers/file.ts';
@@ -126,8 +126,7 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
   });
 
   test('that can do everything gets the default certificate', { tags: 'long', timeout: 3_600_000 }, async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-sound-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = tempFolder();
     const target = `containers:${join(import.meta.dirname, 'shared-data.yaml')}`;
     expect(await certified(folder, ['--target', target, '--runs', '20'])).toEqual({
       code: 0,
@@ -136,8 +135,7 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
   });
 
   test('runs a build from its folder, which it cannot change, also after a crash', { tags: 'long' }, async () => {
-    const output = mkdtempSync(join(tmpdir(), 'tabletproof-output-'));
-    onTestFinished(() => rmSync(output, { recursive: true }));
+    const output = tempFolder();
     const built = await startCluster(referenceBuild(output));
     onTestFinished(built.close);
     const { hostname: host, port } = new URL(built.url);

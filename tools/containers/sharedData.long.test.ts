@@ -1,11 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { createMemoryStore } from '../../adapters/objects/memoryStore.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import { computeNodesMissed, frontendAnswers } from '../../adapters/starrocks/nodes/registration.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { startServer } from '../../adapters/testing/servers.ts';
 import { executeScenario } from '../../engine/index.ts';
 import { containerFaults } from '../../extensions/cluster/containers/faults.ts';
@@ -59,7 +57,7 @@ function faultsOver({ host, port, controlPort }: Awaited<ReturnType<typeof start
 }
 
 async function judged(commands: readonly Command[], fault?: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-stand-in-'));
+  const folder = tempFolder();
   const snapshotRules = fault === undefined ? undefined : mutantNamed(fault)?.snapshotRules;
   const store = createMemoryStore();
   const server = await startServer('documented-3.4', {
@@ -90,7 +88,6 @@ async function judged(commands: readonly Command[], fault?: string) {
     return { failures, interrupted, done, exercised: [...exercised].flatMap(([id, times]) => (times > 0 ? [id] : [])) };
   } finally {
     await server.close();
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 

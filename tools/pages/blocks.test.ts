@@ -1,17 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../../adapters/testing/servers.ts';
 import { run } from '../../cli/program.ts';
 import type { Fence } from './markdown.ts';
 import { pages, root } from './pages.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'tabletproof-blocks-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = tempFolder();
 
 /** Blocks of a language with the page and the line on which they stand. */
 function blocks(language: string): readonly (Fence & { readonly place: string })[] {

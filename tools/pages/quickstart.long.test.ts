@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { commandsOf, exitCodeOf } from './commands.ts';
 import { firstDifference } from './output.ts';
 import { pages, root } from './pages.ts';
@@ -31,8 +31,7 @@ function withoutTiming(shown: string): string {
 }
 
 test.runIf(hasValkey)('the quickstart works as printed (needs valkey-server)', { timeout: 1_800_000 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-quickstart-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = tempFolder();
   symlinkSync(root, join(folder, 'tabletproof'));
   const project = join(folder, 'quickstart');
   expect(blocks).not.toEqual([]);

@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest';
-import { plainCluster } from '../../model/plainCluster.ts';
+import { testScenario } from '../../engine/testing/index.ts';
 import { distil } from './distil.ts';
 import type { Sample } from './search.ts';
 
 function sample(seconds: number, ...probes: number[]): Sample {
   const commands = [{ do: 'advance', seconds }] as const;
-  const scenario = {
-    profile: 'documented-3.4',
-    suite: 'replication',
-    topology: plainCluster(3),
-    commands,
-    choices: [[]],
-  };
+  const scenario = testScenario(commands);
   return { scenario, hits: new Map(probes.map((probe) => [probe, 1])) };
 }
 

@@ -1,10 +1,11 @@
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { profiles } from '../../../model/profile.ts';
+import { closeAfterTest } from '../../testing/cleanup.ts';
 import { reservedPort } from '../../testing/ports.ts';
 import { type Listening, startServer, useServer } from '../../testing/servers.ts';
 import { withoutWaiting } from '../../testing/skippingClock.ts';
-import { byteProxy, faultyTarget, type Interception, strangeListener, withRows } from '../../testing/targets.ts';
+import { byteProxy, faultyTarget, strangeListener, withRows } from '../../testing/targets.ts';
 import { connectTo, rows, sessionOnWrong, smallTable, smallTopology } from '../../testing/wrongSessions.ts';
 import { connect } from '../adapter.ts';
 
@@ -14,15 +15,9 @@ const profile = profiles['documented-3.4'];
 const silent = { timeoutMs: 300 };
 
 const { server: real } = useServer('documented-3.4');
-const targets: RunningServer[] = [];
-afterEach(async () => {
-  for (const target of targets.splice(0)) await target.close();
-});
 
 async function kept(starting: Promise<RunningServer>): Promise<RunningServer> {
-  const target = await starting;
-  targets.push(target);
-  return target;
+  return closeAfterTest(await starting);
 }
 
 describe('connecting', () => {
@@ -130,15 +125,9 @@ describe('connecting', () => {
 });
 
 describe('a target that', () => {
-  async function sessionWith(statement: RegExp, wrong: Interception, more = {}) {
-    const { session, target } = await sessionOnWrong(real, statement, wrong, more);
-    targets.push(target);
-    return { session, target };
-  }
-
   test('hangs', () =>
     withoutWaiting(async () => {
-      const { session, target } = await sessionWith(/pending_tablets/, 'hang', { timeoutMs: 2_000 });
+      const { session, target } = await sessionOnWrong(real, /pending_tablets/, 'hang', { timeoutMs: 2_000 });
       await expect(session.observe()).rejects.toMatchObject({
         fault: 'timeout',
         message: `127.0.0.1:${target.port} did not answer "SHOW PROC '/cluster_balance/pending_tablets'" within 2000 ms; see whether it hangs, or add ?timeout=60s to the target`,
@@ -147,7 +136,7 @@ describe('a target that', () => {
     }));
 
   test('closes the connection while it is looked at', async () => {
-    const { session } = await sessionWith(/working_slots/, { kind: 'disconnect' });
+    const { session } = await sessionOnWrong(real, /working_slots/, { kind: 'disconnect' });
     await expect(session.observe()).rejects.toMatchObject({
       fault: 'disconnected',
       message: expect.stringContaining(
@@ -157,13 +146,13 @@ describe('a target that', () => {
   });
 
   test('closes the connection during a command and lives on leaves the outcome open', async () => {
-    const { session } = await sessionWith(/^CALL chaos\.advance/, { kind: 'disconnect' });
+    const { session } = await sessionOnWrong(real, /^CALL chaos\.advance/, { kind: 'disconnect' });
     expect(await session.apply({ do: 'advance', seconds: 1 }, [])).toMatchObject({ kind: 'indefinite' });
     expect((await session.observe()).tables).toHaveLength(1);
   });
 
   test('closes the connection of a load leaves its outcome open', async () => {
-    const { session } = await sessionWith(/^COMMIT/, { kind: 'disconnect' });
+    const { session } = await sessionOnWrong(real, /^COMMIT/, { kind: 'disconnect' });
     await session.apply({ do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] }, []);
     expect(await session.apply({ do: 'commitLoad', load: 'l1' }, [])).toMatchObject({ kind: 'indefinite' });
     expect((await session.observe()).tables[0]?.partitions[0]?.visibleVersion).toBe(1);
@@ -171,7 +160,7 @@ describe('a target that', () => {
   });
 
   test('dies during a command', async () => {
-    const { session, target } = await sessionWith(/^never/, 'pass');
+    const { session, target } = await sessionOnWrong(real, /^never/, 'pass');
     await target.close();
     await expect(session.apply({ do: 'heal' }, [])).rejects.toMatchObject({ fault: 'disconnected' });
     await expect(session.observe()).rejects.toMatchObject({ fault: 'disconnected' });
@@ -179,14 +168,19 @@ describe('a target that', () => {
 
   test('says that it does not know leaves the outcome open', async () => {
     const timeout = { kind: 'error', errno: 5024, sqlState: '53400', message: 'reached its timeout' } as const;
-    const { session } = await sessionWith(/^INSERT/, timeout);
+    const { session } = await sessionOnWrong(real, /^INSERT/, timeout);
     const load = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] } as const;
     expect(await session.apply(load, [])).toEqual({ kind: 'indefinite', message: 'reached its timeout' });
   });
 
   test('ends a query at the timeout that the kit has set, which leaves it open whatever the number of the error is', async () => {
     const message = "Query reached its timeout of 8 seconds, please increase the 'query_timeout' session variable";
-    const { session } = await sessionWith(/^SELECT p/, { kind: 'error', errno: 1064, sqlState: '42000', message });
+    const { session } = await sessionOnWrong(real, /^SELECT p/, {
+      kind: 'error',
+      errno: 1064,
+      sqlState: '42000',
+      message,
+    });
     expect(await session.apply({ do: 'query', table: 't1' }, [])).toEqual({ kind: 'indefinite', message });
   });
 
@@ -195,7 +189,7 @@ describe('a target that', () => {
     ['an ok packet with nothing', /^INSERT/, { kind: 'ok' }, 'its info is nothing, expected'],
     ['rows', /^INSERT/, rows(['x'], [['y']]), 'its info is nothing'],
   ] as const)('answers a load with %s', async (_what, statement, reply, message) => {
-    const { session } = await sessionWith(statement, reply);
+    const { session } = await sessionOnWrong(real, statement, reply);
     const load = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] } as const;
     await expect(session.apply(load, [])).rejects.toMatchObject({
       fault: 'nonsense',
@@ -209,7 +203,7 @@ describe('a target that', () => {
     ['other columns', rows(['a'], [['0']]), 'no load has written the row (0)'],
     ['no rows at all', { kind: 'ok' }, 'it has no rows'],
   ] as const)('answers a query with %s', async (_what, reply, message) => {
-    const { session } = await sessionWith(/^SELECT/, reply);
+    const { session } = await sessionOnWrong(real, /^SELECT/, reply);
     await expect(session.apply({ do: 'query', table: 't1' }, [])).rejects.toMatchObject({
       fault: 'nonsense',
       message: expect.stringContaining(message),
@@ -243,7 +237,7 @@ describe('a target that', () => {
     ['chaos.now', /chaos\.now/, rows(['NowMs'], [['later']]), 'expected milliseconds as a whole number, got "later"'],
     ['chaos.now', /chaos\.now/, rows(['NowMs'], []), 'it has 0 rows, expected one'],
   ] as const)('answers %s with nonsense', { tags: 'long' }, async (_what, statement, reply, message) => {
-    const { session } = await sessionWith(statement, reply);
+    const { session } = await sessionOnWrong(real, statement, reply);
     // After this disks and the properties of tables are read again, too.
     await session.apply({ ...smallTable, table: 't2' }, []);
     await expect(session.observe()).rejects.toMatchObject({
@@ -254,7 +248,7 @@ describe('a target that', () => {
 
   test('refuses a documented statement', async () => {
     const refusal = { kind: 'error', errno: 1064, sqlState: 'HY000', message: 'no such list' } as const;
-    const { session } = await sessionWith(/history_tablets/, refusal);
+    const { session } = await sessionOnWrong(real, /history_tablets/, refusal);
     await expect(session.observe()).rejects.toMatchObject({
       fault: 'unable',
       message: `the target refused what the kit needs (1064: no such list): "SHOW PROC '/cluster_balance/history_tablets'"`,
@@ -266,7 +260,12 @@ describe('a target that', () => {
     ['statistics', /cluster_load_stat/, { load: { HDD: [], SSD: [] } }],
   ])('has no list of %s shows an empty one', async (_what, statement, shown) => {
     const message = 'Unknown proc node path';
-    const { session } = await sessionWith(statement, { kind: 'error', errno: 1064, sqlState: 'HY000', message });
+    const { session } = await sessionOnWrong(real, statement, {
+      kind: 'error',
+      errno: 1064,
+      sqlState: 'HY000',
+      message,
+    });
     await session.apply({ do: 'repairTable', table: 't1' }, []);
     await session.apply({ do: 'advance', seconds: 1 }, []);
     expect(await session.observe()).toMatchObject(shown);

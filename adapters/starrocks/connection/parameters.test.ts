@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { selfSigned } from '../../testing/certificate.ts';
+import { tempFolder } from '../../testing/cleanup.ts';
 import { startServer, useServer } from '../../testing/servers.ts';
 import { faultyTarget } from '../../testing/targets.ts';
 import { leaderConnections } from '../live/frontends.ts';
@@ -57,8 +57,7 @@ describe.skipIf(tls === undefined)(
   'a frontend that insists on TLS and checks passwords by LDAP',
   { tags: 'long' },
   () => {
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-tls-'));
-    afterAll(() => rmSync(folder, { recursive: true }));
+    const folder = tempFolder();
     const ca = join(folder, 'ca.pem');
     writeFileSync(ca, tls?.cert ?? '');
     let server: RunningServer;

@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
+import { tempFolder } from '../../testing/cleanup.ts';
 import { useTimedServer } from '../../testing/servers.ts';
 import { connect } from '../adapter.ts';
 
@@ -10,8 +8,7 @@ const profile = profileNamed('starrocks-main') ?? expect.fail('no such profile')
 const slots = 'tablet_sched_slot_num_per_path';
 
 const { client, server } = useTimedServer('starrocks-main');
-const folder = mkdtempSync(join(tmpdir(), 'tabletproof-tuned-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 async function config(): Promise<ReadonlyMap<string, string>> {
   const { rows } = await client.query('ADMIN SHOW FRONTEND CONFIG');

@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startObjectEndpoint } from '../../../extensions/server/s3/endpoint.ts';
@@ -15,6 +12,7 @@ import { createMemoryStore } from '../../objects/memoryStore.ts';
 import { createS3Store } from '../../objects/s3/store.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { missingCephTools, startCeph } from '../../testing/ceph.ts';
+import { tempFolder } from '../../testing/cleanup.ts';
 import { isWhole } from '../../testing/effort.ts';
 import { seeded } from '../../testing/scenarios.ts';
 import { drawSharedDataCommand, drawSharedDataTopology } from '../../testing/sharedDataScenarios.ts';
@@ -41,12 +39,11 @@ const places = {
     return { own: store, kit: store, close: async () => undefined };
   },
   'a RADOS gateway': async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'tp-rgw-'));
+    const folder = tempFolder();
     const ceph = await startCeph({ folder });
     const { url: endpoint, accessKey, secretKey } = ceph;
     return overS3({ endpoint, accessKey, secretKey }, async () => {
       await ceph.stop();
-      rmSync(folder, { recursive: true, force: true });
     });
   },
 } as const;

@@ -1,21 +1,8 @@
-import { afterEach, describe, expect, test } from 'vitest';
-import type { RunningServer } from '../../../extensions/server/serve.ts';
-import type { AsyncSession } from '../../adapter.ts';
+import { describe, expect, test } from 'vitest';
 import { useServer } from '../../testing/servers.ts';
-import type { Interception } from '../../testing/targets.ts';
 import { rows, sessionOnWrong, smallTable } from '../../testing/wrongSessions.ts';
 
 const { server: real } = useServer('documented-3.4');
-const targets: RunningServer[] = [];
-afterEach(async () => {
-  for (const target of targets.splice(0)) await target.close();
-});
-
-async function sessionWith(statement: RegExp, wrong: Interception): Promise<{ session: AsyncSession }> {
-  const { session, target } = await sessionOnWrong(real, statement, wrong);
-  targets.push(target);
-  return { session };
-}
 
 describe('a target that', () => {
   test.each([
@@ -26,7 +13,7 @@ describe('a target that', () => {
       { message: 'late' },
     ],
   ])('%s what only shows something has refused it', async (_what, reply, outcome) => {
-    const { session } = await sessionWith(/'\/statistic'/, reply);
+    const { session } = await sessionOnWrong(real, /'\/statistic'/, reply);
     expect(await session.apply({ do: 'showStatistic' }, [])).toEqual({ kind: 'refused', ...outcome });
   });
 
@@ -35,7 +22,7 @@ describe('a target that', () => {
     ['too many rows', rows(['x'], Array(100_001).fill(['y'])), 'it has 100001 rows, expected at most 100000'],
     ['a huge cell', rows(['x'], [['y'.repeat(1_000_001)]]), 'a cell has 1000001 characters, expected at most 1000000'],
   ] as const)('shows %s', async (_what, reply, message) => {
-    const { session } = await sessionWith(/'\/nope'/, reply);
+    const { session } = await sessionOnWrong(real, /'\/nope'/, reply);
     await expect(session.apply({ do: 'showProc', path: '/nope' }, [])).rejects.toMatchObject({
       fault: 'nonsense',
       message: expect.stringContaining(message),
@@ -49,7 +36,7 @@ describe('a target that', () => {
     ['an escaped text', "SHOW PROC '/x\\'; DROP TABLE d1.t1 FORCE; -- '"],
     ['nothing', null],
   ])('has %s in DetailCmd is not asked for more', async (_what, command) => {
-    const { session } = await sessionWith(/^SHOW TABLET \d/, rows(['DetailCmd'], [[command]]));
+    const { session } = await sessionOnWrong(real, /^SHOW TABLET \d/, rows(['DetailCmd'], [[command]]));
     const outcome = await session.apply({ do: 'showTablet', table: 't1', partition: 'p1', bucket: 0 }, []);
     expect(outcome).toEqual({ kind: 'listed', results: [{ columns: ['DetailCmd'], rows: [[command]] }] });
     expect((await session.observe()).tables).toHaveLength(1);
@@ -57,7 +44,7 @@ describe('a target that', () => {
 
   test('gives a DetailCmd is asked for what it shows', async () => {
     const detail = rows(['DetailCmd'], [[" show proc '/statistic' ; "]]);
-    const { session } = await sessionWith(/^SHOW TABLET \d/, detail);
+    const { session } = await sessionOnWrong(real, /^SHOW TABLET \d/, detail);
     const place = { table: 't1', partition: 'p1', bucket: 0 };
     const outcome = await session.apply({ do: 'showTablet', ...place }, []);
     expect(outcome).toMatchObject({
@@ -75,14 +62,14 @@ describe('a target that', () => {
     ['one result set when the id is none', 'd1', "4711'", 1],
   ])('shows %s', async (_what, name, id, results) => {
     const wrong = rows(['DbId', 'DbName'], [[id, name]]);
-    const { session } = await sessionWith(/'\/statistic(\/4711)?'/, wrong);
+    const { session } = await sessionOnWrong(real, /'\/statistic(\/4711)?'/, wrong);
     const outcome = await session.apply({ do: 'showStatistic' }, []);
     expect(outcome).toMatchObject({ kind: 'listed', results: Array(results).fill({ columns: ['DbId', 'DbName'] }) });
   });
 
   test('reads another tablet than it was asked for', { tags: 'long' }, async () => {
     const table = { ...smallTable, table: 't2', buckets: 2 };
-    const { session } = await sessionWith(/^SELECT/, rows(['p', 'k', 'v'], [['0', '1', 'l1']]));
+    const { session } = await sessionOnWrong(real, /^SELECT/, rows(['p', 'k', 'v'], [['0', '1', 'l1']]));
     await session.apply(table, []);
     await session.observe();
     const place = { table: 't2', partition: 'p1', backend: 'b1' };

@@ -10,6 +10,7 @@ import { Steering } from '../../campaign/steering/steering.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { chanceOf, seeded } from '../../scenarios/seeded.ts';
+import { testScenario } from '../../testing/index.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
 import { drawBatch } from './batch.ts';
 import { drawFaultSchedule, type FaultSchedule, faultsDue, SCHEDULES_PER_CYCLE } from './faultSchedule.ts';
@@ -131,13 +132,7 @@ test('a tablet that stays unhealthy is not excused by a sound system whose clone
     ...['b1', 'b2'].map((backend) => ({ ...bad, backend })),
     { do: 'advance', seconds: 60 },
   ];
-  const scenario = {
-    profile: tuned.name,
-    suite: 'replication',
-    topology: options.topology,
-    commands,
-    choices: commands.map(() => []),
-  };
+  const scenario = testScenario(commands, { profile: tuned.name, topology: options.topology });
   const checking = {
     adapter: { ...reference, isSound: false },
     profile: tuned,

@@ -2,17 +2,13 @@ import { expect, test } from 'vitest';
 import type { AsyncAdapter, Capability } from '../../../adapters/adapter.ts';
 import { inspectedAdapter } from '../../../adapters/testing/inspected.ts';
 import { compareBuilds } from '../../../extensions/compare/compare.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
-import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import { runCampaign } from '../../runCampaign.ts';
+import { testScenario } from '../../testing/index.ts';
 
 const profile = profiles['documented-3.4'];
-const scenario: Scenario = {
-  ...{ profile: profile.name, suite: 'replication', topology: plainCluster(3), choices: [] },
-  commands: [{ do: 'pause', method: 'Bin.erase', lock: 'database', seconds: 3 }],
-};
+const scenario = testScenario([{ do: 'pause', method: 'Bin.erase', lock: 'database', seconds: 3 }]);
 const remark = expect.stringMatching(/old-bug proves nothing, since command 1 .* lacks Bin.erase/);
 
 function build(hasPoint: boolean): AsyncAdapter {

@@ -5,6 +5,7 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { properties } from '../../../properties/catalog.ts';
+import { seenAfter } from '../../testing/index.ts';
 import { newJudge } from '../checker/judge.ts';
 import { hasIntervened, openIfLeft } from './interventions.ts';
 
@@ -12,12 +13,6 @@ const hint: Command = { do: 'repairTable', table: 't1' };
 
 function create(table: string): Command {
   return { do: 'createTable', table, replicationNum: 2, partitions: ['p1'], buckets: 1 };
-}
-
-function seenAfter(...commands: readonly Command[]): Observation {
-  const session = memoryAdapter(profiles['documented-3.4']).open(plainCluster(3));
-  for (const command of commands) session.apply(command, []);
-  return session.observe();
 }
 
 test('the checker may have dropped a new hint, but only if no unhealthy tablet waits for a task', () => {

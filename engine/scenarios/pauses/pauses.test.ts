@@ -1,21 +1,14 @@
 import { expect, test } from 'vitest';
 import { type Incident, storedCapabilities } from '../../../adapters/adapter.ts';
 import { createTable, load, markBad, wait } from '../../../model/commands/script.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { testScenario } from '../../testing/index.ts';
 import { seeded } from '../seeded.ts';
 import { CycleAttempts } from './attempts.ts';
 import { aimedAtCycle } from './cycles.ts';
 
 const target = { capabilities: new Set(storedCapabilities) };
 const commands = [createTable(), markBad('b1'), load('l1'), wait(7_000), load('l2')];
-const scenario: Scenario = {
-  profile: 'documented-3.4',
-  suite: 'replication',
-  topology: plainCluster(3),
-  commands,
-  choices: commands.map(() => []),
-};
+const scenario = testScenario(commands);
 const inDaemon = { point: { method: 'Report.handle', lock: 'database', holding: 'Index.lock' }, step: 4 };
 const inStatement = { point: { method: 'Index.add', lock: 'Index.lock', holding: 'database' }, step: 2 };
 const cycle: Incident = { check: 'cycle', kind: 'cycle', message: '', aims: [inDaemon, inStatement] };

@@ -10,6 +10,7 @@ import { suites } from '../../../properties/questions/index.ts';
 import { coverageFirst } from '../../campaign/steering/coverageFirst.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
+import { judgeFor } from '../../testing/index.ts';
 import { campaignDefaults } from '../defaults.ts';
 import { seeded } from '../seeded.ts';
 import { garbageDuringJob } from '../sharedData/garbage.ts';
@@ -84,10 +85,7 @@ test('a default campaign reads a replica that was repaired during a load', { tag
 
 /** What a property finds in one run of a default campaign, on the reference with these differences. */
 function kindsFound(id: string, run: number, differences: Partial<SoundVariant>): readonly string[] {
-  const judge = newJudge(
-    properties.filter((each) => each.id === id),
-    profile,
-  );
+  const judge = judgeFor(id, profile);
   const adapter = variedAdapter(profile, [{ name: '', clauses: [], story: '', ...differences }]);
   runSync(adapter, coverageFirst(options, [], 1).scenarioOf(run), judge);
   return judge.failures.map(({ kind }) => kind);

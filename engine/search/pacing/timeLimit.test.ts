@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { asAsync, overriding } from '../../../adapters/testing/doubles.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../../properties/catalog.ts';
-import type { CampaignOptions } from '../../campaign/options.ts';
 import { runCampaign } from '../../runCampaign.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runAsync } from '../../running/execute.ts';
@@ -23,39 +23,21 @@ function lie(command: Command, outcome: Outcome): Outcome {
   return command.do === 'load' ? { kind: 'refused', message: 'no quorum' } : outcome;
 }
 
-const lying: CampaignOptions['adapter'] = {
-  ...reference,
-  open: (topology) => {
-    const session = reference.open(topology);
-    return {
-      apply: (command, choices) => lie(command, session.apply(command, choices)),
-      observe: () => session.observe(),
-    };
-  },
-};
+const lying = overriding(reference, (session) => ({
+  apply: (command, choices) => lie(command, session.apply(command, choices)),
+}));
 
 /** The same behind a wire; what it is told is noted. */
 function lyingBehindWire(isStill: boolean, told: Command[] = []): AsyncAdapter {
   const capabilities = new Set(reference.capabilities);
   if (!isStill) capabilities.delete('virtualTime');
-  return {
-    ...reference,
-    capabilities,
-    mode: 'async',
-    open: async (topology) => {
-      const session = reference.open(topology);
-      return {
-        apply: async (command, choices) => {
-          told.push(command);
-          return lie(command, session.apply(command, choices));
-        },
-        observe: async () => session.observe(),
-        close: async () => undefined,
-      };
+  const adapter = asAsync(reference, (session) => ({
+    apply: async (command, choices) => {
+      told.push(command);
+      return lie(command, session.apply(command, choices));
     },
-    law: async (call) => reference.law(call),
-    close: async () => undefined,
-  };
+  }));
+  return { ...reference, ...adapter, capabilities };
 }
 
 test.each([

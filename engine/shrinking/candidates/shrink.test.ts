@@ -11,6 +11,7 @@ import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import type { Found } from '../../running/findings.ts';
 import { without } from '../../scenarios/edits.ts';
+import { testScenario } from '../../testing/index.ts';
 import { ScenarioArbitrary } from '../arbitrary.ts';
 import { minimize } from '../minimize.ts';
 import { exchanged, lowerBackends } from './edits/lowerBackends.ts';
@@ -25,13 +26,7 @@ const backends = ['b1', 'b2', 'b3', 'b4'].map((name) => ({
 }));
 
 function scenario(commands: Scenario['commands']): Scenario {
-  return {
-    profile: profile.name,
-    suite: 'replication',
-    topology: { backends },
-    commands,
-    choices: commands.map(() => []),
-  };
+  return testScenario(commands, { topology: { backends } });
 }
 
 const table = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 2 } as const;

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { testScenario } from '../../testing/index.ts';
 import { ScenarioArbitrary } from '../arbitrary.ts';
 import { shrinking } from './shrink.ts';
 import { Turn } from './turns.ts';
@@ -11,17 +11,11 @@ const loads = Array.from({ length: 12 }, (_, nth): Command[] => [
   { do: 'load', load: `l${nth}`, table: 't1', partitions: ['p1'] },
   { do: 'query', table: 't1' },
 ]);
-const scenario: Scenario = {
-  profile: 'documented-3.4',
-  suite: 'replication',
-  topology: plainCluster(3),
-  commands: [
-    { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 },
-    ...loads.flat(),
-    { do: 'advance', seconds: 5 },
-  ],
-  choices: [],
-};
+const scenario = testScenario([
+  { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 },
+  ...loads.flat(),
+  { do: 'advance', seconds: 5 },
+]);
 
 /** Fails with two loads and a query after them. */
 function fails({ commands }: Scenario): boolean {

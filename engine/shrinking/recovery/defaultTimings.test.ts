@@ -1,60 +1,38 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { asAsync, steppingLike } from '../../../adapters/testing/doubles.ts';
 import { createTable, query, wait } from '../../../model/commands/script.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import type { Property } from '../../../properties/questions/index.ts';
 import { runCampaign } from '../../runCampaign.ts';
+import { noCrash, testScenario } from '../../testing/index.ts';
 import { triedWithDefaultTimings } from './defaultTimings.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
 
-const noCrash: Property = {
-  ...{ id: 'XX-1', title: 'no query crashes', clauses: ['R01'], level: 'must', suite: 'replication', needs: [] },
-  form: 'step',
-  of: 'all',
-  judge: ({ outcome }, say) => {
-    say.exercised();
-    if (outcome.kind === 'refused' && outcome.message === 'crash') say.violated('crash', 'a query has crashed');
-  },
-};
-
 /** A system whose queries crash once it has run for so many seconds. */
 function crashingAfter(seconds: number): AsyncAdapter {
-  const open: AsyncAdapter['open'] = async (topology) => {
-    const session = reference.open(topology);
-    const crashes = (): boolean => session.observe().nowMs >= 1000 * seconds;
-    return {
-      apply: async (command) =>
-        command.do === 'query' && crashes() ? { kind: 'refused', message: 'crash' } : session.apply(command, []),
-      observe: async () => session.observe(),
-      close: async () => undefined,
-    };
-  };
-  const law: AsyncAdapter['law'] = async (call) => reference.law(call);
-  return { ...reference, mode: 'async', target: 'stepped', isSound: false, open, law, close: async () => undefined };
+  return asAsync({ ...reference, target: 'stepped' }, (session) => ({
+    apply: async (command) =>
+      command.do === 'query' && session.observe().nowMs >= 1000 * seconds
+        ? { kind: 'refused', message: 'crash' }
+        : session.apply(command, []),
+  }));
 }
 
 function stepped(seconds: number, secondsByDefault: number): AsyncAdapter {
   const adapter = crashingAfter(seconds);
   return {
     ...adapter,
-    stepping: {
-      ...{ jobs: 1, startMs: 0, repeated: () => 0 },
-      afresh: async (use) => ({ result: await use(adapter.open), exceptions: [] }),
-      withDefaultTimings: (use) => use(crashingAfter(secondsByDefault)),
-    },
+    stepping: { ...steppingLike(adapter), withDefaultTimings: (use) => use(crashingAfter(secondsByDefault)) },
   };
 }
 
-const scenario: Scenario = {
-  ...{ profile: profile.name, suite: 'replication', topology: { backends: [{ name: 'b1', disks: [plainDisk] }] } },
-  commands: [createTable({ replicationNum: 1 }), wait(2_000), wait(10_000), query],
-  choices: [],
-};
+const scenario = testScenario([createTable({ replicationNum: 1 }), wait(2_000), wait(10_000), query], {
+  topology: { backends: [{ name: 'b1', disks: [plainDisk] }] },
+});
 
 function tried(secondsByDefault: number, mayGoOn?: () => boolean) {
   const finding = { property: 'XX-1', kind: 'crash', scenario };

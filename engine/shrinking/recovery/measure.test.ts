@@ -5,21 +5,19 @@ import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
 import { sampled } from '../../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
 import { crash, createTable, fault, load, replicaOn, replicate, wait } from '../../../model/commands/script.ts';
-import { plainDisk } from '../../../model/plainCluster.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
+import { testScenario } from '../../testing/index.ts';
 import { measureHarm } from './measure.ts';
 
 const profile = profiles['documented-3.4'];
 
 function on(backends: number, ...commands: readonly Command[]): Scenario {
-  const topology = {
-    backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks: [plainDisk] })),
-  };
-  return { profile: profile.name, suite: 'replication', topology, commands, choices: [] };
+  return testScenario(commands, { topology: plainCluster(backends) });
 }
 
 function caseOf(mutant: string): Scenario {

@@ -4,11 +4,11 @@ import { memoryAdapter } from '../../../adapters/memory.ts';
 import { inspectedAdapter, nullPointer, type Reporting, upon } from '../../../adapters/testing/inspected.ts';
 import { runCampaign } from '../../../cli/runCampaign.ts';
 import type { CampaignOptions, StoredBug } from '../../../engine/campaign/options.ts';
+import { testScenario } from '../../../engine/testing/index.ts';
 import type { CampaignResult } from '../../../engine/verdict/types.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import type { Command, Scenario } from '../../../model/scenario.ts';
+import type { Command } from '../../../model/scenario.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 
@@ -24,16 +24,6 @@ function under(wanted: number, report: Reporting): Reporting {
   return (moment) => (moment.schedule === wanted ? report(moment) : []);
 }
 
-function scenarioOf(commands: Command[]): Scenario {
-  return {
-    profile: profile.name,
-    suite: 'replication',
-    topology: plainCluster(3),
-    commands,
-    choices: commands.map(() => []),
-  };
-}
-
 /** A campaign of these scenarios alone. */
 function campaign(baseline: Adapter, adapter: Adapter, scenarios: Command[][], more: Partial<CampaignOptions> = {}) {
   return runCampaign({
@@ -47,7 +37,7 @@ function campaign(baseline: Adapter, adapter: Adapter, scenarios: Command[][], m
       runs: 0,
       length: 5,
     },
-    earlier: scenarios.map((commands) => ({ property: 'EX-1', scenario: scenarioOf(commands) })),
+    earlier: scenarios.map((commands) => ({ property: 'EX-1', scenario: testScenario(commands) })),
     ...{ timeLimitMs: undefined, shrinkExecutions: 20, ...more },
   });
 }
@@ -169,7 +159,7 @@ describe('a stored bug', () => {
     kind: nullPointer.kind,
     firstSeen: then,
     lastSeen: then,
-    evidence: { scenario: scenarioOf([wait, election]) },
+    evidence: { scenario: testScenario([wait, election]) },
   };
   const pause: Command = { do: 'pause', method: 'Reports.compare', seconds: 1 };
 
@@ -182,7 +172,12 @@ describe('a stored bug', () => {
     ],
     ['that passes is gone', {}, sound, [{ status: 'gone', lastSeen: then, goneSince: today }]],
     ['that needs another schedule now is not gone', {}, under(4, throwing), [{ status: 'seen' }]],
-    ['that cannot run is not gone', { evidence: { scenario: scenarioOf([pause]) } }, sound, [{ status: 'not tried' }]],
+    [
+      'that cannot run is not gone',
+      { evidence: { scenario: testScenario([pause]) } },
+      sound,
+      [{ status: 'not tried' }],
+    ],
     ['is reported as gone only once', { goneSince: then }, sound, []],
     [
       'whose kind is reworded is still seen',
@@ -202,7 +197,7 @@ describe('a stored bug', () => {
   });
 
   test('is not gone while the fixture of another of its entries fails', async () => {
-    const oldBugs = [bug, { ...bug, evidence: { scenario: scenarioOf([wait]) } }];
+    const oldBugs = [bug, { ...bug, evidence: { scenario: testScenario([wait]) } }];
     const result = await campaign(inspectedAdapter(throwing), inspectedAdapter(under(4, throwing)), [], { oldBugs });
     expect(result.baseline?.oldBugs).toMatchObject([{ status: 'seen' }]);
   });

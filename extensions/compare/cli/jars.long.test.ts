@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { differingFiles } from './jars.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'tabletproof-jars-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 function frontend(name: string, classes: Readonly<Record<string, string>>): string {
   const cwd = join(root, name);

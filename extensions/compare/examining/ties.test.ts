@@ -1,18 +1,12 @@
 import { expect, test } from 'vitest';
-import { plainCluster } from '../../../model/plainCluster.ts';
+import { testScenario } from '../../../engine/testing/index.ts';
 import { divergenceOf } from '../traces/divergence.ts';
 import { recordedTrace } from '../traces/trace.ts';
 import type { CanonicalRow } from '../types.ts';
 import { isTie } from './ties.ts';
 
 const commands = [{ do: 'advance', seconds: 1 }] as const;
-const scenario = {
-  profile: 'documented-3.4',
-  suite: 'replication',
-  topology: plainCluster(3),
-  commands,
-  choices: [[]],
-};
+const scenario = testScenario(commands);
 
 function isStrictTie(before: CanonicalRow[], base: CanonicalRow[], target: CanonicalRow[]): boolean {
   const traceOf = (rows: CanonicalRow[]) =>

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { AsyncAdapter, SyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { overriding } from '../../../adapters/testing/doubles.ts';
 import { addBackend, createTable, heal, load, replicate, wait } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
@@ -21,14 +22,9 @@ const workload = (name: string) =>
 
 /** The reference, which takes each of its decisions in another way. */
 function choosing(change: (choice: number) => number): SyncAdapter {
-  const open: SyncAdapter['open'] = (topology) => {
-    const session = reference.open(topology);
-    return {
-      observe: () => session.observe(),
-      apply: (command, choices) => session.apply(command, choices.map(change)),
-    };
-  };
-  return { ...reference, open };
+  return overriding(reference, (session) => ({
+    apply: (command, choices) => session.apply(command, choices.map(change)),
+  }));
 }
 
 async function symptomsIn(name: string, target: SyncAdapter, base = reference) {

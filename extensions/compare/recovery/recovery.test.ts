@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { SyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { overriding } from '../../../adapters/testing/doubles.ts';
 import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
 import { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
+import { testScenario } from '../../../engine/testing/index.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
@@ -38,31 +40,23 @@ async function changesIn(
     new LiveExaminer(pair, { strategy: shrinking, executions: 0, endMs: Number.POSITIVE_INFINITY }),
     [],
   );
-  const scenario = {
-    profile: profile.name,
-    suite: 'replication',
-    topology: plainCluster(4),
-    commands,
-    choices: commands.map(() => []),
-  };
+  const scenario = testScenario(commands, { topology: plainCluster(4) });
   await findings.add({ number: 1, scenario, ...(await pair.both((build) => build.judge(scenario))) });
   return changesOf(findings.symptoms);
 }
 
 /** The same system, whose queries find nothing once it has had a command of this kind. */
 function forgettingAfter(kind: Command['do'], adapter = reference): SyncAdapter {
-  const open: SyncAdapter['open'] = (topology) => {
-    const [session, seen] = [adapter.open(topology), new Set<string>()];
+  return overriding(adapter, (session) => {
+    const seen = new Set<string>();
     return {
-      observe: () => session.observe(),
       apply: (command, choices) => {
         const outcome = session.apply(command, choices);
         if (!seen.add(command.do).has(kind) || outcome.kind !== 'answered') return outcome;
         return { ...outcome, contents: outcome.contents.map((each) => ({ ...each, loads: [] })) };
       },
     };
-  };
-  return { ...adapter, open };
+  });
 }
 
 test('a promise that falls due only after the scenario is a violation, and the example goes on to it', {
@@ -110,16 +104,10 @@ describe('where no property is checked', () => {
     tags: 'long',
   }, async () => {
     const drop: Command = { do: 'dropTable', table: 't1' };
-    const doing = (instead: Command): SyncAdapter => ({
-      ...reference,
-      open: (topology) => {
-        const session = reference.open(topology);
-        return {
-          observe: () => session.observe(),
-          apply: (command, choices) => session.apply(command.do === 'changeLeader' ? instead : command, choices),
-        };
-      },
-    });
+    const doing = (instead: Command): SyncAdapter =>
+      overriding(reference, (session) => ({
+        apply: (command, choices) => session.apply(command.do === 'changeLeader' ? instead : command, choices),
+      }));
     const breaksAgainst = async (base: SyncAdapter) =>
       (await changesIn([table, { do: 'changeLeader' }], base, doing(drop), []))[0]?.symptoms[0].breaks;
     expect(await breaksAgainst(reference)).toMatchObject([{ message: 'the table t1 is lost' }]);

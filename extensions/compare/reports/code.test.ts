@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter, Code } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { asAsync, stubStepping } from '../../../adapters/testing/doubles.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { annotations } from '../../../reports/formats/github.ts';
@@ -27,23 +28,15 @@ function codeOf(...digests: number[]): Code {
 
 /** Only its first scenario gets to the second line, in step 4, and none gets further. */
 function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
-  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
-    const session = reference.open(topology);
+  const adapter = asAsync(reference, (_session, _topology, commands = []) => {
     // An upgrade comes first, and is not cut to the length of the search.
     const isOfSearch = commands.length <= search.length;
     return {
-      apply: async (command, choices) => session.apply(command, choices),
-      observe: async () => session.observe(),
       hits: async () =>
         new Map((isOfSearch && played.push(commands) === 1 ? [0, 1, 8] : [0]).map((probe) => [probe, 4])),
-      close: async () => undefined,
     };
-  };
-  return {
-    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities: reference.capabilities, open },
-    ...{ law: async (call) => reference.law(call), close: async () => undefined },
-    stepping: { jobs: 1, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable(), code: async () => code },
-  };
+  });
+  return { ...adapter, target: 'stepped', stepping: { ...stubStepping, code: async () => code } };
 }
 
 test('"no change" says which changed lines have not run, also against a recorded base', { tags: 'long' }, async () => {

@@ -1,16 +1,13 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter, Details, Incident } from '../../../adapters/adapter.ts';
+import { steppingLike } from '../../../adapters/testing/doubles.ts';
 import { inspectedAdapter, nullPointer } from '../../../adapters/testing/inspected.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { testScenario } from '../../../engine/testing/index.ts';
 import { compareBuilds } from '../compare.ts';
 import { entriesOf } from './entries.ts';
 import { entryText } from './plainText.ts';
 
-const scenario: Scenario = {
-  ...{ profile: 'documented-3.4', suite: 'replication', topology: plainCluster(3), choices: [] },
-  commands: [{ do: 'statement', sql: 'CREATE TABLE g_db.c LIKE g_db.a' }],
-};
+const scenario = testScenario([{ do: 'statement', sql: 'CREATE TABLE g_db.c LIKE g_db.a' }]);
 
 interface Conduct {
   readonly details?: (step: number) => Details;
@@ -26,11 +23,7 @@ function build({ details = () => ({ views: [], orders: [] }), incidents = [], lo
   };
   return {
     ...{ ...adapter, open, capabilities: new Set([...adapter.capabilities, 'statement'] as const) },
-    stepping: {
-      ...(adapter.stepping ?? expect.unreachable()),
-      seeds: () => ({ scenarios: [], ways: {} }),
-      afresh: async (use) => ({ result: await use(open), exceptions: logged }),
-    },
+    stepping: { ...steppingLike({ open }, logged), seeds: () => ({ scenarios: [], ways: {} }) },
   };
 }
 

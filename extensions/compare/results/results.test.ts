@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
+import { steppingLike } from '../../../adapters/testing/doubles.ts';
 import { inspectedAdapter, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
 import { compareBuilds } from '../compare.ts';
 import { type ComparisonOptions, withoutRealTime } from '../index.ts';
@@ -10,16 +11,8 @@ import { mergedResults } from './merge.ts';
 const [sound, faulty] = [inspectedAdapter(() => []), inspectedAdapter(upon('createTable', nullPointer))];
 
 /** A build whose fresh processes behave as another, and log these exceptions. */
-function whenFresh(usual: AsyncAdapter, { open }: AsyncAdapter, ...exceptions: string[]): AsyncAdapter {
-  return {
-    ...usual,
-    stepping: {
-      jobs: 1,
-      startMs: 0,
-      repeated: () => 0,
-      afresh: async (use) => ({ result: await use(open), exceptions }),
-    },
-  };
+function whenFresh(usual: AsyncAdapter, fresh: AsyncAdapter, ...exceptions: string[]): AsyncAdapter {
+  return { ...usual, stepping: steppingLike(fresh, exceptions) };
 }
 
 const compare = (base: AsyncAdapter, target: AsyncAdapter, more: Partial<ComparisonOptions> = {}) =>

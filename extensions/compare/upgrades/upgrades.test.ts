@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter, MetadataReading } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { asAsync, steppingLike } from '../../../adapters/testing/doubles.ts';
 import { profiles } from '../../../model/profile.ts';
 import { usualSpec } from '../../simulation/sharedData/abilities.ts';
 import { compareBuilds } from '../compare.ts';
@@ -46,13 +47,11 @@ function frontend({ version = '3.4.3', key = 'v', holdings = '', stumbles, refus
     };
   };
   return {
-    ...{ ...reference, mode: 'async', open, law: () => expect.unreachable(), close: async () => undefined },
-    stepping: {
-      jobs: 1,
-      startMs: 0,
-      repeated: () => 0,
-      afresh: async (use) => ({ result: await use(open), exceptions: [] }),
-    },
+    ...reference,
+    ...asAsync(reference),
+    open,
+    law: () => expect.unreachable(),
+    stepping: steppingLike({ open }),
   };
 }
 

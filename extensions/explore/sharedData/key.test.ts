@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { snapshotInterval } from '../../../model/commands/script.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { lookAt } from '../../../model/snapshot/look.ts';
@@ -38,10 +39,6 @@ function run(reached: Reached, ...commands: readonly Command[]): Reached {
   }, reached);
 }
 
-function interval(seconds: number): Command {
-  return { do: 'setConfig', name: 'automated_cluster_snapshot_interval_seconds', value: String(seconds) };
-}
-
 function pass(seconds: number): Command {
   return { do: 'advance', seconds };
 }
@@ -60,7 +57,7 @@ const busy = run(
   table('t2'),
   { do: 'createObject', object: { kind: 'loadJob', name: 'j1', table: 't1' } },
   { do: 'dropObject', object: { kind: 'table', name: 't2', database: 'd1' } },
-  interval(20),
+  snapshotInterval(20),
   { do: 'enableSnapshots' },
   { do: 'holdPublish', on: true },
   { do: 'writeTable', load: 'l1', table: 't1' },
@@ -235,7 +232,7 @@ describe('key of a shared-data cluster', () => {
   });
 
   it('forgets when it is, and which ids, journal ids and names there were', () => {
-    const setUp: readonly Command[] = [interval(20), { do: 'enableSnapshots' }];
+    const setUp: readonly Command[] = [snapshotInterval(20), { do: 'enableSnapshots' }];
     const early = run(first, ...setUp, pass(47));
     // The same an hour later, after catalog objects have come and gone.
     const user: Command = { do: 'createObject', object: { kind: 'user', name: 'u1' } };
@@ -257,7 +254,7 @@ describe('key of a shared-data cluster', () => {
 
   it('does not care in which order a folder was filled', () => {
     const orders = [0, 1, 2, 3].map((choice) => {
-      const { state: begun } = run(first, interval(20), { do: 'enableSnapshots' }, pass(23));
+      const { state: begun } = run(first, snapshotInterval(20), { do: 'enableSnapshots' }, pass(23));
       const { state: done } = sharedDataStep(referenceSnapshotRules, begun, pass(5), (count) => choice % count);
       return keyText({ state: done, story });
     });

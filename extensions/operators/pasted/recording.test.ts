@@ -1,18 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { judgeSession } from '../sessions/judgeSession.ts';
 import { readRecording } from './recording.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 function sessionIn(text: string) {
   const path = join(folder, 'session.txt');

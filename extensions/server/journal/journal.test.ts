@@ -1,18 +1,17 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { createMemoryStore } from '../../../adapters/objects/memoryStore.ts';
 import { ObjectStoreError } from '../../../adapters/objects/store.ts';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../../../adapters/testing/servers.ts';
 import type { RunningServer } from '../serve.ts';
 import { type JournalEntry, JournalError, openJournal, paramOf, storedParam } from './journal.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-journal-'));
+  folder = tempFolder();
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** The origin that the first line of the journal tells. */
 function openedBy(): string {

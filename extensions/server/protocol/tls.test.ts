@@ -1,6 +1,7 @@
 import { createConnection as connectTcp, createServer, type Server } from 'node:net';
 import { createConnection } from 'mysql2/promise';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { listen } from '../../../adapters/loopback.ts';
 import { selfSigned } from '../../../adapters/testing/certificate.ts';
 import { startSqlServer } from '../../../adapters/testing/sqlServer.ts';
 import type { MysqlServer } from './index.ts';
@@ -29,16 +30,6 @@ function joiningProxy(port: number): Server {
   });
 }
 
-function listening(proxy: Server): Promise<number> {
-  return new Promise((resolve, reject) => {
-    proxy.listen(0, '127.0.0.1', () => {
-      const address = proxy.address();
-      if (address && typeof address === 'object') resolve(address.port);
-      else reject(new Error('the proxy has no port'));
-    });
-  });
-}
-
 describe.skipIf(!tls)(tls ? 'TLS' : 'skipped: no openssl tool to make a certificate', () => {
   let server: MysqlServer;
   let closings = 0;
@@ -61,7 +52,7 @@ describe.skipIf(!tls)(tls ? 'TLS' : 'skipped: no openssl tool to make a certific
 
   test('a client hello in the same piece as the TLS request is not lost', async () => {
     const proxy = joiningProxy(server.port);
-    const connection = await connect(await listening(proxy));
+    const connection = await connect(await listen(proxy, 0));
     expect((await connection.query('q'))[0]).toMatchObject({ info: 'fine' });
     connection.destroy();
     proxy.close();

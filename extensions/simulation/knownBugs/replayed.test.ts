@@ -1,16 +1,16 @@
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Incident } from '../../../adapters/adapter.ts';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { inspectedAdapter, nullPointer, type Reporting } from '../../../adapters/testing/inspected.ts';
 import { fits, isTolerated, judgeOf } from '../../../engine/index.ts';
+import { testScenario } from '../../../engine/testing/index.ts';
 import { knownBugs } from '../../../fixtures/bugs.ts';
 import { withoutFixed } from '../../../fixtures/deviations/fixed.ts';
 import { deviationsOf, habits } from '../../../fixtures/deviations/habits/catalog.ts';
 import { readFixture } from '../../../fixtures/read.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
 import { type ProfileName, profiles } from '../../../model/profile.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
@@ -18,8 +18,7 @@ import { capabilities } from '../virtualTime/adapter.ts';
 import { unlistedBugs } from './replayed.ts';
 
 const profile = profiles['documented-3.4'];
-const root = mkdtempSync(join(tmpdir(), 'tabletproof-found-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = tempFolder();
 
 async function replayed(name: ProfileName, report: Reporting, items: string[] = [], folder?: string) {
   const [release, configItems, plain] = [profiles[name], new Set(items), inspectedAdapter(report)];
@@ -96,13 +95,7 @@ test('a frontend with replicas is given no fixture with shared data', async () =
 
 function folderWith(name: string, property: string, kind: string): string {
   const folder = mkdtempSync(join(root, 'found-'));
-  const scenario = {
-    profile: profile.name,
-    suite: 'replication',
-    topology: plainCluster(3),
-    commands: [{ do: 'heal' }],
-    choices: [[]],
-  };
+  const scenario = testScenario([{ do: 'heal' }]);
   const head = { kind: 'tabletproof-fixture', version: 1, id: name, title: name, clauses: [], expect: 'pass' };
   const story = `${kind}, found in run 3 on frontend:fe?clock=virtual: it goes wrong`;
   writeFileSync(join(folder, `${name}.json`), JSON.stringify({ ...head, properties: [property], story, scenario }));

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { stubStepping } from '../../../adapters/testing/doubles.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import { coverageFirst } from '../../../engine/campaign/steering/coverageFirst.ts';
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
@@ -23,14 +24,7 @@ const modes = {
   sharedData: [sharedDataAbilities, ['snapshot', 'restore']],
 } as const;
 const switches = [{ name: 'lake_enable_fullvacuum', isOn: false, readers: [] }];
-const stepping = {
-  jobs: 1,
-  sources: simulationSources,
-  startMs: 0,
-  switches,
-  repeated: () => 0,
-  afresh: () => Promise.reject(new Error('nothing runs')),
-};
+const stepping = { ...stubStepping, sources: simulationSources, switches };
 
 test.each(['replicas', 'sharedData'] as const)('the list for %s is that of its version', (mode) => {
   const [[abilities, suites], runs, profile] = [modes[mode], scenarioList.runs[mode], profiles['documented-3.4']];

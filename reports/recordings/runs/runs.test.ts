@@ -1,18 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
-import {
-  type AsyncAdapter,
-  type AsyncSession,
-  type SyncAdapter,
-  TargetError,
-  UnrestError,
-} from '../../../adapters/adapter.ts';
+import { describe, expect, it, test } from 'vitest';
+import { type AsyncAdapter, type AsyncSession, TargetError, UnrestError } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { asAsync } from '../../../adapters/testing/doubles.ts';
 import type { CampaignOptions, CampaignResult } from '../../../engine/index.ts';
 import { runCampaign, unconfirmedIn } from '../../../engine/index.ts';
+import { testCampaign } from '../../../engine/testing/index.ts';
 import { judgeSession } from '../../../extensions/operators/sessions/judgeSession.ts';
 import { createRecordingFile, type RecordingFile } from '../../../fixtures/runs/file.ts';
 import type { RecordingLine } from '../../../fixtures/runs/format.ts';
@@ -27,33 +23,12 @@ import { recordedAdapter } from './record.ts';
 const profile = profiles['documented-3.4'];
 const tablets: readonly Suite[] = ['replication', 'operations', 'balancing'];
 
-let folder = '';
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-recording-'));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = tempFolder();
 
 /** The reference or a mutant of it, answering as slowly as a wire does. */
 function targetWith(mutant?: string): AsyncAdapter {
   const behaviour = mutant === undefined ? {} : (mutantNamed(mutant) ?? expect.fail('no such mutant'));
-  return behindPromises(memoryAdapter(profile, behaviour, 'recorded'));
-}
-
-function behindPromises(adapter: SyncAdapter): AsyncAdapter {
-  return {
-    ...adapter,
-    mode: 'async',
-    open: async (topology) => {
-      const session = adapter.open(topology);
-      return {
-        apply: async (command, choices) => session.apply(command, choices),
-        observe: async () => session.observe(),
-        close: async () => undefined,
-      };
-    },
-    law: async (call) => adapter.law(call),
-    close: async () => undefined,
-  };
+  return asAsync(memoryAdapter(profile, behaviour, 'recorded'));
 }
 
 interface Recorded {
@@ -79,17 +54,13 @@ async function recorded(
   file.write({ kind: 'tabletproof-recording', version: 1, kit: '0', ...judged, startedAt });
   file.write({ capabilities: [...target.capabilities], inForce: { ...profile } });
   let [isShrinking, isNextFixed] = [false, false];
-  const options: CampaignOptions = {
+  const options = testCampaign({
     adapter: recordedAdapter(target, (line) =>
       file.write(isNextFixed && 'topology' in line ? { ...line, isFixed: true } : line),
     ),
-    profile,
     suites,
-    properties: propertiesOf(suites),
-    seed: 1,
     runs,
     length: 60,
-    timeLimitMs: undefined,
     shrinkExecutions: 5,
     onProgress: ({ phase, finding }) => {
       if (phase !== 'shrinking') return;
@@ -101,7 +72,7 @@ async function recorded(
       if (isShrinking) file.write({ phase: 'scenarios' });
       isShrinking = false;
     },
-  };
+  });
   const result = await runCampaign({ ...options, ...more });
   file.write({ goals: result.goals ?? [] });
   file.end();

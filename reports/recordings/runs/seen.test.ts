@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { createRecordingFile } from '../../../fixtures/runs/file.ts';
 import { readRecordedLines } from '../../../fixtures/runs/read.ts';
 import { observationsOf } from './seen.ts';
 
 test('a score that is no number is none when the recording is read', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-seen-'));
+  const folder = tempFolder();
   const path = join(folder, 'recording.jsonl.gz');
   const file = createRecordingFile(path, (text) => text);
   const judged = { target: 'mysql://root@fe1/', profile: 'documented-3.4', suites: ['balancing'], seed: 1 } as const;
@@ -31,5 +30,4 @@ test('a score that is no number is none when the recording is read', () => {
   const events = recording.form === 'campaign' ? (recording.runs[0]?.events ?? []) : [];
   const [seen] = observationsOf(events.flatMap((event) => ('seen' in event ? event.seen : [])));
   expect(seen?.load.HDD).toMatchObject([{ BeId: '10002', UsedPercent: Number.NaN, CapCoeff: 0.5, Score: Number.NaN }]);
-  rmSync(folder, { recursive: true });
 });

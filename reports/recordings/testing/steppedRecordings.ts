@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Stepping } from '../../../adapters/adapter.ts';
+import { stubStepping } from '../../../adapters/testing/doubles.ts';
 import type { Failure } from '../../../engine/index.ts';
 import { judgeOf, type KnownDeviation, runAsync } from '../../../engine/index.ts';
 import { deviationsOf } from '../../../fixtures/deviations/habits/catalog.ts';
@@ -21,12 +21,7 @@ export function steppedDeviationsOf(release = profiles['starrocks-main']) {
   return entriesFor('frontend:fe?clock=virtual', deviationsOf(release)).filter(({ onlyThere }) => onlyThere !== true);
 }
 
-const stepping: Stepping = {
-  jobs: 1,
-  startMs: 0,
-  repeated: () => 0,
-  afresh: () => Promise.reject(new Error('a recording has no process')),
-};
+const stepping = stubStepping;
 
 /** The names of all recorded scenarios of a stepped frontend. */
 export function steppedRecordings(): readonly string[] {

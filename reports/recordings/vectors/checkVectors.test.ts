@@ -1,9 +1,9 @@
-import { mkdir, mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { MissingInputError } from '../../../fixtures/errors.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Rules } from '../../../model/replication/rules.ts';
@@ -39,15 +39,11 @@ async function tally(decisions: Decisions): Promise<Record<string, readonly [agr
 
 /** How many rows of one kind of recording disagree. */
 async function disagreeing(name: string, decisions: Decisions): Promise<number> {
-  const folder = await mkdtemp(join(tmpdir(), 'recording-'));
-  try {
-    const file = (await readdir(VECTORS)).find((other) => other.startsWith(`${name}.`)) ?? expect.fail(`no ${name}`);
-    await symlink(join(VECTORS, file), join(folder, file));
-    const { files } = await checkVectors(folder, decisions);
-    return files[0]?.disagree ?? expect.fail('nothing was checked');
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  const folder = tempFolder();
+  const file = (await readdir(VECTORS)).find((other) => other.startsWith(`${name}.`)) ?? expect.fail(`no ${name}`);
+  await symlink(join(VECTORS, file), join(folder, file));
+  const { files } = await checkVectors(folder, decisions);
+  return files[0]?.disagree ?? expect.fail('nothing was checked');
 }
 
 describe('the recordings of StarRocks', () => {
@@ -159,9 +155,8 @@ describe('the recordings of StarRocks', () => {
 describe('a folder of recordings', () => {
   let folder = '';
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'recordings-'));
+    folder = tempFolder();
   });
-  afterEach(() => rm(folder, { recursive: true }));
 
   const put = (name: string, content: string | Uint8Array) => writeFile(join(folder, name), content);
   const check = (decisions: Decisions = main) => checkVectors(folder, decisions);

@@ -1,11 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import { at } from '../../../../model/util/vector.ts';
 import type { AsyncAdapter, AsyncSession } from '../../../adapter.ts';
+import { tempFolder } from '../../../testing/cleanup.ts';
 import { controlPortFaults } from '../../../testing/controlPortFaults.ts';
 import { type Listening, useTimedServer } from '../../../testing/servers.ts';
 import { until } from '../../../testing/skippingClock.ts';
@@ -18,12 +16,11 @@ import { sqlFaultKinds } from './sqlFaults.ts';
 const profile = profiles['starrocks-main'];
 const settings = [{ name: 'heartbeat_timeout_second', value: '1' }];
 const { server, client } = useTimedServer('starrocks-main', { controlPort: 0, settings });
-const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-sql-faults-'));
+const memoryFolder = tempFolder();
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
   for (const each of opened.splice(0).reverse()) await each.close();
 });
-afterAll(() => rmSync(memoryFolder, { recursive: true, force: true }));
 
 async function connected(more: LiveOptions = {}, { host, port }: Listening = server) {
   const told: string[] = [];

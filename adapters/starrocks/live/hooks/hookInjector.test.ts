@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { tempFolder } from '../../../testing/cleanup.ts';
 import type { FaultyBackend } from '../faultInjector.ts';
 import type { FaultHook, FaultHooks } from './faultHooks.ts';
 import { hookInjector } from './hookInjector.ts';
@@ -9,10 +9,9 @@ import { hookInjector } from './hookInjector.ts';
 let folder: string;
 let log: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-hooks-'));
+  folder = tempFolder();
   log = join(folder, 'log');
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const b2: FaultyBackend = { name: 'b2', id: '10002', host: 'be2.example.com', heartbeatPort: 9050 };
 const crash = { do: 'crashBackend', backend: 'b2' } as const;

@@ -1,11 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { profileNamed } from '../../../../model/profile.ts';
 import type { Command, Outcome } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
 import { createMemoryStore } from '../../../objects/memoryStore.ts';
+import { tempFolder } from '../../../testing/cleanup.ts';
 import { useServer } from '../../../testing/servers.ts';
 import { connect } from '../../adapter.ts';
 
@@ -21,8 +19,7 @@ const { client, server } = useServer('starrocks-main', {
   topology: { backends: [], sharedData: { volumes, frontends: ['fe1'], computeNodes: ['cn1'] } },
   objects: { store, bucket: bucket.name },
 });
-const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-shared-'));
-afterAll(() => rmSync(memoryFolder, { recursive: true, force: true }));
+const memoryFolder = tempFolder();
 
 const url = () => `mysql://root@${server.host}:${server.port}/`;
 

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
+import { tempFolder } from '../../../testing/cleanup.ts';
 import { postTo } from '../../../testing/controlPortFaults.ts';
 import { type Listening, useTimedServer } from '../../../testing/servers.ts';
 import { until } from '../../../testing/skippingClock.ts';
@@ -16,12 +16,11 @@ import { hookInjector } from '../hooks/hookInjector.ts';
 
 const profile = profiles['starrocks-main'];
 const { server, client } = useTimedServer('starrocks-main', { controlPort: 0 });
-const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-killed-'));
+const memoryFolder = tempFolder();
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
   for (const each of opened.splice(0).reverse()) await each.close();
 });
-afterAll(() => rmSync(memoryFolder, { recursive: true, force: true }));
 
 const slots = 'tablet_sched_slot_num_per_path';
 const delay = 'tablet_sched_repair_delay_factor_second';
@@ -156,8 +155,7 @@ function programs() {
     failWrites: { run: post('fail_writes/{backend.id}/on'), heal: post('fail_writes/{backend.id}/off') },
     failDisk: { run: ['false'], heal: ['false'] },
   };
-  const place = { folder: mkdtempSync(join(tmpdir(), 'tabletproof-machine-')), target: 'cluster' };
-  opened.push({ close: async () => rmSync(place.folder, { recursive: true }) });
+  const place = { folder: tempFolder(), target: 'cluster' };
   return hookInjector({ kind: 'tabletproof-faults', faults }, process.env, place);
 }
 

@@ -1,14 +1,10 @@
 import { expect, test } from 'vitest';
+import { snapshotInterval } from '../../../../model/commands/script.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import { atDefaultInterval } from './defaultInterval.ts';
 
 const on: Command = { do: 'enableSnapshots' };
 const wait = (seconds: number): Command => ({ do: 'advance', seconds });
-const every = (seconds: number): Command => ({
-  do: 'setConfig',
-  name: 'automated_cluster_snapshot_interval_seconds',
-  value: String(seconds),
-});
 
 function candidatesOf(...commands: readonly Command[]): (readonly Command[])[] {
   const scenario = { profile: 'documented-3.4', suite: 'snapshot', topology: { backends: [] }, commands, choices: [] };
@@ -17,9 +13,11 @@ function candidatesOf(...commands: readonly Command[]): (readonly Command[])[] {
 
 test('only waits that end up under the default interval are stretched', () => {
   // 44 s end 14 s after the first interval, which is 1,800 s by default.
-  expect(candidatesOf(every(30), on, wait(44), every(15), wait(70))).toEqual([[on, wait(1_814), every(15), wait(70)]]);
+  expect(candidatesOf(snapshotInterval(30), on, wait(44), snapshotInterval(15), wait(70))).toEqual([
+    [on, wait(1_814), snapshotInterval(15), wait(70)],
+  ]);
 });
 
 test('a wait is not stretched to thousands of jobs', () => {
-  expect(candidatesOf(every(1), on, wait(3_600))).toEqual([]);
+  expect(candidatesOf(snapshotInterval(1), on, wait(3_600))).toEqual([]);
 });

@@ -1,9 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createS3Store } from '../../../../adapters/objects/s3/store.ts';
 import { type PlainRequest, sendSigned } from '../../../../adapters/objects/signedRequest.ts';
+import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { relay } from '../../supervisor/relay.ts';
 import { Gate } from './gate.ts';
 import { scopedRequest } from './scope.ts';
@@ -14,7 +13,7 @@ const bytes = Buffer.from('content');
 
 /** A gate before a store that has other keys, and a client that comes as a frontend does. */
 async function gated() {
-  const folder = mkdtempSync(join(tmpdir(), 'gate-'));
+  const folder = tempFolder();
   const store = await openStore(undefined);
   const gate = new Gate(store.access);
   gate.restrictTo('id/');
@@ -28,7 +27,6 @@ async function gated() {
     client.close();
     server.close();
     await Promise.all([gate.close(), store.close()]);
-    rmSync(folder, { recursive: true });
   });
   const stored = async () => (await store.objects.list('')).map(({ key }) => key.replace(FOLDER, ''));
   const hanging = () => vi.waitUntil(() => gate.faults.isHanging, 60_000);

@@ -12,6 +12,7 @@ import { propertiesOf } from '../../../../../properties/catalog.ts';
 import { runCampaign } from '../../../../runCampaign.ts';
 import { newJudge } from '../../../../running/checker/judge.ts';
 import { runSync } from '../../../../running/execute.ts';
+import { judgeFor } from '../../../../testing/index.ts';
 import { seeded } from '../../../seeded.ts';
 import { walk } from '../../../walk.ts';
 import { episodeOf, planFor } from '../episodes.ts';
@@ -131,10 +132,7 @@ test('a release may stamp the finish time of a job again, but not after the next
   const profile = profiles['starrocks-main'];
   const kindsWith = (laterMs: number): readonly string[] => {
     const session = memoryAdapter(profile).open(topology);
-    const judge = newJudge(
-      propertiesOf(['snapshot']).filter(({ id }) => id === 'SJ-4'),
-      profile,
-    );
+    const judge = judgeFor('SJ-4', profile);
     for (const command of [setting(INTERVAL, 60), { do: 'enableSnapshots' } as const, wait(150_000)])
       session.apply(command, []);
     const before = session.observe();
