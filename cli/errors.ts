@@ -1,5 +1,5 @@
 import { TargetError } from '../adapters/adapter.ts';
-import { DataError, MissingInputError, OutputError } from '../fixtures/errors.ts';
+import { codeOf, DataError, MissingInputError, messageOf, OutputError } from '../fixtures/errors.ts';
 import { InvalidRecordingError } from '../reports/recordings/vectors/errors.ts';
 import { exits } from './exits.ts';
 
@@ -18,6 +18,15 @@ export class ConfigurationError extends Error {
     super(message, { cause });
     this.name = 'ConfigurationError';
   }
+}
+
+/**
+ * What to throw for an error of a server that was to listen. What the operating system refuses has a code; anything else is a defect.
+ * @param options those that choose the address
+ */
+export function listeningError(error: unknown, address: string, options = '--host or --port'): unknown {
+  if (codeOf(error) === undefined) return error;
+  return new ConfigurationError(`cannot listen on ${address}: ${messageOf(error)}. Choose another ${options}.`, error);
 }
 
 /** The exit code of anything that was thrown. */

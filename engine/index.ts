@@ -68,7 +68,6 @@ export { drillCount } from './scenarios/scripts/drills.ts';
 export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
 export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
-export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededFor } from './scenarios/seeded.ts';
 export { OPENING_RUNS } from './scenarios/sources.ts';
 export { topicsOf } from './scenarios/swarm/topics.ts';

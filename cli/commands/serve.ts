@@ -10,11 +10,11 @@ import {
 } from '../../extensions/server/cli/topology.ts';
 import type { Account } from '../../extensions/server/protocol/index.ts';
 import type { ServeOptions as ServerOptions } from '../../extensions/server/serve.ts';
-import { codeOf, messageOf } from '../../fixtures/errors.ts';
+import { messageOf } from '../../fixtures/errors.ts';
 import type { Setting } from '../../model/replication/config.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import { type Context, print } from '../context.ts';
-import { ConfigurationError, UsageError } from '../errors.ts';
+import { ConfigurationError, listeningError, UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { askedToEnd } from '../interrupt.ts';
 import { namedAmong } from '../names.ts';
@@ -202,11 +202,11 @@ function serverOptions(options: ServeOptions, { env }: Context, bucket: ServedBu
   };
 }
 
-/** Key and certificate as PEM texts; one without the other is of no use. */
 function loginBy(auth: ServeOptions['auth']): Pick<Account, 'plugin' | 'isCleartext'> {
   return auth === 'mysql_clear_password' ? { plugin: 'mysql_native_password', isCleartext: true } : { plugin: auth };
 }
 
+/** Key and certificate as PEM texts; one without the other is of no use. */
 function tlsOf({ tlsKey, tlsCert, tlsRequired }: ServeOptions): ServerOptions['tls'] {
   if (tlsKey === undefined && tlsCert === undefined && tlsRequired === undefined) return undefined;
   if (tlsKey === undefined || tlsCert === undefined) {
@@ -229,10 +229,7 @@ async function listening<Server>(start: () => Promise<Server>, { host, port }: S
   } catch (error) {
     if (error instanceof Error && knownFailures.includes(error.name))
       throw new ConfigurationError(error.message, error);
-    // What the operating system refuses has a code; anything else is a defect.
-    if (codeOf(error) === undefined) throw error;
-    const why = `cannot listen on ${host}:${port}: ${messageOf(error)}. Choose another --host or --port.`;
-    throw new ConfigurationError(why, error);
+    throw listeningError(error, `${host}:${port}`);
   }
 }
 

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
-import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Context, print } from '../context.ts';
-import { ConfigurationError } from '../errors.ts';
+import { listeningError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { askedToEnd } from '../interrupt.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
@@ -17,11 +16,7 @@ export function defineServeBackend(command: Command, context: Context): void {
   withFormat(command).action(async ({ host, port, format }: BackendOptions) => {
     const { startBackendProcess } = await import('../../extensions/server/clusters/backendProcess.ts');
     const backend = await startBackendProcess(host, port).catch((error: unknown) => {
-      if (codeOf(error) === undefined) throw error;
-      throw new ConfigurationError(
-        `cannot listen on ${host}:${port}: ${messageOf(error)}. Choose another --host or --port.`,
-        error,
-      );
+      throw listeningError(error, `${host}:${port}`);
     });
     const asked = askedToEnd();
     print(context, format, { host, port: backend.port }, () => `listening on ${host}:${backend.port}`);

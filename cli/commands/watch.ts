@@ -5,12 +5,11 @@ import { createLines } from '../../extensions/operators/watch/lines.ts';
 import { type LoopOptions, watchLoop } from '../../extensions/operators/watch/loop.ts';
 import { type Metrics, serveMetrics } from '../../extensions/operators/watch/metrics.ts';
 import { shippedDeviations } from '../../fixtures/deviations/shipped.ts';
-import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import { givenDeviations } from '../certifying/deviations.ts';
 import type { Context } from '../context.ts';
-import { ConfigurationError } from '../errors.ts';
+import { listeningError } from '../errors.ts';
 import { exitOf, exits } from '../exits.ts';
 import { type OutputOptions, withTime } from '../options.ts';
 import { secretsOf, targetBucketOptions } from '../s3Access.ts';
@@ -150,8 +149,6 @@ async function offered(host: string, port: number): Promise<Metrics> {
   try {
     return await serveMetrics(host, port);
   } catch (error) {
-    if (codeOf(error) === undefined) throw error;
-    const why = `cannot listen on ${host}:${port}: ${messageOf(error)}. Choose another --metrics-host or --metrics-port.`;
-    throw new ConfigurationError(why, error);
+    throw listeningError(error, `${host}:${port}`, '--metrics-host or --metrics-port');
   }
 }

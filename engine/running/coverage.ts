@@ -1,4 +1,5 @@
 import type { Adapter, AsyncSession, Code, Hits, Trail, TrailReader } from '../../adapters/adapter.ts';
+import { memoized } from '../../model/util/memo.ts';
 
 /** The same target, which tells what each scenario has hit if it has probes. */
 export function probed(adapter: Adapter, onHits: (hits: Hits, code: Code) => void): Adapter {
@@ -55,11 +56,7 @@ export function surveyed(
   return { ...adapter, open: async (...wish) => telling(await adapter.open(...wish)) };
 }
 
-const known = new WeakMap<Code, readonly number[]>();
-
 /** The probes of all branches. */
-export function branchesOf(code: Code): readonly number[] {
-  const probes = known.get(code) ?? code.methods.flatMap(({ lines }) => lines.flatMap(({ branches }) => branches));
-  known.set(code, probes);
-  return probes;
-}
+export const branchesOf = memoized((code: Code): readonly number[] =>
+  code.methods.flatMap(({ lines }) => lines.flatMap(({ branches }) => branches)),
+);

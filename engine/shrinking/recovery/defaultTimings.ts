@@ -1,6 +1,7 @@
 import type { Adapter, AsyncAdapter } from '../../../adapters/adapter.ts';
 import { wait } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
 import { runAsync } from '../../running/execute.ts';
 import type { WithDefaultTimings } from '../../running/findings.ts';
 import { interruption } from '../../search/budget.ts';
@@ -77,9 +78,9 @@ export function withLongerWaits(scenario: Scenario, lastMs: number): readonly Sc
         : command,
     );
   const all = FACTORS.flatMap((factor) => [stretched(factor, 0), stretched(factor, BRIEF_SECONDS)]);
-  const distinct = new Map(all.map((commands) => [JSON.stringify(commands), commands]));
+  const distinct = distinctBy(all, (commands) => JSON.stringify(commands));
   const last = scenario.commands.at(-1)?.do === 'advance' ? [wait(lastMs)] : [];
-  return [...distinct.values()].map((commands) => ({ ...scenario, commands: [...commands, ...last] }));
+  return distinct.map((commands) => ({ ...scenario, commands: [...commands, ...last] }));
 }
 
 async function failingIndex(

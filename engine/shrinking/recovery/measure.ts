@@ -9,7 +9,7 @@ import { properties } from '../../../properties/catalog.ts';
 import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
 import { basisOf } from '../../../properties/questions/index.ts';
 import { type Failure, type Judge, newJudge } from '../../running/checker/judge.ts';
-import { runAsync, runSync } from '../../running/execute.ts';
+import { runOn } from '../../running/execute.ts';
 import { type Counterexample, harmLevels, type LastingHarm } from '../../running/findings.ts';
 import { interruption } from '../../search/budget.ts';
 import type { FailureKind } from '../../search/finding.ts';
@@ -217,9 +217,7 @@ async function symptomsOf(
   };
   const watched = incident === undefined ? [] : [...broken, ...incidentProperties];
   const judge = unperturbed(newJudge([examiner, ...watched], profile, { hear }));
-  const interrupted = await interruption(async () =>
-    adapter.mode === 'sync' ? runSync(adapter, scenario, judge) : runAsync(adapter, scenario, judge),
-  );
+  const interrupted = await interruption(() => runOn(adapter, scenario, judge));
   if (interrupted !== undefined) return undefined;
   const [text] = [...recurrences(judge, incident, waited), ...late];
   return text === undefined ? symptoms : [{ key: 'incident', text }, ...(symptoms ?? [])];

@@ -2,6 +2,7 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import type { CampaignContext } from '../../../engine/campaign/context.ts';
 import { keep } from '../../../engine/campaign/findings.ts';
 import type { CampaignOptions } from '../../../engine/campaign/options.ts';
+import { policyFor } from '../../../engine/campaign/policy.ts';
 import { withHarm } from '../../../engine/campaign/shrinkFinding.ts';
 import { resultBesideBaseline } from '../../../engine/index.ts';
 import type { CampaignBaseline } from '../../../engine/runCampaign.ts';
@@ -92,7 +93,7 @@ export class Baseline implements CampaignBaseline {
   /** A stepped target tells its steps and its harm later, when a fresh process has confirmed the finding. */
   async #traced({ found, foundCommands, shrinkExecutions }: Upheld): Promise<Counterexample> {
     const { adapter, profile, properties } = this.#triage.pair.target;
-    const isUntold = adapter.stepping !== undefined;
+    const isUntold = policyFor(this.options).confirmsAfresh;
     const traced = await witnessed(found.scenario, found, { adapter, profile, properties, executions: 0, isUntold });
     return { ...(isUntold ? traced : await withHarm(this.options, traced)), foundCommands, shrinkExecutions };
   }
