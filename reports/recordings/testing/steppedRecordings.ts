@@ -21,8 +21,6 @@ export function steppedDeviationsOf(release = profiles['starrocks-main']) {
   return entriesFor('frontend:fe?clock=virtual', deviationsOf(release)).filter(({ onlyThere }) => onlyThere !== true);
 }
 
-const stepping = stubStepping;
-
 /** The names of all recorded scenarios of a stepped frontend. */
 export function steppedRecordings(): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -43,7 +41,7 @@ export async function failuresIn(
   const recording = readRecordedLines(join(folder, name + EXTENSION));
   if (recording.form !== 'campaign' || recording.runs[0] === undefined) throw new Error('it holds no scenario');
   const known = given ?? steppedDeviationsOf(profileNamed(recording.head.target.split('release=')[1] ?? ''));
-  const adapter = { ...replayingAdapter(recording), stepping };
+  const adapter = { ...replayingAdapter(recording), stepping: stubStepping };
   const judged = [...propertiesOf(recording.head.suites), ...incidentProperties].filter(
     (each) => missingFor(each, adapter).length === 0,
   );
