@@ -120,3 +120,21 @@ test('a publication is not awaited beyond the gap of a shadow that a failed clon
   expect(steps.at(-3)?.exchanges[0]?.answer.status).toBe('failed');
   expect(steps.at(-1)?.exchanges[0]?.request).toEqual({ do: 'publish', load: 2, on: 2, version: 3 });
 });
+
+test('as on 4.1, a shadow can be read after a merged rowset has replaced its version beyond a gap', async () => {
+  const table = { keys: 'duplicate', change: 'sort' } as const;
+  const loaded = (load: number): Sequence['operations'] => [
+    { do: 'write', load, to: [1], keys: [load] },
+    { do: 'publish', load, on: 1 },
+  ];
+  const operations: Sequence['operations'] = [
+    { do: 'create', on: 1 },
+    ...loaded(1),
+    { do: 'create', on: 1, shadow: true },
+    ...loaded(2),
+    { do: 'compact', on: 1 },
+    { do: 'alter', on: 1 },
+  ];
+  const steps = await play(new SimulatedSession(table, { version: '4.1.0' }), { ...table, operations });
+  expect(steps.at(-1)?.replicas.find(({ shadow }) => shadow)).toMatchObject({ version: 3, query: { status: 'ok' } });
+});

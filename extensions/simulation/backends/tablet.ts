@@ -285,8 +285,11 @@ export class Tablet {
 
 /** Rowsets that have each version up to this one exactly once. */
 function pathTo(version: number, rowsets: readonly Rowset[]): readonly Rowset[] | undefined {
-  const byLast = new Map(rowsets.map((each) => [each.last, each]));
+  const byLast = new Map<number, Rowset>();
+  // A stale rowset can lie beyond a gap that only a merged one covers.
+  for (const each of rowsets.toSorted((one, other) => one.last - other.last))
+    if (each.first === 1 || byLast.has(each.first - 1)) byLast.set(each.last, each);
   const path: Rowset[] = [];
   for (let next = byLast.get(version); next !== undefined; next = byLast.get(next.first - 1)) path.push(next);
-  return path.at(-1)?.first === 1 ? path.reverse() : undefined;
+  return path.length > 0 ? path.reverse() : undefined;
 }
