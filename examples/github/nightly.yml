@@ -24,7 +24,7 @@ jobs:
           build() {
             local tree=$1 ref=$2 tag=latest
             if [[ $ref =~ [0-9]+\.[0-9]+ ]]; then tag=${BASH_REMATCH[0]}-latest; fi
-            docker run --rm -v "$PWD/$tree:/src" -v "$HOME/.m2:/root/.m2" -w /src "starrocks/dev-env-ubuntu:$tag" \
+            docker run --rm -v "$PWD/$tree:/src" -w /src "starrocks/dev-env-ubuntu:$tag" \
               bash -c 'git config --global --add safe.directory /src && ./build.sh --fe'
           }
           build release "$RELEASE"
