@@ -3,6 +3,7 @@ import { allCapabilities, type Capability, ownTableKinds } from '../../../adapte
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
 import type { Mutant } from '../../../adapters/mutants/mutant.ts';
+import { wait } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import { propertiesOf } from '../../../properties/catalog.ts';
@@ -10,6 +11,7 @@ import { missingFor } from '../../../properties/questions/index.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { backlogsFor, episodeOf, planFor } from '../../scenarios/scripts/goals/episodes.ts';
+import { compactedVersions } from '../../scenarios/scripts/goals/tablets/clones.ts';
 import { hangingClones } from '../../scenarios/scripts/goals/tablets/timeouts.ts';
 import { chanceOf, seeded } from '../../scenarios/seeded.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
@@ -112,6 +114,18 @@ test('tasks compete where replicas lag by an outage that lasts longer than is to
   expect(failed).toEqual([]);
   const unjudged = missed.flatMap(({ properties }) => properties);
   expect(unjudged.filter((id) => id === 'SC-2' || id === 'SC-3')).toEqual([]);
+});
+
+test('a replica still lags after the compactions, although they are slower than a repair', () => {
+  const options = optionsOf({});
+  const { scenario } = episodeOf(compactedVersions, options, options.topology, seeded(1));
+  const commands = scenario.commands.flatMap((each) => (each.do === 'compact' ? [wait(10_000), each] : [each]));
+  const judge = newJudge(
+    chosen.filter(({ id }) => id === 'CL-5'),
+    tuned,
+  );
+  runSync(memoryAdapter(tuned), { ...scenario, commands, choices: commands.map(() => []) }, judge);
+  expect(judge.exercised[0]).toBeGreaterThan(0);
 });
 
 test('the slow episodes accuse the reference of nothing', { tags: 'long' }, () => {

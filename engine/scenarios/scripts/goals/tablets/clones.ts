@@ -45,22 +45,22 @@ function isCopied(seen: Observation): boolean {
  * cannot write.
  */
 export function missed(label: string, name: string, backend: string, cast: Cast): Command[] {
-  const { capabilities, profile } = cast;
-  if (capabilities.has('stallPublish'))
+  if (cast.capabilities.has('stallPublish'))
     return [...ifAble(cast, quickPublication), ...switched('stallPublish', [backend]), load(label, name)];
-  return tolerating(cast, [
-    crash(backend),
-    wait(deathMs(profile)),
-    load(label, name),
-    { do: 'restartBackend', backend },
-  ]);
+  return whileDown(backend, cast, [load(label, name)]);
 }
 
 /** Longer than it takes to call a backend dead, to load, and to boot it. */
 const OUTAGE_SECONDS = 300;
 
-/** A tuned cluster gives a backend up before it is back, and then replaces the replicas that were meant to lag. */
-function tolerating(cast: Cast, outage: Command[]): Command[] {
+/** Commands during a tolerated outage. A tuned cluster would give the backend up, and replace the replicas that were meant to lag. */
+function whileDown(backend: string, cast: Cast, commands: readonly Command[]): Command[] {
+  const outage: Command[] = [
+    crash(backend),
+    wait(deathMs(cast.profile)),
+    ...commands,
+    { do: 'restartBackend', backend },
+  ];
   const seconds = cast.profile.backendDownToleranceMs / 1000;
   if (seconds === 0 || seconds >= OUTAGE_SECONDS) return outage;
   const tolerate = (value: number) => ifAble(cast, setting('tablet_sched_be_down_tolerate_time_s', value));
@@ -69,12 +69,15 @@ function tolerating(cast: Cast, outage: Command[]): Command[] {
 
 /** Replicas lag while a backend is free, so that both kinds of clone are possible. Queries and views are asked before the repair ends. */
 export function laggingReplicas(cast: Cast): Script {
-  const { one, all, profile } = cast;
+  const { one, all, profile, capabilities } = cast;
   const asked: Script = [
     expecting(reads('a query while replicas lag', 'DU-1', lags), query),
     ...viewsWhile('replicas lag', 'VERSION_ERROR', lags),
   ];
   const repaired = clone('a replica that has missed one load is repaired in place', 'CL-13');
+  // A real backend may give up a stalled clone, so CL-13 does not judge that repair, and needs an undisturbed one.
+  const isExcused = !capabilities.has('virtualTime') && capabilities.has('stallClones');
+  const undisturbed = expecting(repaired, ...missed('l3', 't1', one, cast), ...untilRest(neglectMs(profile), profile));
   return [
     ...ifAble(cast, noBalance),
     table('t1', all.length - 1, 2 * all.length),
@@ -89,20 +92,28 @@ export function laggingReplicas(cast: Cast): Script {
       ...ifAble(cast, ...switched('stallClones', [one], false)),
       ...untilRest(neglectMs(profile), profile),
     ),
+    ...(isExcused ? [undisturbed] : []),
     query,
   ];
 }
 
-/** A replica misses loads that the others then compact. A load fails as a whole when that replica is its primary, so there are several. */
-export function compactedVersions({ one, all, profile }: Cast): Script {
+/**
+ * A replica misses loads that the others then compact. In real time its backend is down meanwhile, if possible: a living replica is often
+ * repaired before the compactions end. Otherwise its writes fail. That fails a load whose primary it is, so there are several loads.
+ */
+export function compactedVersions(cast: Cast): Script {
+  const { one, all, profile, capabilities } = cast;
   const sources = all.filter((backend) => backend !== one);
+  const meanwhile = [
+    ...['l2', 'l3', 'l4'].map((label) => load(label, 't1')),
+    ...sources.map((backend): Command => ({ do: 'compact', table: 't1', partition: 'p1', bucket: 0, backend })),
+  ];
+  const isDown =
+    !capabilities.has('virtualTime') && capabilities.has('crashBackend') && capabilities.has('restartBackend');
   return [
     table('t1', all.length, 1),
     load('l1', 't1'),
-    ...switched('failWrites', [one]),
-    ...['l2', 'l3', 'l4'].map((label) => load(label, 't1')),
-    ...sources.map((backend): Command => ({ do: 'compact', table: 't1', partition: 'p1', bucket: 0, backend })),
-    heal,
+    ...(isDown ? whileDown(one, cast, meanwhile) : [...switched('failWrites', [one]), ...meanwhile, heal]),
     expecting(
       clone('a replica whose missing versions were compacted is repaired', 'CL-5'),
       ...untilRest(neglectMs(profile), profile),
