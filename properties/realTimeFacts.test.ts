@@ -65,9 +65,16 @@ test('statistics that leave other files out show as soon as they have been renew
 });
 
 /** What a property says of a command that takes so many seconds, and may be answered otherwise than by the reference. */
-function kindsOfSlow(id: string, earlier: readonly Command[], last: Command, took: number, answer?: Outcome) {
+function kindsOfSlow(
+  id: string,
+  earlier: readonly Command[],
+  last: Command,
+  took: number,
+  answer?: Outcome,
+  judgedBy = tuned,
+) {
   const session = memoryAdapter(tuned).open(plainCluster(3));
-  const judge = judgeFor(id, tuned);
+  const judge = judgeFor(id, judgedBy);
   let before = session.observe();
   judge.pass(before, before);
   for (const command of [...earlier, last]) {
@@ -96,4 +103,28 @@ test('one replica on a full disk may refuse a load that has its quorum elsewhere
   const refusal: Outcome = { kind: 'refused', message: 'disk 1 on backend 2 exceed limit usage' };
   expect(kindsOfSlow('WQ-12', [table, fill], load('l1'), 1, refusal)).toEqual([]);
   expect(kindsOfSlow('WQ-12', [table], load('l1'), 1, refusal)).toEqual(['refused with quorum']);
+});
+
+test('a commit may fail with a primary replica whose crash was noticed only after the write', () => {
+  const crash: Command = { do: 'crashBackend', backend: 'b3' };
+  const begin: Command = { do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] };
+  const refusal: Outcome = { kind: 'refused', message: 'Connection refused' };
+  const kindsAfter = (earlier: readonly Command[], loadsThrough: Profile['loadsThrough'] = 'primaryReplica') =>
+    kindsOfSlow('WQ-12', [table, crash, ...earlier], { do: 'commitLoad', load: 'l1' }, 1, refusal, {
+      ...tuned,
+      loadsThrough,
+    });
+  expect(kindsAfter([begin, ...seconds(6)])).toEqual([]);
+  expect(kindsAfter([...seconds(6), begin])).toEqual(['refused with quorum']);
+  expect(kindsAfter([begin, ...seconds(6)], 'eachReplica')).toEqual(['refused with quorum']);
+  expect(kindsAfter([begin, ...seconds(6), { do: 'prepareLoad', load: 'l1' }])).toEqual(['refused with quorum']);
+});
+
+test.each([
+  ['10.77.0.13: no associated load channel', []],
+  ['[E111]Fail to connect Socket{id=5 addr=10.77.0.16:8060}', []],
+  ['no associated load channel', ['tablet not named']],
+])('a refusal may name the backend by its address: %s', (message, kinds) => {
+  const faults = ['b1', 'b2'].map((backend): Command => ({ do: 'failWrites', backend, on: true }));
+  expect(kindsOfSlow('WQ-13', [table, ...faults], load('l1'), 1, { kind: 'refused', message })).toEqual(kinds);
 });

@@ -51,6 +51,8 @@ export interface Residue {
   restartedMs?: number;
   /** The labels of the loads that were begun while a restarted backend may still have been on the blocklist. */
   begunAfterRestart?: readonly string[];
+  /** The loads that were begun while one of their replicas could not write, on a backend that counted as alive. */
+  begunOnFailing?: readonly string[];
   /** When the leader last changed. */
   electedMs?: number;
   /** When tablet reports were last being delayed. */

@@ -4,7 +4,7 @@ import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import * as Cluster from './cluster.ts';
 import { hasRoomOnEveryDisk } from './diskRoom.ts';
-import { areReportsLate, reportedDisks, versionLostIn } from './faults.ts';
+import { areReportsLate, reportedDisks, takesWrites, versionLostIn } from './faults.ts';
 import * as Limits from './limits.ts';
 import * as Loads from './loads.ts';
 import type { Step } from './property.ts';
@@ -88,8 +88,13 @@ function enterDrop({ droppedUnderLoad }: Residue, step: Step): void {
     droppedUnderLoad.add(issued.table);
 }
 
-function enterBegunLoad(residue: Residue, { command, before, profile }: Step): void {
-  if (command.do !== 'beginLoad' || residue.restartedMs === undefined) return;
+function enterBegunLoad(residue: Residue, { command, before, ledger, profile }: Step): void {
+  if (command.do !== 'beginLoad') return;
+  const failing = before.backends.filter(({ name, alive }) => alive && !takesWrites(ledger, name));
+  const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
+  if (failing.some(({ id }) => tablets.some((tablet) => Tablets.rowOn(tablet, id) !== undefined)))
+    residue.begunOnFailing = [...(residue.begunOnFailing ?? []), command.load];
+  if (residue.restartedMs === undefined) return;
   if (before.nowMs - residue.restartedMs <= profile.heartbeatIntervalMs + UNBLOCK_MS)
     residue.begunAfterRestart = [...(residue.begunAfterRestart ?? []), command.load];
 }

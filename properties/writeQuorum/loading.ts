@@ -122,8 +122,11 @@ export function couldStore(step: Step, backend: string): boolean {
  * A release writes through one replica of each tablet, its primary. When that one cannot write the whole load fails, whatever the
  * write quorum is, and nobody can tell from outside which replica it is.
  */
-function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
+function mayFailWithPrimary(step: Step, { label, before }: Loading): boolean {
   if (step.profile.loadsThrough !== 'primaryReplica') return false;
+  // A real backend tells of a failed write only at the next step of the load. By then the primary may be dead or replaced.
+  const written = continuesLoad(step.command) ? step.ledger.inFlight.get(label) : undefined;
+  if (written !== undefined && !written.isPrepared && step.ledger.residue?.begunOnFailing?.includes(label)) return true;
   const isUp = (row: ReplicaStatusRow | undefined): boolean => row?.Status === 'OK';
   if (hasFixedPrimary(step.profile) && !before.every(({ replicas }) => isUp(replicas[0]))) return true;
   const failing = step.before.backends.filter(({ name, alive }) => alive && !couldStore(step, name));

@@ -214,6 +214,9 @@ function shortfallOf(step: Step, tablet: TabletView, needed: number): string {
   return Tablets.completeRows(tablet).length === 0 && !isDown ? 'visible on no replica' : 'visible below quorum';
 }
 
+/** A real backend names a peer that fails by its address, which no observation has. */
+const backendAddress = /(?:^|addr=)\d+(?:\.\d+){3}:/;
+
 function judgeTooFewReplicas(step: Step, say: Say): void {
   const loading = loadingOf(step);
   const short = loading?.before.find((tablet) => writableReplicas(step, tablet) < loading.quorumOf(tablet));
@@ -232,7 +235,8 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
       message.includes(tabletId) || replicas.some(({ BackendId }) => message.includes(BackendId));
     // Without any backend a load cannot even be planned, and none of them is more to blame than another.
     const hasBackend = step.before.backends.some(({ name }) => !step.ledger.crashed.has(name));
-    if (hasBackend && !loading.before.some(isNamed))
+    const hasAddress = step.isRunning === true && backendAddress.test(message);
+    if (hasBackend && !hasAddress && !loading.before.some(isNamed))
       say.violated(
         'tablet not named',
         `the load failed without naming a tablet or a backend: ${message}`,
