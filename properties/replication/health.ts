@@ -7,58 +7,52 @@ import { type Loss, lossOf } from './healthTable.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['laws'] } as const;
 
-/** Gives `rare` once for so many times that it gives `usual`. */
-function seldom<const T>(times: number, usual: T, rare: T): fc.Arbitrary<T> {
-  return fc.oneof({ weight: times, arbitrary: fc.constant(usual) }, { weight: 1, arbitrary: fc.constant(rare) });
+const backend: fc.Arbitrary<Omit<BackendFacts, 'id' | 'host'>> = fc.record({
+  alive: fc.boolean(),
+  decommissioned: fc.oneof({ weight: 4, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
+  downMs: fc.constantFrom(5_000, 600_000, 1_200_000),
+});
+
+interface ReplicaDraw {
+  readonly at: number;
+  readonly lag: number;
+  readonly failed: boolean;
+  readonly state: 'NORMAL' | 'CLONE';
+  readonly bad: boolean;
+  readonly tooFarBehind: boolean;
 }
 
-const seldomTrue = (times: number): fc.Arbitrary<boolean> => seldom(times, false, true);
-
-// Tuples are quicker to generate than records, and TH-12 rejects nearly all tablets.
-type BackendDraw = readonly [alive: boolean, decommissioned: boolean, downMs: number];
-type ReplicaDraw = readonly [
-  at: number,
-  lag: number,
-  failed: boolean,
-  state: 'NORMAL' | 'CLONE',
-  bad: boolean,
-  tooFarBehind: boolean,
-];
-
-const backend: fc.Arbitrary<BackendDraw> = fc.tuple(
-  fc.boolean(),
-  seldomTrue(4),
-  fc.constantFrom(5_000, 600_000, 1_200_000),
-);
-
-const replica: fc.Arbitrary<ReplicaDraw> = fc.tuple(
-  fc.nat({ max: 6 }),
-  seldom(3, 0, 1),
-  seldomTrue(4),
-  seldom(8, 'NORMAL', 'CLONE'),
-  seldomTrue(6),
-  seldomTrue(8),
-);
+const replica: fc.Arbitrary<ReplicaDraw> = fc.record({
+  at: fc.nat({ max: 6 }),
+  lag: fc.oneof({ weight: 3, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.constant(1) }),
+  failed: fc.oneof({ weight: 4, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
+  state: fc.oneof(
+    { weight: 8, arbitrary: fc.constant('NORMAL' as const) },
+    { weight: 1, arbitrary: fc.constant('CLONE' as const) },
+  ),
+  bad: fc.oneof({ weight: 6, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
+  tooFarBehind: fc.oneof({ weight: 8, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
+});
 
 const visibleVersion = 5;
 
 /** Tablets in every state of health: up to five backends, up to six replicas, each on a different backend or on none. */
 export const tabletFacts: fc.Arbitrary<TabletFacts> = fc
-  .tuple(
-    fc.integer({ min: 1, max: 4 }),
-    fc.array(backend, { minLength: 1, maxLength: 5 }),
-    fc.array(replica, { maxLength: 6 }),
-  )
-  .map(([replicationNum, drawn, replicas]) => {
+  .record({
+    replicationNum: fc.integer({ min: 1, max: 4 }),
+    backends: fc.array(backend, { minLength: 1, maxLength: 5 }),
+    replicas: fc.array(replica, { maxLength: 6 }),
+  })
+  .map(({ replicationNum, backends: drawn, replicas }) => {
     // Recordings find a question by its JSON, so the order of these fields must stay.
-    const backends = drawn.map(([alive, decommissioned, downMs], nth) => ({
-      alive,
-      decommissioned,
-      downMs: alive ? 0 : downMs,
+    const backends = drawn.map((facts, nth) => ({
+      alive: facts.alive,
+      decommissioned: facts.decommissioned,
+      downMs: facts.alive ? 0 : facts.downMs,
       id: String(10_001 + nth),
       host: `10.0.0.${nth + 1}`,
     }));
-    const apart = replicas.filter(([at], nth) => replicas.findIndex(([other]) => other === at) === nth);
+    const apart = replicas.filter((one, nth) => replicas.findIndex((other) => other.at === one.at) === nth);
     return {
       replicationNum,
       visibleVersion,
@@ -69,17 +63,16 @@ export const tabletFacts: fc.Arbitrary<TabletFacts> = fc
   });
 
 function replicaFacts(drawn: ReplicaDraw, backends: readonly BackendFacts[]): ReplicaFacts {
-  const [at, lag, failed, state, bad, tooFarBehind] = drawn;
-  const version = visibleVersion - lag;
+  const version = visibleVersion - drawn.lag;
   return {
-    backend: backends[at],
+    backend: backends[drawn.at],
     version,
-    lastFailedVersion: failed || lag > 0 ? visibleVersion : -1,
+    lastFailedVersion: drawn.failed || drawn.lag > 0 ? visibleVersion : -1,
     lastSuccessVersion: version,
-    state,
-    bad,
+    state: drawn.state,
+    bad: drawn.bad,
     needFurtherRepair: false,
-    tooFarBehind,
+    tooFarBehind: drawn.tooFarBehind,
     diskDecommissioned: false,
   };
 }
