@@ -12,7 +12,7 @@ export class TargetError extends Error {
   }
 }
 
-/** The views of a running cluster kept changing while they were read. That ends the scenario; the next one has other tables. */
+/** A running cluster did not come to rest, for a reading of its views or for a fault. That ends the scenario; the next one has other tables. */
 export class UnrestError extends TargetError {
   constructor(message: string) {
     super('timeout', message);

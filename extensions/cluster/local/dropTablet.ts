@@ -1,5 +1,5 @@
 import { get } from 'node:http';
-import { TargetError } from '../../../adapters/adapter.ts';
+import { TargetError, UnrestError } from '../../../adapters/adapter.ts';
 import { eventually } from '../../../adapters/starrocks/live/patience.ts';
 import { needed } from '../../simulation/wire/fields.ts';
 import { taskTypes } from '../../simulation/wire/messages/agent.ts';
@@ -19,20 +19,31 @@ const taskType = struct({
 const submitDrops = method('submit_tasks', list(taskType), outcomeType);
 
 const DROP_MS = 30_000;
+/** Newer backends refuse a drop during a clone (realBackend.md#drops-on-41), so the task is repeated this often. */
+const REPEAT_MS = 500;
 const POLL_MS = 50;
 
 /**
  * Has a backend delete its copy of a tablet, without the frontend's knowledge. `StorageEngine.drop_tablet` would keep the log of a
  * primary-key tablet, which then corrupts the next clone to that disk.
  * @returns why it has not; undefined when it has
+ * @throws UnrestError when a stalled clone outlasts `limitMs`. The refused drops have discarded loads, so the scenario cannot go on
  */
-export async function dropTablet({ dial }: Supervisor, host: string, tabletId: number): Promise<string | undefined> {
+export async function dropTablet(
+  { dial }: Pick<Supervisor, 'dial'>,
+  host: string,
+  tabletId: number,
+  limitMs = DROP_MS,
+): Promise<string | undefined> {
   const isGone = async () => !(await hasTablet(dial, host, tabletId)) || undefined;
   if (await isGone()) return `${host} has no tablet ${tabletId}`;
   const task = { protocol: 0, type: taskTypes.drop, signature: tabletId, drop: { tabletId, isForced: true } };
-  await callThrift(await dial(host, ports.agent), submitDrops, { argument: [task] });
-  if (await eventually(DROP_MS, isGone, POLL_MS)) return undefined;
-  throw new TargetError('timeout', `${host} has not dropped tablet ${tabletId} within ${DROP_MS / 1000} s`);
+  const drop = async () => {
+    await callThrift(await dial(host, ports.agent), submitDrops, { argument: [task] });
+    return eventually(REPEAT_MS, isGone, POLL_MS);
+  };
+  if (await eventually(limitMs, drop, 0)) return undefined;
+  throw new UnrestError(`${host} has not dropped tablet ${tabletId} within ${limitMs / 1000} s`);
 }
 
 async function hasTablet(dial: Supervisor['dial'], host: string, tabletId: number): Promise<boolean> {

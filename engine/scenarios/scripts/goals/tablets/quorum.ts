@@ -57,6 +57,8 @@ export function failingWrites({ all, misses }: Cast): Script {
   const count = 2 * all.length;
   return [
     ...times(count, (nth) => [table(`t${nth}`, 3, 1, 'MAJORITY')]),
+    // With primary keys, writes to an empty replica cannot be made to fail.
+    ...times(misses > 0 ? count : 0, (nth) => [load(`l${count + nth}`, `t${nth}`)]),
     ...switched('failWrites', [one]),
     expecting(
       quorum('MAJORITY: one of three replicas fails while it is written', ['WQ-7', 'WQ-20']),

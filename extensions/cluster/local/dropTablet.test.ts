@@ -1,0 +1,39 @@
+import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
+import { connect, createServer } from 'node:net';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { UnrestError } from '../../../adapters/adapter.ts';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { submitTasks } from '../../simulation/wire/messages/agent.ts';
+import { handler, serveThrift } from '../../simulation/wire/thriftCalls.ts';
+import { ports } from './addresses.ts';
+import { dropTablet } from './dropTablet.ts';
+
+/** A backend that keeps its tablet at the first drop, as during a clone. */
+async function cloningBackend() {
+  const folder = tempFolder();
+  const pathOf = (port: number): string => join(folder, String(port));
+  let drops = 0;
+  const submit = handler(submitTasks, () => {
+    drops += 1;
+    return { status: { code: 0 } };
+  });
+  const servers = [
+    createServer((socket) => serveThrift(socket, [submit], () => {})).listen(pathOf(ports.agent)),
+    createHttpServer((_, answer) => answer.writeHead(drops > 1 ? 500 : 200).end()).listen(pathOf(ports.backendHttp)),
+  ];
+  for (const server of servers) onTestFinished(() => void server.close());
+  await Promise.all(servers.map((server) => once(server, 'listening')));
+  return { dial: async (_: string, port: number) => connect(pathOf(port)) };
+}
+
+test('a refused drop is repeated', { tags: 'long' }, async () => {
+  const backend = await cloningBackend();
+  expect(await dropTablet(backend, 'b1', 7)).toBeUndefined();
+  expect(await dropTablet(backend, 'b1', 7)).toBe('b1 has no tablet 7');
+});
+
+test('a drop that is refused for too long ends only its scenario', { tags: 'long' }, async () => {
+  await expect(dropTablet(await cloningBackend(), 'b1', 7, 0)).rejects.toThrow(UnrestError);
+});
