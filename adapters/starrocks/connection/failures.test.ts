@@ -184,6 +184,18 @@ describe('a target that', () => {
     expect(await session.apply({ do: 'query', table: 't1' }, [])).toEqual({ kind: 'indefinite', message });
   });
 
+  test('cancels a load at its timeout, which may have been committed', async () => {
+    const message = '[reason=USER_CANCEL] [msg=Insert reached its timeout of 6 seconds, pending time:0]';
+    const { session } = await sessionOnWrong(real, /^INSERT/, {
+      kind: 'error',
+      errno: 1064,
+      sqlState: '42000',
+      message,
+    });
+    const load = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] } as const;
+    expect(await session.apply(load, [])).toEqual({ kind: 'indefinite', message });
+  });
+
   test.each([
     ['an ok packet without a status', /^INSERT/, { kind: 'ok', info: 'fine' }, 'its info is "'],
     ['an ok packet with nothing', /^INSERT/, { kind: 'ok' }, 'its info is nothing, expected'],

@@ -11,8 +11,11 @@ import { resultSetOf } from './listing.ts';
 /** Errors after which a statement may still have had its effect: unknown error, interrupted, timeout, crash of backends. */
 export const indefiniteErrors: ReadonlySet<number> = new Set([1105, 1317, 5024, 5077]);
 
-/** A release gives these the number of any refusal. The time is the one that the kit has set, or between backends half of it, and a busy machine can exceed it. */
-const timedOut = /^\w+ reached its timeout of \d+ seconds|\[E1008\]Reached timeout=/;
+/**
+ * A release gives these the number of any refusal, and may wrap them in the message of a cancellation, even after a commit.
+ * The time is the one that the kit has set, or between backends half of it, and a busy machine can exceed it.
+ */
+const timedOut = / reached its timeout of \d+ seconds|\[E1008\]Reached timeout=/;
 
 /** Whether a command only shows something. */
 export function isShow({ do: kind }: Command): boolean {
