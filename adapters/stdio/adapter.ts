@@ -35,14 +35,13 @@ const defaultTimeoutMs = 10_000;
 export async function connectProgram(argv: readonly string[], options: ProgramOptions): Promise<AsyncAdapter> {
   const { target, profile, timeoutMs = defaultTimeoutMs } = options;
   const checks = createChecks();
-  const program = startProgram(argv, options.env ?? process.env);
+  // Copies in other threads come from `--jobs`, which keeps the cores busy.
+  const program = startProgram(argv, options.env ?? process.env, isMainThread && usableCores() > 1);
   const conversation = new Conversation(program, checks);
   const hello = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
   const { name, capabilities, config, takesSkew } = await conversation.ask('hello', hello, timeoutMs);
   const able = capabilitiesOf(capabilities);
-  // Copies in other threads come from `--jobs`, which keeps the cores busy.
-  const overlaps = isMainThread && usableCores() > 1;
-  const connection = { program, conversation, timeoutMs, able, overlaps, confirmed: new Set<string>() };
+  const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
   return {
     mode: 'async',
     target: `${target} (${name})`,

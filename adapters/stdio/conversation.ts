@@ -45,6 +45,27 @@ export class Conversation {
     return { id, request, line: await this.#program.exchange(JSON.stringify({ id, ...request }), timeoutMs) };
   }
 
+  /** Has the relay send a series, if there is one. Nothing else may be sent until all replies are settled. */
+  relay(
+    requests: readonly Request[],
+    changesLeft: number,
+    timeoutMs: number,
+  ): Promise<Reply | undefined>[] | undefined {
+    if (!this.#program.isRelayed || requests.length === 0) return undefined;
+    const first = this.#asked + 1;
+    const lines = requests.map((request, nth) => JSON.stringify({ id: first + nth, ...request }));
+    const answers = this.#program.exchangeAll({ lines, changesLeft }, timeoutMs);
+    const replies = requests.map(async (request, nth) => {
+      const line = await answers[nth];
+      if (line === undefined) return undefined;
+      this.#asked = first + nth;
+      return { id: this.#asked, request, line };
+    });
+    // A failure is told when its turn comes.
+    void Promise.allSettled(replies);
+    return replies;
+  }
+
   /**
    * Reads an answer, and checks that it has the form that it must have.
    *

@@ -1,7 +1,12 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import type { Readable, Writable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
 import { TargetError, type TargetFault } from '../adapter.ts';
 import { createLineReader } from './lines.ts';
 import { endWithUs } from './processGroups.ts';
+import { type Series, WITHHELD } from './series.ts';
 
 /** A running program with which lines are exchanged. */
 export interface Program {
@@ -12,6 +17,10 @@ export interface Program {
    * ended then, and every further call fails in the same way.
    */
   exchange(line: string, timeoutMs: number): Promise<string>;
+  /** Whether it is behind a relay, which `exchangeAll` needs. */
+  readonly isRelayed: boolean;
+  /** `exchange` for each line of a series. The answer to one that was not sent is undefined. */
+  exchangeAll(series: Series, timeoutMs: number): readonly Promise<string | undefined>[];
   /** Ends the program because of something that it said, and gives the error for it. */
   giveUp(fault: TargetFault, message: string): TargetError;
   /** Closes its input and waits until it has ended; one that does not is killed. */
@@ -28,7 +37,7 @@ const PATIENCE_MS = 1_000;
 const REST_MS = 200;
 
 interface Waiting {
-  readonly resolve: (line: string) => void;
+  readonly resolve: (line: string | undefined) => void;
   readonly reject: (error: TargetError) => void;
   readonly request: string;
 }
@@ -38,17 +47,46 @@ interface Waiting {
  *
  * @param argv the program and its arguments.
  * @param env its environment.
+ * @param withRelay whether it has a core of its own, on which it can work ahead.
  * @throws TargetError when the system refuses at once to start it.
  */
-export function startProgram([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Program {
+export function startProgram(
+  [file = '', ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+  withRelay = false,
+): Program {
   // Windows has no groups. There a detached program would get a console window, and outlive this process.
   const detached = process.platform !== 'win32';
   try {
-    return new RunningProgram(file, spawn(file, args, { env, stdio: 'pipe', detached }));
+    const child = spawn(file, args, { env, stdio: 'pipe', detached });
+    return new RunningProgram(file, child, withRelay && detached ? startRelay(child) : undefined);
   } catch (error) {
     // Node.js throws some failures instead of emitting them, such as that of a batch file on Windows.
     throw error instanceof Error ? new TargetError('unreachable', notStarted(file, error)) : error;
   }
+}
+
+/** Where requests go, and where answers come from. */
+interface Pipes {
+  readonly stdin: Writable;
+  readonly stdout: Readable;
+}
+
+/** Hands the program's input and output to `relay.ts`. There is none where the kit runs from its sources, or no process can start. */
+function startRelay(child: ChildProcessWithoutNullStreams): Pipes | undefined {
+  const file = fileURLToPath(new URL('./relay.js', import.meta.url));
+  if (child.pid === undefined || !existsSync(file)) return undefined;
+  const relay = spawn(process.execPath, [file], {
+    env: { ...process.env, NODE_OPTIONS: undefined, NODE_EXTRA_CA_CERTS: undefined },
+    stdio: ['pipe', 'pipe', 'ignore', child.stdin, child.stdout],
+    // Ctrl-C is for the kit, which may still finish its scenario.
+    detached: true,
+  }).on('error', () => undefined);
+  const { pid, stdin, stdout } = relay;
+  if (pid === undefined || stdin === null || stdout === null) return undefined;
+  child.stdin.destroy();
+  child.stdout.destroy();
+  return { stdin, stdout };
 }
 
 function notStarted(file: string, { message }: Error): string {
@@ -56,18 +94,21 @@ function notStarted(file: string, { message }: Error): string {
 }
 
 class RunningProgram implements Program {
+  readonly isRelayed: boolean;
   readonly #file: string;
-  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #pipes: Pipes;
   readonly #endGroup: () => void;
   readonly #ended: Promise<void>;
   #said = '';
   #failure: TargetError | undefined;
-  #waiting: Waiting | undefined;
+  readonly #waiting: Waiting[] = [];
   #limit: { readonly timeoutMs: number; readonly timer: NodeJS.Timeout } | undefined;
 
-  constructor(file: string, child: ChildProcessWithoutNullStreams) {
+  constructor(file: string, child: ChildProcessWithoutNullStreams, relay: Pipes | undefined) {
     this.#file = file;
-    this.#child = child;
+    this.#pipes = relay ?? child;
+    this.isRelayed = relay !== undefined;
+    const closed = Promise.allSettled([once(child, 'close'), once(this.#pipes.stdout, 'close')]);
     this.#endGroup = endWithUs(child);
     this.#ended = new Promise((resolve) => {
       child.on('error', (error) => {
@@ -84,27 +125,32 @@ class RunningProgram implements Program {
         };
         // What it wrote last is still on its way; who inherited its output may keep that open for ever.
         const timer = setTimeout(end, REST_MS);
-        child.on('close', () => {
+        void closed.then(() => {
           clearTimeout(timer);
           end();
         });
       });
     });
     // A program that has ended does not read any more; its end is told by the events above.
-    child.stdin.on('error', () => undefined);
+    this.#pipes.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       this.#said = (this.#said + text).slice(-KEPT_CHARACTERS);
     });
     this.#readLines();
   }
 
-  exchange(line: string, timeoutMs: number): Promise<string> {
-    if (this.#failure !== undefined) return Promise.reject(this.#failure);
-    return new Promise((resolve, reject) => {
-      this.#waiting = { resolve, reject, request: line };
-      this.#child.stdin.write(`${line}\n`);
-      this.#startLimit(timeoutMs);
-    });
+  async exchange(line: string, timeoutMs: number): Promise<string> {
+    const [answer] = this.exchangeAll({ lines: [line], changesLeft: 0 }, timeoutMs);
+    return (await answer) ?? '';
+  }
+
+  exchangeAll(series: Series, timeoutMs: number): readonly Promise<string | undefined>[] {
+    if (this.#failure !== undefined) return [Promise.reject(this.#failure)];
+    this.#pipes.stdin.write(`${this.isRelayed ? JSON.stringify(series) : series.lines[0]}\n`);
+    this.#startLimit(timeoutMs);
+    return series.lines.map(
+      (request) => new Promise((resolve, reject) => this.#waiting.push({ resolve, reject, request })),
+    );
   }
 
   giveUp(fault: TargetFault, message: string): TargetError {
@@ -112,13 +158,12 @@ class RunningProgram implements Program {
     const failure = new TargetError(fault, `${message}${this.#lastWords()}`);
     this.#failure = failure;
     this.#endGroup();
-    const waiting = this.#takeWaiting();
-    waiting?.reject(failure);
+    for (const { reject } of this.#waiting.splice(0)) reject(failure);
     return failure;
   }
 
   async close(): Promise<void> {
-    this.#child.stdin.end();
+    this.#pipes.stdin.end();
     const timer = setTimeout(this.#endGroup, PATIENCE_MS);
     await this.#ended;
     clearTimeout(timer);
@@ -129,19 +174,21 @@ class RunningProgram implements Program {
   #startLimit(timeoutMs: number): void {
     if (this.#limit?.timeoutMs === timeoutMs) return void this.#limit.timer.refresh();
     clearTimeout(this.#limit?.timer);
-    this.#limit = { timeoutMs, timer: setTimeout(() => this.#giveUpWaiting(timeoutMs), timeoutMs).unref() };
+    // While this thread was busy with earlier answers, the awaited one may have arrived.
+    const expire = () => setImmediate((waiting) => this.#giveUpWaiting(waiting, timeoutMs), this.#waiting[0]);
+    this.#limit = { timeoutMs, timer: setTimeout(expire, timeoutMs).unref() };
   }
 
-  #giveUpWaiting(timeoutMs: number): void {
-    if (this.#waiting === undefined) return;
-    const request = this.#waiting.request.slice(0, 200);
+  #giveUpWaiting(waiting: Waiting | undefined, timeoutMs: number): void {
+    if (waiting === undefined || waiting !== this.#waiting[0]) return;
+    const request = waiting.request.slice(0, 200);
     const more = 'TABLETPROOF_STDIO_TIMEOUT_MS gives a slow program more time';
     this.giveUp('timeout', `the program gave no answer within ${timeoutMs / 1000} s to ${request} (${more})`);
   }
 
   #readLines(): void {
     const reader = createLineReader();
-    this.#child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+    this.#pipes.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       for (const line of reader.take(chunk)) this.#take(line);
       if (reader.pending > MOST_CHARACTERS)
         this.giveUp('nonsense', `the program wrote a line of more than ${MOST_CHARACTERS} characters`);
@@ -149,16 +196,15 @@ class RunningProgram implements Program {
   }
 
   #take(line: string): void {
-    const waiting = this.#takeWaiting();
+    if (this.isRelayed && line === WITHHELD) {
+      for (const { resolve } of this.#waiting.splice(0)) resolve(undefined);
+      return;
+    }
+    const waiting = this.#waiting.shift();
+    if (this.#waiting.length > 0) this.#limit?.timer.refresh();
     // This may be the true answer, after a log line that was taken for it. That one gets the time to be blamed first.
     if (waiting === undefined) setImmediate(() => this.giveUp('nonsense', strayLine('nobody had asked for', line)));
     else waiting.resolve(line);
-  }
-
-  #takeWaiting(): Waiting | undefined {
-    const waiting = this.#waiting;
-    this.#waiting = undefined;
-    return waiting;
   }
 
   #lastWords(): string {

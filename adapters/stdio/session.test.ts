@@ -24,12 +24,11 @@ interface Script {
   readonly tells: (nth: number) => object;
   /** What differs from an empty cluster after the nth command. */
   readonly has?: (nth: number) => object;
-  readonly overlaps?: boolean;
   readonly able?: readonly Capability[];
 }
 
 /** An open session with a program that follows the script, and all that it was asked. */
-async function opened({ tells, has = () => ({}), able = ['virtualTime'], overlaps = false }: Script) {
+async function opened({ tells, has = () => ({}), able = ['virtualTime'] }: Script) {
   const asked: string[] = [];
   let nth = 0;
   let isBusy = false;
@@ -49,6 +48,8 @@ async function opened({ tells, has = () => ({}), able = ['virtualTime'], overlap
       isBusy = false;
       return JSON.stringify({ id, ...answerTo(ask) });
     },
+    isRelayed: false,
+    exchangeAll: () => [],
     giveUp: (fault, message) => new TargetError(fault, message),
     close: async () => undefined,
   };
@@ -58,7 +59,6 @@ async function opened({ tells, has = () => ({}), able = ['virtualTime'], overlap
     conversation,
     timeoutMs: 1,
     able: new Set(able),
-    overlaps,
     confirmed: new Set<string>(),
   };
   const session = new ProgramSession(connection, topology);
@@ -135,34 +135,17 @@ describe('the commands of a scenario that is foreseen', () => {
     expect(asked).toEqual(['open', ...Array(count).fill('apply')]);
   });
 
-  it.each([
-    [{ observation: empty }, ['apply', 'apply']],
-    [{}, ['apply', 'observe']],
-    [{ outcome: { kind: 'indefinite', message: 'lost' }, observation: empty }, ['apply']],
-  ])('overlap with the checks only where an answer leaves nothing to ask: case %#', async (told, requests) => {
-    const { session, asked, steps } = await foreseeing({ tells: () => told, overlaps: true });
-    await steps(1);
-    await session.close();
-    expect(asked).toEqual(['open', ...requests, 'close']);
-  });
-
-  it.each([false, true])('are observed one by one until the program breaks off, with overlap %s', async (overlaps) => {
+  it('are observed one by one until the program breaks off', async () => {
     const { steps } = await foreseeing({
-      overlaps,
       tells: (nth) => (nth < 4 ? { observation: { ...empty, nowMs: nth } } : expect.unreachable('broke off')),
     });
     expect((await steps(3)).map(({ nowMs }) => nowMs)).toEqual([1, 2, 3]);
     await expect(steps(1)).rejects.toThrow('broke off');
   });
 
-  it.each([
-    [3, false],
-    [12, false],
-    [3, true],
-    [12, true],
-  ])('are compared at the right moment when the scenario ends after %i, with overlap %s', async (count, overlaps) => {
+  it.each([3, 12])('are compared at the right moment when the scenario ends after %i', async (count) => {
     const has = (nth: number) => ({ nowMs: nth });
-    const { session, steps } = await foreseeing({ tells: (nth) => ({ changes: has(nth) }), has, overlaps });
+    const { session, steps } = await foreseeing({ tells: (nth) => ({ changes: has(nth) }), has });
     await steps(count);
     await expect(session.confirm(['a finding'])).resolves.toBeUndefined();
   });

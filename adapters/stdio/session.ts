@@ -4,6 +4,7 @@ import type { Conversation, Reply } from './conversation.ts';
 import { Observer } from './observing.ts';
 import { Picture } from './picture.ts';
 import type { Program } from './program.ts';
+import { seriesGate } from './series.ts';
 import type { WireChanges, WireShown } from './wireTypes.ts';
 
 /** What the sessions of one program share. */
@@ -12,8 +13,6 @@ export interface Connection {
   readonly conversation: Conversation;
   readonly timeoutMs: number;
   readonly able: ReadonlySet<Capability>;
-  /** The program has a core of its own, on which it can carry out a command while the answer before is checked. */
-  readonly overlaps?: boolean;
   /** The findings for which a scenario was repeated with a comparison after every command. */
   readonly confirmed: Set<string>;
 }
@@ -25,9 +24,6 @@ interface Order {
 
 /** After so many answers with changes, the program is asked for the whole observation, to compare. */
 const CHANGES_BETWEEN_COMPARISONS = 10;
-
-/** For so long commands are sent before their answers are judged. A time limit may be passed by as much. */
-const MOST_AHEAD_MS = 250;
 
 /** One scenario in a cluster of the program. */
 export class ProgramSession implements AsyncSession {
@@ -42,8 +38,10 @@ export class ProgramSession implements AsyncSession {
   #hasToldChanges = false;
   #uncompared = 0;
   #foreseen: readonly Order[] = [];
-  /** The answers to the next commands, if those were sent ahead. The last one may be a failure. */
-  readonly #ahead: Promise<Reply>[] = [];
+  /** The answers to the next commands, if those were sent ahead. They may end with failures, or with undefined for what was withheld. */
+  #ahead: Promise<Reply | undefined>[] = [];
+  /** The last answer to a command did not show the cluster, so a series would end after one request. */
+  #isTerse = false;
 
   constructor(connection: Connection, topology: Topology) {
     this.#connection = connection;
@@ -62,12 +60,10 @@ export class ProgramSession implements AsyncSession {
   }
 
   async apply(command: Command, choices: readonly number[]): Promise<Outcome> {
-    const { overlaps = false } = this.#connection;
-    if (!overlaps && this.#ahead.length === 0) await this.#sendAhead();
+    const reply = (await this.#replyAhead()) ?? (await this.#send({ command, choices }));
     this.#applied.push({ command, choices });
-    const reply = await (this.#ahead.shift() ?? this.#send({ command, choices }));
-    if (overlaps) this.#sendNext(reply);
     const { outcome, observation, changes } = this.#connection.conversation.read('applied', reply, this.#picture.shown);
+    this.#isTerse = (observation ?? changes) === undefined;
     if (changes === undefined) this.#see(observation);
     else this.#seeChanges(changes, observation);
     if (this.#uncompared >= CHANGES_BETWEEN_COMPARISONS) await this.#compare();
@@ -85,7 +81,8 @@ export class ProgramSession implements AsyncSession {
   async confirm(findings: readonly string[]): Promise<void> {
     if (!this.#hasToldChanges) return;
     const { confirmed } = this.#connection;
-    const unread = this.#foreseen.slice(this.#applied.length, this.#applied.length + this.#ahead.length);
+    const sent = (await Promise.allSettled(this.#ahead)).filter((each) => each.status === 'rejected' || each.value);
+    const unread = this.#foreseen.slice(this.#applied.length, this.#applied.length + sent.length);
     this.#foreseen = [];
     for (const { command, choices } of unread) await this.apply(command, choices);
     if (this.#uncompared > 0) await this.#compare();
@@ -107,32 +104,33 @@ export class ProgramSession implements AsyncSession {
     return conversation.send({ ask: 'apply', command, choices }, timeoutMs + waitMs);
   }
 
-  /** Sends the foreseen command that follows this answer, before the answer is read. */
-  #sendNext({ line }: Reply): void {
-    const order = this.#foreseen[this.#applied.length];
-    if (order === undefined || !leavesNothingToAsk(line)) return;
-    if (this.#uncompared + 1 >= CHANGES_BETWEEN_COMPARISONS && line.includes('changes"')) return;
-    const replying = this.#send(order);
-    // A failure is told when its turn comes.
-    replying.catch(() => undefined);
-    this.#ahead.push(replying);
+  /** The answer to the next command, if that is foreseen. */
+  async #replyAhead(): Promise<Reply | undefined> {
+    const reply = await this.#ahead.shift();
+    if (reply !== undefined) return reply;
+    const { conversation, timeoutMs } = this.#connection;
+    const orders = this.#isTerse ? [] : this.#foreseen.slice(this.#applied.length);
+    const changesLeft = CHANGES_BETWEEN_COMPARISONS - this.#uncompared;
+    const requests = orders.map((order) => ({ ask: 'apply', ...order }));
+    this.#ahead = conversation.relay(requests, changesLeft, timeoutMs) ?? (await this.#sendAhead(orders, changesLeft));
+    return this.#ahead.shift();
   }
 
   /**
    * Sends the foreseen commands, each after the answer to the one before, and leaves the answers to be read later. Judging many steps in
    * a row takes half the time of taking turns with the program on one core, because the processor keeps the judge in its caches.
    */
-  async #sendAhead(): Promise<void> {
-    const endMs = performance.now() + MOST_AHEAD_MS;
-    let uncompared = this.#uncompared;
-    for (const order of this.#foreseen.slice(this.#applied.length)) {
+  async #sendAhead(orders: readonly Order[], changesLeft: number): Promise<Promise<Reply>[]> {
+    const mayGoOn = seriesGate(changesLeft);
+    const replies: Promise<Reply>[] = [];
+    for (const order of orders) {
       const replying = this.#send(order);
-      this.#ahead.push(replying);
+      replies.push(replying);
       // A failure is told when its turn comes, so that the steps before it are judged.
       const { line } = await replying.catch(() => ({ line: '' }));
-      if (line.includes('changes"')) uncompared += 1;
-      if (!leavesNothingToAsk(line) || uncompared >= CHANGES_BETWEEN_COMPARISONS || performance.now() > endMs) return;
+      if (!mayGoOn(line)) break;
     }
+    return replies;
   }
 
   #see(observation: WireShown | undefined): void {
@@ -187,12 +185,4 @@ export class ProgramSession implements AsyncSession {
       if (this.#uncompared > 0) await this.#compare();
     }
   }
-}
-
-/**
- * Whether the next command follows this answer, as far as a glance at the text tells: it shows the cluster, and the scenario can go on.
- * Where in doubt, the next command waits until the answer is read.
- */
-function leavesNothingToAsk(line: string): boolean {
-  return /"(?:observation|changes)" ?: ?\{/.test(line) && !line.includes('indefinite"');
 }
