@@ -7,7 +7,7 @@ import type { RealTimeWorkload } from '../campaign/workload.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
 import { chanceFor, generate } from '../scenarios/seeded.ts';
-import { type RealTimeSource } from '../scenarios/sources.ts';
+import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
 
