@@ -167,29 +167,39 @@ test('only keys=primary asks for such tables', () => {
   expect(() => clusterNamed('cluster:x?keys=unique')).toThrow('keys must be duplicate or primary');
 });
 
+const timedOutClone: readonly Command[] = [
+  ...['b1', 'b2'].map((backend): Command => ({ do: 'stallClones', backend, on: true })),
+  ...[150, 300].map((seconds): Command => ({ do: 'advance', seconds })),
+  { do: 'heal' },
+];
+
 test.for([
-  [false, 'VERSION_INCOMPLETE', ['stale clone accepted']],
-  [true, 'REPLICA_MISSING', ['stale clone accepted']],
-  [true, 'VERSION_INCOMPLETE', []],
-] as const)('a replica below the version of its clone; primary key: %s, %s', async ([hasPrimaryKey, Status, kinds]) => {
+  [false, 'VERSION_INCOMPLETE', [], ['stale clone accepted']],
+  [true, 'REPLICA_MISSING', [], ['stale clone accepted']],
+  [true, 'VERSION_INCOMPLETE', [], []],
+  [false, 'REPLICA_MISSING', timedOutClone, ['stale clone accepted']],
+  [true, 'REPLICA_MISSING', timedOutClone, []],
+] as const)('a replica below the version of its clone, case %#', async ([hasPrimaryKey, Status, earlier, kinds]) => {
   const [reference, topology] = [memoryAdapter(profile), plainCluster(2)];
   const session = reference.open(topology);
   const observe = () => {
     const seen = session.observe();
     const ended = seen.ended.map((task) => ({ ...task, Status, VisibleVer: task.VisibleVer + 1 }));
-    return { ...seen, ended, tables: seen.tables.map((table) => ({ ...table, hasPrimaryKey })) };
+    return { ...seen, ended, witnessed: [], tables: seen.tables.map((table) => ({ ...table, hasPrimaryKey })) };
   };
   const adapter = { ...reference, open: () => ({ apply: session.apply.bind(session), observe }) };
   const repair: readonly Command[] = [
     ...commands.slice(0, 2),
     { do: 'alterReplicationNum', table: 't1', replicationNum: 2 },
+    ...earlier,
     { do: 'advance', seconds: 300 },
   ];
   const scenario: Scenario = { profile: profile.name, suite: 'replication', topology, commands: repair, choices: [] };
   const properties = propertiesOf(['replication']).filter(({ id }) => id === 'CL-6');
   const { failures } = await executeScenario(adapter, scenario, properties, profile);
 
-  expect(failures.map(({ kind }) => kind)).toEqual(kinds);
+  // The empty list of sightings makes the system a real one, whose backends have not reported the clone.
+  expect(failures.map(({ kind }) => kind).sort()).toEqual(['finished without success', ...kinds]);
 });
 
 test.for([

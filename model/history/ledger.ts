@@ -53,6 +53,8 @@ export interface Residue {
   begunAfterRestart?: readonly string[];
   /** The loads that were begun while one of their replicas could not write, on a backend that counted as alive. */
   begunOnFailing?: readonly string[];
+  /** Tablet and backend of each primary-key replica whose record is gone. Its files may still be there. */
+  leftovers?: Set<string>;
   /** When the leader last changed. */
   electedMs?: number;
   /** When tablet reports were last being delayed. */

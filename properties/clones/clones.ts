@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { pairKey } from '../../model/util/pairKey.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -182,17 +183,18 @@ function judgeReplacement(step: Step, say: Say, before: TabletView, after: Table
 }
 
 /** The frontend accepts a clone by the version that was copied, but records the one that is applied (clones.md#reports-of-clones). */
-const hidesReportedVersion = excuses<[Step, TabletView, status: string | null]>({
-  'a primary-key replica may not have applied its incremental clone yet': ({ after }, { table }, status) =>
-    status !== 'REPLICA_MISSING' && Cluster.table(after, table)?.hasPrimaryKey === true,
+const hidesReportedVersion = excuses<[Step, TabletView, TaskRow]>({
+  // A clone for a missing replica is incremental too if it finds the files of an earlier one.
+  'a primary-key replica may not have applied its incremental clone yet': ({ after, ledger }, { table }, task) =>
+    Cluster.table(after, table)?.hasPrimaryKey === true &&
+    (task.Status !== 'REPLICA_MISSING' || ledger.residue?.leftovers?.has(pairKey(task.TabletId, task.DestBe)) === true),
 });
 
 function judgeAcceptedVersion(step: Step, say: Say, _before: TabletView, after: TabletView): void {
   for (const task of endedFor(step, after)) {
     const row = Tasks.isFinishedClone(task) ? Tablets.rowOn(after, task.DestBe) : undefined;
     const isAccepted = row !== undefined && row.State !== 'CLONE';
-    if (!isAccepted || followsRemoval(say, step, after) || hidesReportedVersion(say, step, after, task.Status))
-      continue;
+    if (!isAccepted || followsRemoval(say, step, after) || hidesReportedVersion(say, step, after, task)) continue;
     say.exercised();
     if (row.Version < task.VisibleVer) {
       about(say, after).violated(

@@ -36,6 +36,7 @@ export function enterResidue(step: Step): void {
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
   enterCopies(residue, step);
+  enterLeftovers(residue, step);
   enterLostVersion(residue, step);
   enterDrop(residue, step);
   enterBegunLoad(residue, step);
@@ -72,6 +73,15 @@ function enterCopies({ copies, needlessClones, clonedMs }: Residue, { before, af
     if (sighting.saw === 'cloned') clonedMs.set(key, after.nowMs);
     if (sighting.saw === 'cloneOrder' && (copies.get(key) ?? 0) >= sighting.version) needlessClones.add(key);
   }
+}
+
+function enterLeftovers(residue: Residue, { before, after }: Step): void {
+  if (!after.tables.some(({ hasPrimaryKey }) => hasPrimaryKey)) return;
+  residue.leftovers ??= new Set();
+  for (const index of after.touched)
+    for (const { ReplicaId, TabletId, BackendId } of at(before.tablets, index)?.replicas ?? [])
+      if (Tablets.rowWithId(at(after.tablets, index), ReplicaId) === undefined)
+        residue.leftovers.add(pairKey(TabletId, BackendId));
 }
 
 function enterLostVersion({ lostVersions }: Residue, step: Step): void {
