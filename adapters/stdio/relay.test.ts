@@ -4,8 +4,9 @@ import { startProgram } from './program.ts';
 
 /** Repeats each line after a moment, and says so if another came meanwhile. */
 const echo = `
+import { createInterface } from 'node:readline';
 let open = 0;
-require('readline').createInterface(process.stdin).on('line', (line) => {
+createInterface(process.stdin).on('line', (line) => {
   if (line === 'exit') process.exit(7);
   if (line === 'hang') return;
   open += 1;
@@ -16,7 +17,7 @@ const PATIENCE_MS = 60_000;
 const [shown, changed] = ['{"observation":{"é":1}}', '{"changes":{}}'];
 
 async function started() {
-  const program = startProgram([process.execPath, '-e', echo], {}, true);
+  const program = startProgram([process.execPath, '--input-type=module', '-e', echo], {}, true);
   onTestFinished(() => program.close());
   expect([program.isRelayed, await program.exchange('hello', PATIENCE_MS)]).toEqual([true, 'hello']);
   const send = (lines: readonly string[], changesLeft = 10) => program.exchangeAll({ lines, changesLeft }, PATIENCE_MS);

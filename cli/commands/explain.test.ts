@@ -78,7 +78,7 @@ describe('what operators bring', () => {
     expect(code).toBe(expected);
   });
 
-  test('a truth value in capitals is valid YAML', { tags: 'long' }, async () => {
+  test('a truth value in capitals is valid YAML', async () => {
     expect(await tabletproof(['validate', brought('files/deviations-boolean-in-capitals.yaml')])).toMatchObject({
       code: 0,
     });
@@ -349,7 +349,7 @@ describe('a cluster that has lost one backend of four and decommissions another'
     expect(await documentFor(url())).toMatchObject({ code: 0, verdict: 'healthy' });
   });
 
-  test('is explained by few statements that only read', { tags: 'long' }, async () => {
+  test('is explained by few statements that only read', async () => {
     const [leaving, lost] = (await client.query('SHOW BACKENDS')).rows.map(([, host, port]) => `"${host}:${port}"`);
     await client.query(`ALTER SYSTEM DECOMMISSION BACKEND ${leaving}`);
     await client.query(`ALTER SYSTEM DROP BACKEND ${lost} FORCE`);
@@ -388,7 +388,7 @@ describe('a cluster that has lost one backend of four and decommissions another'
     expect(new Ajv2020({ discriminator: true }).validate(watchSchema, look)).toBe(true);
   });
 
-  test('is healthy again after the statement that is shown', { tags: 'long' }, async () => {
+  test('is healthy again after the statement that is shown', async () => {
     const { problems } = await documentFor(url());
     await client.query(problems[0]?.remedies[0]?.[0]?.statements?.[0] ?? '');
     await client.query('CALL chaos.advance(600)');
