@@ -54,7 +54,7 @@ const limits = `## Limits
 - Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](reports.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
 - Causes, conditions and the grouping into bugs are model-labelled: a language model read them from the source and the runs.
 - StarRocks' issues were searched in December 2026, but only for some bugs of replicas and snapshots. Search again before you file one.
-- Only a real cluster of 4.1 has shown that [an expired task has no reason](../../examples/reproduced/SC-8-expiry-without-a-reason.bug-report.md).
+- Only a real cluster of 4.1 has shown that [an expired task has no reason](../../examples/reproduced/SC-8-expiry-without-a-reason.bug-report.md), and that [a forgotten load blocks clones](../../examples/reproduced/CK-8-forgotten-load-blocks-clones.bug-report.md).
 - Three further bugs have no fixture: 4.1 [throws when it cancels a stream load](../../examples/reproduced/cancelled-stream-load-throws.bug-report.md), a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
