@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { checkRequestForm } from '../../fixtures/schemas.ts';
 import { exits } from '../exits.ts';
@@ -128,12 +128,16 @@ const answersInFull: Edit = {
 
 /** Certifies a copy of the example with these edits. Temporary folders have one name in what is said. */
 async function certifyWith(edits: readonly Edit[], args: readonly string[]): Promise<{ code: number; out: string }> {
-  const folder = tempFolder();
-  cpSync(example, folder, { recursive: true });
-  for (const { file, right, wrong } of edits)
-    writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(right, wrong));
-  const { code, out } = await certify(`stdio:python3 ${folder}/main.py`, args);
-  return { code, out: out.replace(/tabletproof-(?:python|target)-\w+/g, 'FOLDER') };
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-python-'));
+  try {
+    cpSync(example, folder, { recursive: true });
+    for (const { file, right, wrong } of edits)
+      writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(right, wrong));
+    const { code, out } = await certify(`stdio:python3 ${folder}/main.py`, args);
+    return { code, out: out.replace(/tabletproof-(?:python|target)-\w+/g, 'FOLDER') };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** The properties that fail when the example has this fault. */
