@@ -15,7 +15,7 @@ import type { RealTimeWorkload } from '../campaign/workload.ts';
 import type { Follow } from '../running/execute.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
-import { arbitraryOf, chanceFor, generate, sourceOf } from '../scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../scenarios/seeded.ts';
 import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import type { Batches } from '../search/interfaces.ts';
@@ -107,10 +107,7 @@ export class LiveWorkload implements RealTimeWorkload {
     const slow =
       topology &&
       backlogsFor(topology, suites).map((each, nth) =>
-        generate(
-          arbitraryOf((random) => episodeOf(each, drawing, topology, random)),
-          this.#chanceFor('backlog', nth),
-        ),
+        generateOnce(this.#chanceFor('backlog', nth), (random) => episodeOf(each, drawing, topology, random)),
       );
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
   }
@@ -220,8 +217,8 @@ export class LiveWorkload implements RealTimeWorkload {
     this.#batches.set(nth, count + 1);
     const chanceAt = (turn: number): fc.Random => this.#chanceFor('batch', 1_000_000 * nth + turn);
     // Changing the backends takes up to 20 s, so they stay for a whole cycle of fault schedules.
-    const ofCycle = sourceOf(chanceAt(count - (count % SCHEDULES_PER_CYCLE)));
-    const topology = drawCluster(adapter, ofCycle);
+    const ofCycle = chanceAt(count - (count % SCHEDULES_PER_CYCLE));
+    const topology = generateOnce(ofCycle, (random) => drawCluster(adapter, random));
     if (topology === undefined) return [];
     const isLeaderKept = count % BATCHES_PER_LEADER !== 1;
     const leftOut = [
@@ -232,7 +229,7 @@ export class LiveWorkload implements RealTimeWorkload {
       ...walkOptionsOf(options),
       capabilities: new Set([...adapter.capabilities].filter((each) => !leftOut.includes(each))),
       topology,
-      due: faultsDue(count, ofCycle),
+      due: generateOnce(ofCycle, (random) => faultsDue(count, random)),
     };
     return drawBatch(drawing, BATCH_SIZE, this.#steering, chanceAt(count));
   }

@@ -34,6 +34,11 @@ export function generate<T>(arbitrary: fc.Arbitrary<T>, chance: fc.Random): T {
   return arbitrary.generate(chance, undefined).value;
 }
 
+/** The next value of the arbitrary of `draw`, for one that depends on the runs so far and so serves only once. */
+export function generateOnce<T>(chance: fc.Random, draw: (random: Random) => T): T {
+  return generate(arbitraryOf(draw), chance);
+}
+
 /** The source that `random` of fast-check is, as scenarios are drawn from it. */
 export function sourceOf(random: fc.Random): Random {
   return { below: (count) => random.nextInt(0, count - 1) };

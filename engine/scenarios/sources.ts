@@ -80,7 +80,7 @@ export interface Turn {
   readonly nth: number;
 }
 
-/** Whose turn a run is, counted from 1. The source draws it with `seededFor(seed, source.name, nth)`. */
+/** Whose turn a run is, counted from 1. The source draws it with `chanceFor(seed, source.name, nth)`. */
 export function turnOf([source, ...below]: readonly Source[], run: number): Turn {
   if (source === undefined) throw new RangeError('the last source must take all runs that are left');
   const nth = source.share(run - 1);

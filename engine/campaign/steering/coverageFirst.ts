@@ -7,7 +7,7 @@ import type { Judge } from '../../running/checker/judge.ts';
 import { campaignDefaults, EQUAL_RUNS } from '../../scenarios/defaults.ts';
 import { isSkewedTurn, withUnequalTablets } from '../../scenarios/edits.ts';
 import type { Random } from '../../scenarios/random.ts';
-import { chanceFor, seededFor } from '../../scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../scenarios/seeded.ts';
 import {
   chosenWalk,
   type Drawing,
@@ -104,7 +104,8 @@ export function coverageFirst(
     sourceOf: (run) => turnOf(sources, run).source.name,
     hasSharedData: (run) => {
       const turn = turnOf(sources, run);
-      return isSharedDataTurn(turn, paced, seededFor(seed, turn.source.name, turn.nth));
+      const chance = chanceFor(seed, turn.source.name, turn.nth);
+      return generateOnce(chance, (random) => isSharedDataTurn(turn, paced, random));
     },
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);

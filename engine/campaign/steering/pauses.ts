@@ -14,7 +14,7 @@ import { CycleAttempts } from '../../scenarios/pauses/attempts.ts';
 import { Races } from '../../scenarios/pauses/races.ts';
 import { type Focus, focusOn, withUsersOfFields } from '../../scenarios/pauses/windows.ts';
 import { oneOf, type Random, shuffled } from '../../scenarios/random.ts';
-import { seededFor } from '../../scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../scenarios/seeded.ts';
 import type { CampaignOptions } from '../options.ts';
 
 /** With `drawsPauses`, so many scenarios with a pause follow each run. */
@@ -61,19 +61,21 @@ export class Pausing {
   /** Plays those that follow a run. */
   async after({ scenario, run, incidents, reached }: Ended, play: Play): Promise<void> {
     if (!this.#adapter.capabilities.has('pause')) return;
-    const random = seededFor(this.#seed, 'pause', run);
-    const attempts = this.#cycles.after(scenario, incidents, random);
+    const chance = chanceFor(this.#seed, 'pause', run);
+    const attempts = this.#cycles.after(scenario, incidents, chance);
     for (let next = attempts.next(); !next.done; ) next = attempts.next(await play(next.value, 'cycle'));
     if (reached === undefined) return;
     const isRandom = this.#adapter.stepping?.drawsPauses === true;
-    this.#races.add(scenario, this.#trails, this.#focus, random);
+    this.#races.add(scenario, this.#trails, this.#focus, chance);
     for (let left = isRandom ? RANDOM_PAUSES : 1; left > 0; left -= 1) {
-      const race = this.#races.next(random);
+      const race = this.#races.next(chance);
       if (race !== undefined) await play(race, isRandom ? 'random-pause' : 'edit-pause');
     }
     this.#changed ??= await this.#changedIn(reached.code);
-    const changed = shuffled(random, this.#changed).slice(0, MOST_CHANGED);
-    this.#focus = focusOn([...changed, ...(isRandom ? drawnLines(reached, random) : [])]);
+    const changed = this.#changed;
+    this.#focus = generateOnce(chance, (random) =>
+      focusOn([...shuffled(random, changed).slice(0, MOST_CHANGED), ...(isRandom ? drawnLines(reached, random) : [])]),
+    );
   }
 
   async #changedIn(code: Code): Promise<readonly ChangedMethod[]> {

@@ -1,5 +1,5 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
-import { seeded } from '../../scenarios/seeded.ts';
+import { chanceOf, generateOnce } from '../../scenarios/seeded.ts';
 import { walk } from '../../scenarios/walk.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { suitesOf } from '../../scenarios/walking/suites.ts';
@@ -14,11 +14,11 @@ const SCENARIOS_OF_A_SUITE = 10;
  * combinations exist and which are rare. It does not depend on the seed, so the shares of two campaigns can be compared.
  */
 function sampled(options: WalkOptions): Steering {
-  const [reference, random] = [memoryAdapter(options.profile), seeded(0)];
+  const [reference, chance] = [memoryAdapter(options.profile), chanceOf(0)];
   const steering = new Steering(reference);
   for (const suite of suitesOf(options))
     for (let nth = 0; nth < SCENARIOS_OF_A_SUITE; nth += 1)
-      steering.learn(metBy(reference, walk(options, random, suite)));
+      steering.learn(generateOnce(chance, (random) => metBy(reference, walk(options, random, suite))));
   return steering;
 }
 

@@ -3,7 +3,7 @@ import type { Scenario, Topology } from '../../../model/scenario.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import type { Follow } from '../../running/execute.ts';
 import { type Author, type Episode, episodeOf, type Groups, planFor } from '../../scenarios/scripts/goals/episodes.ts';
-import { arbitraryOf, generate } from '../../scenarios/seeded.ts';
+import { generateOnce } from '../../scenarios/seeded.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import type { SituationResult } from '../../verdict/types.ts';
 import { PlanProgress } from './progress.ts';
@@ -40,9 +40,8 @@ export class Plan {
   ) {
     const { topology } = options;
     this.#groups = planFor(topology, options.capabilities);
-    const episodes = (author: Author, plays?: number) =>
-      arbitraryOf((random) => episodeOf(author, options, topology, random, plays));
-    this.#write = (author) => generate(episodes(author, this.#plays.get(author)), chance);
+    this.#write = (author) =>
+      generateOnce(chance, (random) => episodeOf(author, options, topology, random, this.#plays.get(author)));
     this.#progress = new PlanProgress(chosen, judged);
     this.#musts = chosen.filter(({ level }) => level === 'must').map(({ id }) => id);
     for (const author of [...this.#groups.first, ...this.#groups.last].flat())

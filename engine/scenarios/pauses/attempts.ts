@@ -1,7 +1,9 @@
+import type fc from 'fast-check';
 import type { Abilities, Incident } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { oneOf, type Random } from '../random.ts';
+import { oneOf } from '../random.ts';
+import { generateOnce } from '../seeded.ts';
 import { aimedAtCycle } from './cycles.ts';
 
 /** A cycle gets so many attempts in the first run that shows it. */
@@ -26,7 +28,7 @@ export class CycleAttempts {
   *after(
     scenario: Scenario,
     incidents: readonly Incident[],
-    random: Random,
+    chance: fc.Random,
   ): Generator<Scenario, void, readonly Incident[]> {
     const allowed = AT_ONCE + Math.floor(this.#runs * this.#perRun);
     this.#runs += 1;
@@ -34,8 +36,8 @@ export class CycleAttempts {
       const before = this.#made.get(kind) ?? 0;
       for (let made = before; made < Math.min(allowed, before + AT_ONCE) && !this.#hung.has(kind); made += 1) {
         this.#made.set(kind, made + 1);
-        const way = oneOf(random, ways);
-        const shown = yield aimedAtCycle(scenario, way, made, this.#target, random);
+        const way = generateOnce(chance, (random) => oneOf(random, ways));
+        const shown = yield generateOnce(chance, (random) => aimedAtCycle(scenario, way, made, this.#target, random));
         if (shown.some((each) => isHangOf(way, each))) this.#hung.add(kind);
       }
     }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { type Incident, storedCapabilities } from '../../../adapters/adapter.ts';
 import { createTable, load, markBad, wait } from '../../../model/commands/script.ts';
 import { testScenario } from '../../testing/index.ts';
-import { seeded } from '../seeded.ts';
+import { chanceOf, seeded } from '../seeded.ts';
 import { CycleAttempts } from './attempts.ts';
 import { aimedAtCycle } from './cycles.ts';
 
@@ -33,7 +33,7 @@ test('a cycle gets a few attempts, then one now and then, and none once it has h
   const countsWhen = (shown: readonly Incident[]): number[] => {
     const cycles = new CycleAttempts(target, 1 / 2);
     return [1, 2, 3].map((seed) => {
-      const attempts = cycles.after(scenario, [cycle], seeded(seed));
+      const attempts = cycles.after(scenario, [cycle], chanceOf(seed));
       let count = 0;
       while (!attempts.next(shown).done) count += 1;
       return count;

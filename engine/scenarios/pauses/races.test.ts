@@ -5,7 +5,7 @@ import { createTable, load, query, wait } from '../../../model/commands/script.t
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { seeded } from '../seeded.ts';
+import { chanceOf, seeded } from '../seeded.ts';
 import { Races } from './races.ts';
 import { movesAfter } from './secondActor.ts';
 import { isEditIn, windowsIn } from './windows.ts';
@@ -31,7 +31,7 @@ function trailIn(step: number, isCall = false): Trail {
 
 /** The commands of all races against the last command, in their order. */
 function racesIn(commands: readonly Command[], isCall = false, capabilities = storedCapabilities) {
-  const [races, random] = [new Races({ capabilities: new Set(capabilities) }), seeded(1)];
+  const [races, random] = [new Races({ capabilities: new Set(capabilities) }), chanceOf(1)];
   const scenario = { profile: 'documented-3.4', suite: 'replication', topology, commands, choices: [] };
   races.add(scenario, [trailIn(commands.length, isCall)], focus, random);
   const all: (readonly Command[])[] = [];

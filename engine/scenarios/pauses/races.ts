@@ -1,10 +1,12 @@
+import type fc from 'fast-check';
 import { type Abilities, carriesOut, type Trail } from '../../../adapters/adapter.ts';
 import type { Pause } from '../../../model/commands/pause.ts';
 import { heal, settle, wait } from '../../../model/commands/script.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { grouped, sumOf } from '../../../model/util/lists.ts';
-import { oneIn, type Random } from '../random.ts';
+import { oneIn } from '../random.ts';
+import { generateOnce } from '../seeded.ts';
 import { holding, withCommands } from './aiming.ts';
 import { type Move, movesAfter } from './secondActor.ts';
 import { type Focus, isEditIn, sortOf, type Window, windowsIn } from './windows.ts';
@@ -52,27 +54,28 @@ export class Races {
    * Notes the windows of a run.
    * @param share of their weight, if the focus is on code that has not changed
    */
-  add(scenario: Scenario, trails: readonly Trail[], focus: Focus, random: Random, share = 1): void {
+  add(scenario: Scenario, trails: readonly Trail[], focus: Focus, chance: fc.Random, share = 1): void {
     const windows = trails.flatMap((trail) => windowsIn(trail, isEditIn(focus)));
     for (const [step, own] of grouped(windows, (each) => each.step)) {
       const start = startOf(scenario, step);
       if (start === undefined) continue;
-      const moves = movesAfter(start.commands, start.topology, random).filter(({ commands }) =>
-        commands.every((each) => carriesOut(this.#target, each)),
-      );
+      const all = generateOnce(chance, (random) => movesAfter(start.commands, start.topology, random));
+      const moves = all.filter(({ commands }) => commands.every((each) => carriesOut(this.#target, each)));
       for (const window of own) this.#offer({ ...window, weight: share * window.weight }, [byItself, ...moves], start);
     }
     if (this.#open.size > MOST_KEPT) this.#open = new Map(this.#ranked().slice(0, MOST_KEPT / 2));
   }
 
   /** The scenario of the next race; undefined if none is open. A later run may open the same race again, in another state. */
-  next(random: Random): Scenario | undefined {
+  next(chance: fc.Random): Scenario | undefined {
     const [key, race] = this.#ranked()[0] ?? [];
     if (key === undefined || race === undefined) return undefined;
     this.#open.delete(key);
     for (const [counter] of race.likes) this.#tried.set(counter, (this.#tried.get(counter) ?? 0) + 1);
-    const isLong = isSlow(race) !== (this.#tried.get(race.pair) !== 1 && oneIn(random, 3));
-    return this.#scenarioOf(race, isLong ? heldSeconds.long : heldSeconds.short);
+    return generateOnce(chance, (random) => {
+      const isLong = isSlow(race) !== (this.#tried.get(race.pair) !== 1 && oneIn(random, 3));
+      return this.#scenarioOf(race, isLong ? heldSeconds.long : heldSeconds.short);
+    });
   }
 
   #offer(window: Window, moves: readonly Move[], start: Scenario): void {

@@ -2,7 +2,7 @@ import type { CampaignContext } from '../../../engine/campaign/context.ts';
 import { scenarioTester } from '../../../engine/campaign/tester.ts';
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { scriptCount, scriptedEpisode } from '../../../engine/scenarios/scripts/goals/episodes.ts';
-import { arbitraryOf, chanceFor, generate } from '../../../engine/scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import { endAfter, isOver, never } from '../../../engine/search/pacing/timeLimit.ts';
 import { testOnce } from '../../../engine/search/search.ts';
 
@@ -26,8 +26,8 @@ export async function exerciseVacuous(context: CampaignContext): Promise<void> {
   const isVacuous = (id: string): boolean =>
     !totals.exercised.get(id) && judged.some((each) => each.id === id && each.level === 'must');
   for (let nth = 0; nth < scriptCount && isOpen(); nth += 1) {
-    const episodes = arbitraryOf((random) => scriptedEpisode(nth, walkOptionsOf(options), random));
-    const episode = generate(episodes, chanceFor(options.seed, 'script', nth));
+    const chance = chanceFor(options.seed, 'script', nth);
+    const episode = generateOnce(chance, (random) => scriptedEpisode(nth, walkOptionsOf(options), random));
     const situations = episode?.stages.flatMap((stage) => stage.situations) ?? [];
     if (episode !== undefined && situations.some(({ judgedBy }) => judgedBy.some(isVacuous)))
       await testOnce(

@@ -1,5 +1,5 @@
-import { oneOf, shuffled } from '../../../engine/scenarios/random.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { oneOf, type Random, shuffled } from '../../../engine/scenarios/random.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import { addBackend, crash, createTable, decommission, load, wait } from '../../../model/commands/script.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { rowBytesIn } from '../../../model/replication/usage.ts';
@@ -20,7 +20,10 @@ const moreSlots: Command = { do: 'setConfig', name: 'tablet_sched_slot_num_per_p
 
 /** A cluster of a realistic size loses a backend, has another decommissioned, and gets three new ones. The seed decides how full it is. */
 export function largeScenario(profile: Scenario['profile'], seed: number, tablets: number): Scenario {
-  const random = seededFor(seed, 'large', 0);
+  return generateOnce(chanceFor(seed, 'large', 0), (random) => drawLarge(profile, tablets, random));
+}
+
+function drawLarge(profile: Scenario['profile'], tablets: number, random: Random): Scenario {
   const [lost = '', leaving = ''] = shuffled(random, numbered('b', LARGE_BACKENDS));
   // New tablets go to the backends in turn. With a round number, the heaviest of all partitions would lie on the same three.
   const buckets = Math.ceil(tablets / tables.length / partitions.length) + 1;

@@ -1,5 +1,5 @@
 import { shuffled } from '../../../engine/scenarios/random.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import type { Limit } from '../../../fixtures/documents.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { sumOf } from '../../../model/util/lists.ts';
@@ -30,7 +30,8 @@ export function sampled(scenario: Scenario): Scenario {
  * such a tie-break must not look bad only because the scenario's fault is on the first backend.
  */
 export async function courseUnder(number: number, build: Build, scenario: Scenario): Promise<Course> {
-  const backends = shuffled(seededFor(number, 'backends', 0), scenario.topology.backends);
+  const chance = chanceFor(number, 'backends', 0);
+  const backends = generateOnce(chance, (random) => shuffled(random, scenario.topology.backends));
   const topology = build.adapter.topology ?? { ...scenario.topology, backends };
   return courseOf(scenario, await build.run(sampled({ ...scenario, topology }), { number, from: 0 }));
 }

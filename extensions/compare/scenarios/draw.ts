@@ -12,7 +12,7 @@ import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { cutAfter, withUnequalTablets } from '../../../engine/scenarios/edits.ts';
 import { oneIn } from '../../../engine/scenarios/random.ts';
-import { arbitraryOf, chanceFor, generate, seededFor } from '../../../engine/scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import { type Drawing, turnOf } from '../../../engine/scenarios/sources.ts';
 import { topicsOf } from '../../../engine/scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
@@ -73,8 +73,8 @@ export function scenariosFor(
   let scenarios: Generator<Drawn, never> | undefined;
   const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
   const intervals = (hasTablets && target?.stepping?.intervals) || [];
-  const flipping = seededFor(seed, 'switches', 0);
-  const sizing = seededFor(seed, 'sizes', 0);
+  const flipping = chanceFor(seed, 'switches', 0);
+  const sizing = chanceFor(seed, 'sizes', 0);
   const takesSkew = corpus !== undefined || (adapter.takesSkew === true && target?.takesSkew === true);
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
@@ -82,16 +82,12 @@ export function scenariosFor(
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
     // With other sizes, a seed or a variation could miss the branch for which it was chosen.
-    const isSkewed = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation' && oneIn(sizing, 2);
-    const hurried = withShortIntervals(isSkewed ? withUnequalTablets(cut) : cut, intervals, codeOf(guide), flipping);
-    return {
-      ...drawn,
-      scenario: {
-        ...withFlips(hurried, switches, codeOf(guide), flipping),
-        profile: profile.name,
-        suite: options.suite,
-      },
-    };
+    const maySkew = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation';
+    const sized = generateOnce(sizing, (random) => (maySkew && oneIn(random, 2) ? withUnequalTablets(cut) : cut));
+    const configured = generateOnce(flipping, (random) =>
+      withFlips(withShortIntervals(sized, intervals, codeOf(guide), random), switches, codeOf(guide), random),
+    );
+    return { ...drawn, scenario: { ...configured, profile: profile.name, suite: options.suite } };
   };
 }
 
@@ -109,9 +105,9 @@ export function* guidedScenarios(
   });
   for (let turn = 1; ; turn += 1) {
     const { source, nth } = turnOf(sources, turn);
-    if (guide?.isAstray?.(source.name) === true && !oneIn(seededFor(seed, 'astray', turn), ASTRAY_TURNS)) continue;
-    const scenarios = arbitraryOf((random) => source.draw(nth, random));
-    const scenario = generate(scenarios, chanceFor(seed, source.name, nth));
+    const isAstray = guide?.isAstray?.(source.name) === true;
+    if (isAstray && !generateOnce(chanceFor(seed, 'astray', turn), (random) => oneIn(random, ASTRAY_TURNS))) continue;
+    const scenario = generateOnce(chanceFor(seed, source.name, nth), (random) => source.draw(nth, random));
     if (scenario !== undefined) yield { scenario, source: source.name };
   }
 }

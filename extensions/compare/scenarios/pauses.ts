@@ -1,6 +1,6 @@
 import type { Abilities, Incident } from '../../../adapters/adapter.ts';
 import { CycleAttempts } from '../../../engine/scenarios/pauses/attempts.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { chanceFor } from '../../../engine/scenarios/seeded.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isPaused } from '../traces/divergence.ts';
 import type { Both } from '../types.ts';
@@ -29,13 +29,13 @@ export class Pauses {
   /** The scenarios that follow a run. Give `next` the target's incidents in the last one. */
   *after(shown: Shown): Generator<Scenario, void, readonly Incident[]> {
     if (!this.#target.capabilities.has('pause') || isPaused(shown.scenario)) return;
-    const random = seededFor(this.#seed, 'pause', this.#runs);
+    const chance = chanceFor(this.#seed, 'pause', this.#runs);
     this.#runs += 1;
     const old = new Set(shown.base.incidents.map(({ message }) => message));
     yield* this.#cycles.after(
       shown.scenario,
       shown.target.incidents.filter(({ message }) => !old.has(message)),
-      random,
+      chance,
     );
   }
 }

@@ -1,11 +1,12 @@
+import type fc from 'fast-check';
 import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
 import { requestScenarios } from '../../../engine/scenarios/pauses/firstActor.ts';
 import { effortOf, Races } from '../../../engine/scenarios/pauses/races.ts';
 import { type Focus, focusOn } from '../../../engine/scenarios/pauses/windows.ts';
-import { type Random, shuffled } from '../../../engine/scenarios/random.ts';
-import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { shuffled } from '../../../engine/scenarios/random.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isCycle } from '../../../properties/incidents.ts';
@@ -38,7 +39,7 @@ const MOST_SUSPICIONS = 6;
 /** Sets a second actor against the changed code. Most races end well, so the base runs those in which the target fails. */
 export class RaceSearch {
   readonly #pair: Pair;
-  readonly #random: Random;
+  readonly #chance: fc.Random;
   readonly #endMs: number;
   readonly #onRace: ((words: string) => void) | undefined;
   readonly #races: Races;
@@ -57,7 +58,7 @@ export class RaceSearch {
 
   constructor(pair: Pair, seed: number, endMs: number, onRace?: (words: string) => void) {
     this.#pair = pair;
-    this.#random = seededFor(seed, RACE_SOURCE, 0);
+    this.#chance = chanceFor(seed, RACE_SOURCE, 0);
     this.#endMs = endMs;
     this.#onRace = onRace;
     this.#races = new Races(pair.target.adapter);
@@ -93,7 +94,7 @@ export class RaceSearch {
       { ...scenario, commands: scenario.commands.slice(0, alike) },
       traces.target.trails ?? [],
       focus,
-      this.#random,
+      this.#chance,
       loops.length > 0 ? nearby.share : 1,
     );
     return traces;
@@ -109,7 +110,7 @@ export class RaceSearch {
   async next(): Promise<Drawn | undefined> {
     while (this.#effort > 0 && !isOver(this.#endMs)) {
       await this.#recordRequests();
-      const scenario = this.#races.next(this.#random);
+      const scenario = this.#races.next(this.#chance);
       if (scenario === undefined) return undefined;
       this.#count += 1;
       this.#effort -= effortOf(scenario);
@@ -120,11 +121,12 @@ export class RaceSearch {
   }
 
   #drawnFocus(methods = this.#changed): Focus {
-    return focusOn(shuffled(this.#random, methods).slice(0, MOST_METHODS));
+    return generateOnce(this.#chance, (random) => focusOn(shuffled(random, methods).slice(0, MOST_METHODS)));
   }
 
   #requestsLike(scenario: Scenario): Scenario[] {
-    const all = scenario.topology.sharedData === undefined ? requestScenarios(scenario, this.#random) : [];
+    if (scenario.topology.sharedData !== undefined) return [];
+    const all = generateOnce(this.#chance, (random) => requestScenarios(scenario, random));
     return all.filter(({ commands }) => commands.every((each) => carriesOut(this.#pair.target.adapter, each)));
   }
 
@@ -132,7 +134,7 @@ export class RaceSearch {
     for (const scenario of this.#requests?.splice(0, REQUESTS_AT_ONCE) ?? []) {
       const focus = this.#drawnFocus();
       const { trails = [] } = await this.#pair.target.screen(scenario, { methods: [...focus.keys()] });
-      this.#races.add(scenario, trails, focus, this.#random);
+      this.#races.add(scenario, trails, focus, this.#chance);
     }
   }
 

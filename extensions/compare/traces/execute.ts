@@ -14,7 +14,7 @@ import type { StepIncident } from '../../../engine/running/checker/incidents.ts'
 import { newJudge } from '../../../engine/running/checker/judge.ts';
 import { probed, type Survey, surveyed } from '../../../engine/running/coverage.ts';
 import { type OnStep, runAsync, runSync } from '../../../engine/running/execute.ts';
-import { seeded } from '../../../engine/scenarios/seeded.ts';
+import { arbitraryOf, chanceOf, generate } from '../../../engine/scenarios/seeded.ts';
 import { isUnfollowedSetting } from '../../../engine/scenarios/swarm/settled.ts';
 import { tolerate } from '../../../engine/tolerating/tolerate.ts';
 import type { Profile } from '../../../model/profile.ts';
@@ -147,11 +147,13 @@ export function blaming({ target }: Adapter): (error: unknown) => never {
 
 /** The scenario with the decisions of a schedule. */
 export function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scenario {
-  const random = seeded(number);
-  const drawn = () => Array.from({ length: decisions.count }, () => random.below(decisions.below));
+  const chance = chanceOf(number);
+  const choices = arbitraryOf((random) => Array.from({ length: decisions.count }, () => random.below(decisions.below)));
   return {
     ...scenario,
-    choices: scenario.commands.map((_, nth) => (nth < from ? (scenario.choices[nth] ?? []) : drawn())),
+    choices: scenario.commands.map((_, nth) =>
+      nth < from ? (scenario.choices[nth] ?? []) : generate(choices, chance),
+    ),
   };
 }
 

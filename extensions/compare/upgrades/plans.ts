@@ -2,7 +2,7 @@ import { allowsHandover, carriesOut, metadataForms } from '../../../adapters/ada
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import { inTurn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
-import { arbitraryOf, chanceFor, generate, seededFor } from '../../../engine/scenarios/seeded.ts';
+import { chanceFor, generateOnce } from '../../../engine/scenarios/seeded.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import {
   changeLeader,
@@ -63,8 +63,8 @@ export function planFor({ base, target }: Pair, seed: number, nth: number): Plan
     suites: [hasSharedData ? 'restore' : 'replication'],
     length: campaignDefaults.length,
   });
-  const scenarios = arbitraryOf((random) => (hasSharedData ? sharedScenarioFor : scenarioFor)(nth, options, random));
-  const drawn = generate(scenarios, chanceFor(seed, 'upgrade', nth));
+  const draw = hasSharedData ? sharedScenarioFor : scenarioFor;
+  const drawn = generateOnce(chanceFor(seed, 'upgrade', nth), (random) => draw(nth, options, random));
   const commands = drawn.commands.filter((each) => carriesOut(adapter, each) && carriesOut(target.adapter, each));
   return {
     scenario: { ...drawn, profile: profile.name, commands, choices: commands.map(() => []) },
@@ -84,17 +84,19 @@ export function planFrom(
 ): Plan | undefined {
   if ((steps === undefined && reached.length === 0) || isPaused(scenario) || hasNewSwitch(pair, scenario))
     return undefined;
-  const random = seededFor(seed, 'aimed upgrade', number);
   const first = Math.min(scenario.commands.length, Math.max(1, ...reached.map(({ step }) => step)));
-  const place = steps ?? first + random.below(scenario.commands.length - first + 1);
+  return generateOnce(chanceFor(seed, 'aimed upgrade', number), (random) => ({
+    scenario: handedOverAt(steps ?? first + random.below(scenario.commands.length - first + 1), scenario),
+    startsFrom: oneOf(random, metadataForms),
+  }));
+}
+
+function handedOverAt(place: number, scenario: Scenario): Scenario {
   const part = (from: number, to?: number) => scenario.commands.slice(from, to).filter((each) => !endsLeader(each));
   const rest =
     scenario.topology.sharedData === undefined ? [changeLeader, wait(2_000), ...part(place)] : [crashFrontend];
   const commands = [...part(0, place), ...rest];
-  return {
-    scenario: { ...scenario, commands, choices: commands.map(() => []) },
-    startsFrom: oneOf(random, metadataForms),
-  };
+  return { ...scenario, commands, choices: commands.map(() => []) };
 }
 
 function sharedScenarioFor(nth: number, options: WalkOptions, random: Random): Scenario {
