@@ -39,9 +39,9 @@ export { sharedDataPlan } from './running/checker/plan.ts';
 export { type Execution, executeScenario, runAsync, runSync } from './running/execute.ts';
 export type {
   Counterexample,
-  Found,
   Harm,
   LastingHarm,
+  ScenarioFinding,
   TraceStep,
   WithDefaultTimings,
   Witness,

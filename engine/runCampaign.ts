@@ -14,7 +14,7 @@ import type { RealTimeWorkload } from './campaign/workload.ts';
 import { campaignWorkload, receive } from './campaign/workload.ts';
 import { auditedWorkload } from './realTime/auditedWorkload.ts';
 import { LiveWorkload } from './realTime/liveWorkload.ts';
-import type { Found } from './running/findings.ts';
+import type { ScenarioFinding } from './running/findings.ts';
 import type { EndMs } from './search/pacing/timeLimit.ts';
 import { endAfter } from './search/pacing/timeLimit.ts';
 import { search } from './search/search.ts';
@@ -56,7 +56,7 @@ export async function runCampaign(
     workload: campaignWorkload(context, realTime),
     driver: {
       ...tester.driver,
-      shrink: (found: Found, untilMs) => queue.shrink(found, untilMs),
+      shrink: (found: ScenarioFinding, untilMs) => queue.shrink(found, untilMs),
       // Where each finding takes a fresh process, one that is minimal is worth more than several that are half shrunk.
       shrinking: { lanes: context.options.pool?.size ?? 1, isGreedy: context.policy.confirmsAfresh },
       confirm: () => confirmAfresh(context).then(() => examineConfirmed(context)),

@@ -1,5 +1,5 @@
 import { TargetError } from '../../adapters/adapter.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { isOver } from '../search/pacing/timeLimit.ts';
 import { minimize } from '../shrinking/minimize.ts';
 import { triedWithDefaultTimings } from '../shrinking/recovery/defaultTimings.ts';
@@ -50,7 +50,7 @@ export async function examineConfirmed({ options, policy, judged, totals, budget
  */
 export async function examineFailure(
   given: Pick<CampaignOptions, 'adapter' | 'profile' | 'properties' | 'shrinkExecutions'>,
-  found: Found,
+  found: ScenarioFinding,
 ): Promise<Counterexample> {
   const options = { ...given, suites: [], seed: 0, runs: 0, length: 0, timeLimitMs: undefined, conventions: true };
   const context = newContext(options);

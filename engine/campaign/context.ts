@@ -1,5 +1,5 @@
 import type { Property } from '../../properties/questions/index.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import { Budget, type Reserves } from '../search/budget.ts';
 import { findingKey } from '../search/finding.ts';
 import { type EndMs, never } from '../search/pacing/timeLimit.ts';
@@ -32,7 +32,7 @@ export function newContext(options: CampaignOptions, endMs: EndMs = never, total
 
 function reservesFor({ options, policy, totals, shrunk }: Omit<CampaignContext, 'budget'>): Reserves {
   // Beside a baseline, a failure is shrunk as soon as it is met.
-  const isWaiting = (found: Found): boolean =>
+  const isWaiting = (found: ScenarioFinding): boolean =>
     options.triage === undefined && isWorthShrinking(options, found) && !shrunk.has(findingKey(found.failure));
   return {
     shrinkingMs: () => ([...totals.found.values()].some(isWaiting) ? policy.shrinkingMs : policy.lastRetriesMs),

@@ -2,7 +2,7 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import { type Found, isUnconfirmed } from '../running/findings.ts';
+import { isUnconfirmed, type ScenarioFinding } from '../running/findings.ts';
 import { Attempt, type Counts, type FixedScenario } from '../scenarios/fixed/attempt.ts';
 import { fixedScenarios } from '../scenarios/fixed/catalog.ts';
 import { FIXED_SOURCE, type Goal, type Obstacle, ObstacleError, type Setup } from '../scenarios/fixed/definition.ts';
@@ -103,7 +103,7 @@ function* attemptsAt(
   adapter: Adapter,
 ): Generator<readonly ScenarioTrial[], readonly GoalResult[]> {
   let results = resultsOf(scenario, outOfTime);
-  let unconfirmed: readonly Found[] = [];
+  let unconfirmed: readonly ScenarioFinding[] = [];
   for (let nth = 0; nth < ATTEMPTS && !context.budget.isSearchOver; nth += 1) {
     const { end, failures } = yield* attemptAt(context, scenario, adapter, nth > 0);
     if (end instanceof Attempt) noteAbsence(context, unconfirmed);
@@ -126,7 +126,7 @@ function* attemptAt(
   fixed: FixedScenario,
   adapter: Adapter,
   isRetry: boolean,
-): Generator<readonly ScenarioTrial[], { end: Attempt | Obstacle; failures: readonly Found[] }> {
+): Generator<readonly ScenarioTrial[], { end: Attempt | Obstacle; failures: readonly ScenarioFinding[] }> {
   const { options, totals } = context;
   const topology = adapter.topology ?? fixed.topology;
   const attempt = new Attempt(setupOf(context), topology, isRetry);
@@ -158,7 +158,7 @@ function* attemptAt(
     if (failure) end = { reason: `${failure.property} failed before the scenario had ended` };
     return failure ? 'stop' : undefined;
   };
-  let failures: readonly Found[] = [];
+  let failures: readonly ScenarioFinding[] = [];
   const onChecked = ({ judge, error }: ScenarioRun): void => {
     if (error !== undefined) end = { reason: error.message };
     else failures = newIn(judge).flatMap((each) => totals.found.get(findingKey(each)) ?? []);

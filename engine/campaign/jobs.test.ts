@@ -5,7 +5,7 @@ import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import { testCampaign } from '../testing/index.ts';
 import { sumOf } from '../verdict/tally.ts';
 import { jobsOf } from './jobs.ts';
@@ -75,7 +75,7 @@ test('a failure keeps the most harmful of all runs, in whatever order they are a
   const tallies = await Promise.all(
     runs.map((run) => runJob({ ...options, length: 40 }, { do: 'scenarios', first: run, last: run })),
   );
-  const isRefusal = ({ failure }: Found): boolean => failure.property === 'WQ-12';
+  const isRefusal = ({ failure }: ScenarioFinding): boolean => failure.property === 'WQ-12';
   const outages = tallies.flatMap(({ found }) => found.filter(isRefusal)).map(({ worst }) => worst?.harm.outageMs ?? 0);
   const kept = [...sumOf(tallies).found.values()].find(isRefusal);
   expect(kept?.worst?.harm.outageMs).toBe(Math.max(...outages));

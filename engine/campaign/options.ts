@@ -2,7 +2,7 @@ import type * as fc from 'fast-check';
 import type { Adapter, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
 import type { OwnCommand, Scenario } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import type { Excusing } from '../running/laws.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { Position, Shard } from '../search/jobs.ts';
@@ -81,7 +81,7 @@ export interface CampaignOptions extends Campaign {
 export type Job =
   | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
   | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly part?: RunPart }
-  | { readonly do: 'shrink'; readonly found: Found };
+  | { readonly do: 'shrink'; readonly found: ScenarioFinding };
 
 /** Each run belongs to one of two parts, which execute different code for the most part. A job with a `part` leaves out the other. */
 export type RunPart = 'tablets' | 'sharedData';
@@ -133,5 +133,8 @@ export interface StoredBug extends OldBug {
 /** Keeps the failures that a baseline has too away from a campaign. */
 export interface Triage extends Excusing {
   /** Called before a scenario runs. Once its judge has seen the run, `newFailures` gives those that are not old, already shrunk. */
-  follow(played: Omit<Found, 'failure'>): { readonly judge: Judge; newFailures(): Promise<readonly Found[]> };
+  follow(played: Omit<ScenarioFinding, 'failure'>): {
+    readonly judge: Judge;
+    newFailures(): Promise<readonly ScenarioFinding[]>;
+  };
 }

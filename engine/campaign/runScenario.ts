@@ -2,7 +2,7 @@ import { UnreliableError } from '../../adapters/adapter.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { OnStep } from '../running/execute.ts';
 import { runOn } from '../running/execute.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import { isUnconfirmed } from '../running/findings.ts';
 import { idleMsOf } from '../running/wallClock/idleWaits.ts';
 import { findingKey } from '../search/finding.ts';
@@ -49,7 +49,8 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
 /** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends at one that counts. */
 function watching({ options, totals }: CampaignContext, judge: Judge, origin: Origin, weigh: Weigh) {
   const told = new Set<string>();
-  const counts = (found: Found): boolean => !isUnconfirmed(weigh(found)) && isNew(options, asChecked(options, found));
+  const counts = (found: ScenarioFinding): boolean =>
+    !isUnconfirmed(weigh(found)) && isNew(options, asChecked(options, found));
   return (): 'stop' | undefined => {
     const fresh = judge.failures
       .map((failure) => ({ failure, ...origin }))

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../model/scenario.ts';
 import { checkOf, isCorePromise } from '../../properties/incidents.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { unshrunk } from '../running/findings.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -24,7 +24,7 @@ const SHRINKING_SHARE = 0.9;
 /** A failure that is not shrunk. Where running it again costs nothing, it is told step by step all the same. */
 export async function withoutShrinking(
   { options, policy, judged: properties }: CampaignContext,
-  found: Found,
+  found: ScenarioFinding,
 ): Promise<Counterexample> {
   const { adapter, profile, known } = options;
   let told = unshrunk(found, properties);
@@ -42,7 +42,11 @@ export async function withoutShrinking(
 }
 
 /** The counterexample of a failure, with its harm. That of a stepped target is measured later, once the finding is confirmed. */
-export async function shrinkFinding(context: CampaignContext, found: Found, endMs: EndMs): Promise<Counterexample> {
+export async function shrinkFinding(
+  context: CampaignContext,
+  found: ScenarioFinding,
+  endMs: EndMs,
+): Promise<Counterexample> {
   const { options, policy, judged, totals } = context;
   // A queue makes a job of every failure.
   if (!isWorthShrinking(options, found)) return withoutShrinking(context, found);
@@ -63,7 +67,7 @@ export async function shrinkFinding(context: CampaignContext, found: Found, endM
  * The counterexample of a failure. While it is shrunk only the reference is asked, which is quick. If that has led from a true finding
  * to a false alarm, it is shrunk once more, and every sound system is asked.
  */
-async function upheld(context: CampaignContext, found: Found, endMs: EndMs): Promise<Counterexample> {
+async function upheld(context: CampaignContext, found: ScenarioFinding, endMs: EndMs): Promise<Counterexample> {
   const { options, judged } = context;
   const met = unshrunk(found, judged);
   const guardedBy = (failsAlike: typeof failsOnReference): Promise<Counterexample> =>
@@ -85,7 +89,7 @@ function withTrueWorst(options: CampaignOptions, counterexample: Counterexample)
 /** A target that breaks the conversation while a failure is shrunk leaves the best that was known of it. */
 async function shortestOf(
   context: CampaignContext,
-  found: Found,
+  found: ScenarioFinding,
   endMs: EndMs,
   isFalseAlarm: (candidate: Scenario) => boolean,
 ): Promise<Counterexample> {
@@ -101,7 +105,7 @@ async function shortestOf(
   };
   // Other failures that a candidate shows are kept, and shrunk later.
   const weigh = weighing(options, totals);
-  const onOther = (other: Found): void => {
+  const onOther = (other: ScenarioFinding): void => {
     if (isNews(totals, other)) keep(options, totals, weigh(asChecked(options, other)));
   };
   const likely = reference === undefined ? {} : { reference };

@@ -1,4 +1,4 @@
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { isUnconfirmed } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
 import { findingKey } from '../search/finding.ts';
@@ -14,14 +14,14 @@ import { retryUnconfirmed } from './tester.ts';
 export class ShrinkQueue {
   readonly #context: CampaignContext;
   /** The counterexample of each finding, and the other failures that another thread has met on the way. */
-  readonly #outcomes = new Map<Found, Pick<Tally, 'counterexamples' | 'found'>>();
+  readonly #outcomes = new Map<ScenarioFinding, Pick<Tally, 'counterexamples' | 'found'>>();
 
   constructor(context: CampaignContext) {
     this.#context = context;
   }
 
   /** Shrinking meets further failures, which are retried and shrunk in their turn. */
-  async *rounds(): AsyncGenerator<readonly Found[]> {
+  async *rounds(): AsyncGenerator<readonly ScenarioFinding[]> {
     const { totals, budget } = this.#context;
     let known: ReadonlySet<string>;
     do {
@@ -34,7 +34,7 @@ export class ShrinkQueue {
   }
 
   /** Shrinks a finding here, or in a thread of the pool. */
-  async shrink(found: Found, endMs: EndMs): Promise<void> {
+  async shrink(found: ScenarioFinding, endMs: EndMs): Promise<void> {
     const { options, budget } = this.#context;
     const { property, kind } = found.failure;
     this.#reportProgress(found, { property, kind });
@@ -43,14 +43,14 @@ export class ShrinkQueue {
     else this.#note(found, { counterexamples: [await shrinkFinding(this.#context, found, endMs)], found: [] });
   }
 
-  #waiting(): readonly Found[] {
+  #waiting(): readonly ScenarioFinding[] {
     const { totals, shrunk } = this.#context;
     return [...totals.found.values()].filter(
       (found) => !this.#outcomes.has(found) && !shrunk.has(findingKey(found.failure)),
     );
   }
 
-  async *#round(all: readonly Found[]): AsyncGenerator<readonly Found[]> {
+  async *#round(all: readonly ScenarioFinding[]): AsyncGenerator<readonly ScenarioFinding[]> {
     const { options, totals, shrunk } = this.#context;
     const worthy = all.filter((found) => isWorthShrinking(options, found));
     for (const found of worthy) shrunk.add(findingKey(found.failure));
@@ -65,12 +65,12 @@ export class ShrinkQueue {
     }
   }
 
-  #note(found: Found, outcome: Pick<Tally, 'counterexamples' | 'found'>): void {
+  #note(found: ScenarioFinding, outcome: Pick<Tally, 'counterexamples' | 'found'>): void {
     this.#outcomes.set(found, outcome);
     for (const counterexample of outcome.counterexamples) this.#context.options.onCounterexample?.(counterexample);
   }
 
-  #reportProgress({ failure }: Found, finding?: FailureKind): void {
+  #reportProgress({ failure }: ScenarioFinding, finding?: FailureKind): void {
     const { found, commands } = this.#context.totals;
     const counts = {
       done: [...found.keys()].indexOf(findingKey(failure)),

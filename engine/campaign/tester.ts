@@ -1,7 +1,7 @@
 /** Tests one scenario of a campaign, and runs it again while a failure of it must recur to count. */
 import type { Adapter } from '../../adapters/adapter.ts';
 import type { Judge } from '../running/checker/judge.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import { isUnconfirmed, originOf } from '../running/findings.ts';
 import { withoutIdleWaits } from '../running/wallClock/idleWaits.ts';
 import { findingKey } from '../search/finding.ts';
@@ -101,7 +101,7 @@ async function retryOnce(context: CampaignContext, retry: Retry): Promise<void> 
 }
 
 /** Notes that these failures had a chance to recur, unless they have taken it. */
-export function noteAbsence({ totals }: CampaignContext, awaited: readonly Found[]): void {
+export function noteAbsence({ totals }: CampaignContext, awaited: readonly ScenarioFinding[]): void {
   for (const key of awaited.map(({ failure }) => findingKey(failure))) {
     const found = totals.found.get(key);
     if (found !== undefined && isUnconfirmed(found)) totals.found.set(key, afterRun(found, false));
@@ -112,12 +112,12 @@ function testAgain(context: CampaignContext, trial: ScenarioTrial): Promise<Scen
   return testOnce(scenarioTester(context), { ...trial, survivesUnrest: true }, context.budget.shrinkEndMs);
 }
 
-function awaitingRetry({ totals }: CampaignContext, { scenario }: Origin): readonly Found[] {
+function awaitingRetry({ totals }: CampaignContext, { scenario }: Origin): readonly ScenarioFinding[] {
   return [...totals.found.values()].filter(
     (found) => found.scenario === scenario && isUnconfirmed(found) && retriesOf(found) < RETRIES,
   );
 }
 
-function retriesOf({ repetition }: Found): number {
+function retriesOf({ repetition }: ScenarioFinding): number {
   return repetition?.runs ?? 0;
 }

@@ -2,13 +2,13 @@ import type { Adapter, Batch } from '../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Follow } from '../running/execute.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import type { Answered } from '../shrinking/harm.ts';
 import type { CampaignContext } from './context.ts';
 import type { Weigh } from './findings.ts';
 
 /** A scenario, its number in the campaign, and its source. */
-export type Origin = Pick<Found, 'scenario' | 'run' | 'source'>;
+export type Origin = Pick<ScenarioFinding, 'scenario' | 'run' | 'source'>;
 
 /** Called after each step is checked; `stop` ends the run. */
 export type Steer = (...step: [...Parameters<Follow>, outcome: Outcome]) => 'stop' | undefined;
@@ -41,7 +41,7 @@ export interface ScenarioRun {
   readonly idleMs: readonly number[];
   readonly weigh: Weigh;
   /** Beside a baseline: gives the failures that are not old. */
-  readonly newFailures?: (() => Promise<readonly Found[]>) | undefined;
+  readonly newFailures?: (() => Promise<readonly ScenarioFinding[]>) | undefined;
   /** What has ended it early. The steps until then still count. */
   readonly error?: Error;
 }

@@ -7,7 +7,7 @@ import type { Failure } from './checker/judge.ts';
 import type { Timeline } from './timeline/types.ts';
 
 /** A finding of a campaign, before it is shrunk. */
-export interface Found extends Finding<Scenario, Failure> {
+export interface ScenarioFinding extends Finding<Scenario, Failure> {
   /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
   readonly worst?: Harmful;
   /** The sound system that fails alike in this scenario. */
@@ -137,17 +137,21 @@ export interface WithDefaultTimings {
 }
 
 /** The scenario in which a failure was met, its run, and its source. */
-export function originOf({ scenario, run, source }: Found): Pick<Found, 'scenario' | 'run' | 'source'> {
+export function originOf({
+  scenario,
+  run,
+  source,
+}: ScenarioFinding): Pick<ScenarioFinding, 'scenario' | 'run' | 'source'> {
   return { scenario, run, ...(source === undefined ? {} : { source }) };
 }
 
 /** Whether a failure must come again, and has not. */
-export function isUnconfirmed({ repetition }: Found): boolean {
+export function isUnconfirmed({ repetition }: ScenarioFinding): boolean {
   return repetition?.failures === 0;
 }
 
 /** A failure as it was met, before it is shrunk. Its steps end at the violation; one in doubt keeps all, as its repetitions do. */
-export function unshrunk(found: Found, properties: readonly Property[]): Counterexample {
+export function unshrunk(found: ScenarioFinding, properties: readonly Property[]): Counterexample {
   const { failure, scenario, run, source, soundSystem, repetition } = found;
   return {
     property: failure.property,

@@ -9,7 +9,7 @@ import type { Origin } from '../campaign/trial.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { judgeLaw } from '../running/laws.ts';
 import { OPENING_RUNS } from '../scenarios/sources.ts';
 import { Budget, search } from '../search/index.ts';
@@ -95,7 +95,7 @@ async function brokenLaws(options: Planting, mutant: Mutant, adapter: SyncAdapte
 }
 
 interface Hunt {
-  readonly found: Found | undefined;
+  readonly found: ScenarioFinding | undefined;
   readonly by: readonly string[];
   readonly runs: number;
 }
@@ -110,8 +110,8 @@ async function hunt(options: Planting, mutant: Mutant, adapter: SyncAdapter): Pr
   );
   const expected = judged.filter(({ id }) => mutant.expected.includes(id));
   const budget = new Budget({ endMs: never, bail: true });
-  let found: Found | undefined;
-  await search<Origin, Judge, Found>({
+  let found: ScenarioFinding | undefined;
+  await search<Origin, Judge, ScenarioFinding>({
     budget,
     workload: { jobs: { count: options.runs }, job: (nth) => [[{ scenario: scenarioOf(nth + 1), run: nth + 1 }]] },
     driver: {

@@ -4,7 +4,7 @@ import type { Command, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import type { MinimizeOptions } from './options.ts';
 
 /** What shrinking may cost a target. */
@@ -31,7 +31,7 @@ function unlimited(adapter: Adapter): Budget {
  * and only if the reference says that the property would have something to judge; several at a time where they cannot disturb
  * each other.
  */
-export function budgetFor(start: Scenario, found: Found, options: MinimizeOptions): Budget {
+export function budgetFor(start: Scenario, found: ScenarioFinding, options: MinimizeOptions): Budget {
   const { adapter, reference, properties } = options;
   if (adapter.capabilities.has('virtualTime')) return unlimited(adapter);
   const property = properties.find(({ id }) => id === found.failure.property);

@@ -2,7 +2,7 @@ import { type Adapter, TargetError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import { runOn } from '../running/execute.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { originOf, unshrunk } from '../running/findings.ts';
 import { witness } from '../running/witness.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -14,21 +14,25 @@ import { budgetFor } from './budget.ts';
 import type { MinimizeOptions } from './options.ts';
 
 /** Shrinks what was found and tells it as a counterexample. */
-export async function minimize(found: Found, options: MinimizeOptions): Promise<Counterexample> {
+export async function minimize(found: ScenarioFinding, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
   const { scenario, executions } = await shrinkScenario(start, found, narrowed(options, found));
   return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
 }
 
 /** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
-function narrowed(options: MinimizeOptions, { failure }: Found): MinimizeOptions {
+function narrowed(options: MinimizeOptions, { failure }: ScenarioFinding): MinimizeOptions {
   if (options.adapter.mode === 'async') return options;
   const needed = neededFor(failure.property, options.known);
   return { ...options, properties: options.properties.filter(({ id }) => needed.has(id)) };
 }
 
 /** Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it. */
-export async function witnessed(scenario: Scenario, found: Found, options: MinimizeOptions): Promise<Counterexample> {
+export async function witnessed(
+  scenario: Scenario,
+  found: ScenarioFinding,
+  options: MinimizeOptions,
+): Promise<Counterexample> {
   const { adapter, properties, endMs = never } = options;
   const judge = judgeOf(options, properties);
   const { interrupted: _, ...seen } =
@@ -47,7 +51,7 @@ export async function witnessed(scenario: Scenario, found: Found, options: Minim
 
 async function shrinkScenario(
   start: Scenario,
-  found: Found,
+  found: ScenarioFinding,
   options: MinimizeOptions,
 ): Promise<{ scenario: Scenario; executions: number }> {
   const { profile, ownCommands, adapter } = options;
@@ -74,7 +78,11 @@ async function shrinkScenario(
 }
 
 /** Whether the candidate fails as the original did: the same property in the same way. */
-export async function failsAgain(candidate: Scenario, found: Found, options: MinimizeOptions): Promise<boolean> {
+export async function failsAgain(
+  candidate: Scenario,
+  found: ScenarioFinding,
+  options: MinimizeOptions,
+): Promise<boolean> {
   const judge = judgeOf(options, options.properties);
   const isSeen = (): boolean => judge.failures.some((failure) => isSame(failure, found.failure));
   const untilSeen = (): 'stop' | undefined => (isSeen() ? 'stop' : undefined);

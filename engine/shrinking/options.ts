@@ -3,7 +3,7 @@ import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { OwnCommand, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import type { KnownDeviation } from '../tolerating/deviation.ts';
 
 /** What shrinking may cost and whom it tells. */
@@ -28,5 +28,5 @@ export interface MinimizeOptions {
   /** Told of every better scenario. */
   readonly onBetter?: (scenario: Scenario) => void;
   /** Told of failures of other kinds that candidates show. */
-  readonly onOther?: (found: Found) => void;
+  readonly onOther?: (found: ScenarioFinding) => void;
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../model/scenario.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import type { Repetition } from '../search/finding.ts';
 import { isOver, never } from '../search/pacing/timeLimit.ts';
@@ -21,7 +21,7 @@ const RUNS_FOR_RATE = 3;
  */
 export async function minimizeIfRepeated(
   unshrunk: Counterexample,
-  found: Found,
+  found: ScenarioFinding,
   options: MinimizeOptions,
   learn: (counterexample: Counterexample) => void,
 ): Promise<void> {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { Scenario } from '../../model/scenario.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runOn } from '../running/execute.ts';
-import type { Counterexample, Found, Harm } from '../running/findings.ts';
+import type { Counterexample, Harm, ScenarioFinding } from '../running/findings.ts';
 import { witness } from '../running/witness.ts';
 import { without } from '../scenarios/edits.ts';
 import { isOver, never } from '../search/pacing/timeLimit.ts';
@@ -19,7 +19,7 @@ const SHARE = 1 / 500;
 /** Adds the most harmful scenario that failed in this way, if it does more harm than the shortest. It is shortened as far as failure and harm stay. */
 export async function withWorst(
   counterexample: Counterexample,
-  found: Found,
+  found: ScenarioFinding,
   options: MinimizeOptions,
 ): Promise<Counterexample> {
   const { evidence } = counterexample;
@@ -34,7 +34,12 @@ export async function withWorst(
     : { ...counterexample, worst: { scenario, trace, timeline, harm: harmOf(scenario, trace) } };
 }
 
-async function shortened(drawn: Scenario, harm: Harm, found: Found, options: MinimizeOptions): Promise<Scenario> {
+async function shortened(
+  drawn: Scenario,
+  harm: Harm,
+  found: ScenarioFinding,
+  options: MinimizeOptions,
+): Promise<Scenario> {
   const { scenario } = await shrink(withoutContext(drawn), {
     arbitrary: new ShrinkableCase(drawn, (best, after) =>
       (after instanceof Removal ? after : new Removal(best.commands.length, 0)).next(best),
@@ -69,7 +74,7 @@ class Removal {
 
 async function harmIfFailing(
   scenario: Scenario,
-  { failure }: Found,
+  { failure }: ScenarioFinding,
   options: MinimizeOptions,
 ): Promise<Harm | undefined> {
   const { adapter, properties, known, endMs } = options;

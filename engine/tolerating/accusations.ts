@@ -7,7 +7,7 @@ import { memoized } from '../../model/util/memo.ts';
 import { basisOf, essenceOf, isRelease, Limits, type Property } from '../../properties/questions/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { unshrunk } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
 import { findingKey } from '../search/finding.ts';
@@ -36,7 +36,7 @@ const earliestUpheld = new WeakMap<Adapter, Map<string, number>>();
  * Checks a failure as soon as it is met, so that a false alarm does not take the place of a true finding of its kind. One that comes
  * after a true finding is never reported, and needs no check.
  */
-export function checkedAsMet(options: Checking & Pick<Campaign, 'seed'>, found: Found): Found {
+export function checkedAsMet(options: Checking & Pick<Campaign, 'seed'>, found: ScenarioFinding): ScenarioFinding {
   const upheld = earliestUpheld.get(options.adapter) ?? new Map<string, number>();
   const key = `${options.seed} ${findingKey(found.failure)}`;
   if ((upheld.get(key) ?? Number.POSITIVE_INFINITY) < found.run) return found;

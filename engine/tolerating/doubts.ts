@@ -1,5 +1,5 @@
 import { isConclusive } from '../../properties/questions/index.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { Campaign } from './terms.ts';
 
@@ -16,7 +16,7 @@ export function mustComeAgain(
 }
 
 /** A failure in doubt, after one more run that has shown it again, or not. */
-export function afterRun(found: Found, hasShown: boolean): Found {
+export function afterRun(found: ScenarioFinding, hasShown: boolean): ScenarioFinding {
   return { ...found, repetition: { runs: (found.repetition?.runs ?? 0) + 1, failures: Number(hasShown) } };
 }
 

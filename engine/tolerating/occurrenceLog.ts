@@ -1,7 +1,7 @@
 import type { Inspection } from '../../adapters/adapter.ts';
 import { distinctBy } from '../../model/util/lists.ts';
 import { type Facts, losesRows, type Property } from '../../properties/questions/index.ts';
-import type { Failure, Judge } from '../running/checker/judge.ts';
+import type { Failure, FailureWithFacts, Judge } from '../running/checker/judge.ts';
 import type { Toleration } from '../running/findings.ts';
 import { type Causes, causeNames, concerns } from './causes/causes.ts';
 import { excuses, type KnownDeviation, names } from './deviation.ts';
@@ -9,18 +9,12 @@ import { joined } from './occurrences.ts';
 import { byList } from './tolerate.ts';
 import { reasonAfter, Unjudged } from './unjudged.ts';
 
-/** One occurrence of a failure. */
-interface Occurrence {
-  readonly failure: Failure;
-  readonly facts: Facts;
-}
-
-function keyOf({ failure, facts }: Occurrence): string {
+function keyOf({ failure, facts }: FailureWithFacts): string {
   return JSON.stringify([failure.property, failure.kind, facts]);
 }
 
 /** The first of those that are alike. A long wait can have hundreds, and each is compared with all of the other judge. */
-function distinct(occurrences: readonly Occurrence[]): readonly Occurrence[] {
+function distinct(occurrences: readonly FailureWithFacts[]): readonly FailureWithFacts[] {
   return distinctBy(occurrences, keyOf);
 }
 
@@ -28,18 +22,18 @@ function distinct(occurrences: readonly Occurrence[]): readonly Occurrence[] {
 export class OccurrenceLog {
   readonly unjudged: Unjudged;
   readonly failures: Failure[] = [];
-  readonly byPromise: Occurrence[] = [];
-  readonly byRelease: Occurrence[] = [];
+  readonly byPromise: FailureWithFacts[] = [];
+  readonly byRelease: FailureWithFacts[] = [];
   readonly #properties: readonly Property[];
   readonly #known: readonly KnownDeviation[];
   readonly #habits: readonly KnownDeviation[];
   readonly #release: string | undefined;
   readonly #skip: Judge['skip'];
-  readonly #incidents: Occurrence[] = [];
+  readonly #incidents: FailureWithFacts[] = [];
   /** The habits that this run has shown. */
   readonly #shown = new Set<string | undefined>();
   /** Objections of the second judge that do not count yet: a target that keeps the promise need not have the habit. */
-  readonly #held = new Map<string, Occurrence>();
+  readonly #held = new Map<string, FailureWithFacts>();
 
   constructor(
     properties: readonly Property[],
@@ -60,10 +54,10 @@ export class OccurrenceLog {
   endStep(causes: Causes): void {
     this.unjudged.noteCauses(causes);
     if (this.byPromise.length + this.byRelease.length === 0) return;
-    const taken = (said: Occurrence[]) => said.splice(0).map((each) => this.#withCauses(each, causes));
+    const taken = (said: FailureWithFacts[]) => said.splice(0).map((each) => this.#withCauses(each, causes));
     const [promised, released] = [taken(this.byPromise), taken(this.byRelease)];
     for (const { failure, facts } of promised) this.unjudged.noteFailure(failure, facts);
-    const marked = (said: readonly Occurrence[]) =>
+    const marked = (said: readonly FailureWithFacts[]) =>
       distinct(said.map((each) => this.#withUnjudged(each, this.unjudged.after(each.failure.subject))));
     const [byPromise, byRelease] = [marked(promised), marked(released)];
     for (const each of byPromise) this.#weigh(each, byRelease);
@@ -95,19 +89,19 @@ export class OccurrenceLog {
   }
 
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */
-  #withCauses({ failure, facts }: Occurrence, causes: Causes): Occurrence {
+  #withCauses({ failure, facts }: FailureWithFacts, causes: Causes): FailureWithFacts {
     const entries = this.#known.filter(({ property }) => property === failure.property);
     const asked = causeNames.filter((name) => entries.some(({ when }) => when?.[name] !== undefined));
     const found = asked.map((name) => [name, causes[name].some((cause) => concerns(failure.subject, cause))]);
     return { failure, facts: { ...facts, ...Object.fromEntries(found) } };
   }
 
-  #withUnjudged({ failure, facts }: Occurrence, unjudgedAfter: string | undefined): Occurrence {
+  #withUnjudged({ failure, facts }: FailureWithFacts, unjudgedAfter: string | undefined): FailureWithFacts {
     const isJudged = unjudgedAfter === undefined || losesRows(this.#properties, failure);
     return { failure, facts: isJudged ? facts : { ...facts, unjudgedAfter } };
   }
 
-  #weigh({ failure, facts }: Occurrence, byRelease: readonly Occurrence[]): void {
+  #weigh({ failure, facts }: FailureWithFacts, byRelease: readonly FailureWithFacts[]): void {
     const habits = this.#habitsOf(failure);
     if (habits.length === 0 || this.#release === undefined) {
       this.#note({ failure, facts });
@@ -120,7 +114,7 @@ export class OccurrenceLog {
     for (const each of objections) this.#note({ ...each, failure: this.#unexplained(each.failure, each.facts) });
   }
 
-  #hold(occurrence: Occurrence): void {
+  #hold(occurrence: FailureWithFacts): void {
     const key = keyOf(occurrence);
     if (!this.#held.has(key) && this.#habitsOf(occurrence.failure).length > 0) this.#held.set(key, occurrence);
   }
@@ -138,7 +132,7 @@ export class OccurrenceLog {
     return byList(this.#known, { ...failure, circumstances: [facts] })?.rule;
   }
 
-  #note({ failure, facts }: Occurrence): void {
+  #note({ failure, facts }: FailureWithFacts): void {
     const rule = this.#ruleFor(failure, facts);
     if (rule === 'subject not judged') this.#skip(failure.property, reasonAfter(String(facts.unjudgedAfter)));
     const next: Failure = { ...failure, circumstances: [facts], ...(rule !== undefined && { isKnown: true }) };

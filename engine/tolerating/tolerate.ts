@@ -1,6 +1,6 @@
 /** The one place that decides whether a failure is held against the target. */
 import type { Facts } from '../../properties/questions/index.ts';
-import { type Counterexample, type Found, isUnconfirmed, type Toleration } from '../running/findings.ts';
+import { type Counterexample, isUnconfirmed, type ScenarioFinding, type Toleration } from '../running/findings.ts';
 import { isCause } from './causes/causes.ts';
 import { excuses, type KnownDeviation, nameOf, type Shown } from './deviation.ts';
 import { isNote } from './notes.ts';
@@ -44,7 +44,7 @@ function hasLeftUnjudged(entry: KnownDeviation, facts: Facts | undefined): boole
 }
 
 /** The same decision about a failure as a campaign keeps it. */
-export function tolerateFound(terms: Terms, found: Found): Toleration | undefined {
+export function tolerateFound(terms: Terms, found: ScenarioFinding): Toleration | undefined {
   const { failure, soundSystem } = found;
   return tolerate(terms, {
     ...failure,

@@ -1,5 +1,5 @@
 import { distinctBy } from '../../model/util/lists.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { findingKey } from '../search/finding.ts';
 import type { Totals } from './result.ts';
 import { addFound, isNews, sumOf } from './tally.ts';
@@ -39,8 +39,11 @@ function withWorstOf(run: number | undefined, shortest: Counterexample, shards: 
  * @param shrunkOf the tally of the job that has shrunk a failure, if there was one.
  * @returns the failures that nobody has shrunk yet.
  */
-export function addShrunk(totals: Totals, shrunkOf: (found: Found) => Tally | undefined): readonly Found[] {
-  const waiting: Found[] = [];
+export function addShrunk(
+  totals: Totals,
+  shrunkOf: (found: ScenarioFinding) => Tally | undefined,
+): readonly ScenarioFinding[] {
+  const waiting: ScenarioFinding[] = [];
   // The loop also visits what it adds.
   for (const found of totals.found.values()) {
     const tally = shrunkOf(found);

@@ -4,7 +4,7 @@ import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts'
 import { isSafety, missingFor, type Property } from '../../properties/questions/index.ts';
 import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
-import type { Counterexample, Found } from '../running/findings.ts';
+import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { overlapCoverage } from '../running/overlaps.ts';
 import type { EarlyEnd, Interruption } from '../search/budget.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
@@ -27,7 +27,7 @@ export interface Totals extends EarlyEnd {
   /** The events that have happened during one or two activities. */
   readonly overlaps: Set<string>;
   /** The first failure of each property and kind. */
-  readonly found: Map<string, Found>;
+  readonly found: Map<string, ScenarioFinding>;
   readonly counterexamples: Counterexample[];
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Map<string, string>;

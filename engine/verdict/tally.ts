@@ -1,7 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { rowDefinitions, rowKinds } from '../../properties/rowKinds.ts';
 import type { Failure } from '../running/checker/judge.ts';
-import type { Found } from '../running/findings.ts';
+import type { ScenarioFinding } from '../running/findings.ts';
 import { isUnconfirmed, originOf } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
 import { findingKey } from '../search/finding.ts';
@@ -73,14 +73,14 @@ export function addReach(totals: Totals, reach: Reach | undefined): void {
 }
 
 /** How little a failure tells. In this order: it counts against the target, is in doubt, is a false alarm, is a known deviation. */
-function rankOf(found: Found): number {
+function rankOf(found: ScenarioFinding): number {
   if (found.failure.isKnown === true) return 3;
   if (found.soundSystem !== undefined) return 2;
   return isUnconfirmed(found) ? 1 : 0;
 }
 
 /** Of two failures of one kind the one stays that tells more, or else that of the earlier run, whichever is added first. It gets the worse harm. */
-export function addFound(totals: Totals, found: Found): void {
+export function addFound(totals: Totals, found: ScenarioFinding): void {
   const key = findingKey(found.failure);
   const known = totals.found.get(key) ?? found;
   const isBetter = (rankOf(found) - rankOf(known) || found.run - known.run) < 0;
@@ -96,7 +96,7 @@ export function addFound(totals: Totals, found: Found): void {
 }
 
 /** Whether a failure tells more than what is kept of its kind. */
-export function isNews(totals: Totals, found: Found): boolean {
+export function isNews(totals: Totals, found: ScenarioFinding): boolean {
   const kept = totals.found.get(findingKey(found.failure));
   return kept === undefined || rankOf(found) < rankOf(kept);
 }
@@ -134,7 +134,7 @@ export function putInOrder({ found, counterexamples }: Totals): void {
   for (const each of sorted) found.set(findingKey(each.failure), each);
 }
 
-function byPlace(one: Found, other: Found): number {
+function byPlace(one: ScenarioFinding, other: ScenarioFinding): number {
   return one.run - other.run || byStep(one.failure, other.failure);
 }
 

@@ -1,7 +1,7 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { RowKind } from '../../properties/rowKinds.ts';
-import type { Counterexample, Found, LastingHarm } from '../running/findings.ts';
+import type { Counterexample, LastingHarm, ScenarioFinding } from '../running/findings.ts';
 import type { OverlapCoverage } from '../running/overlaps.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { FailureKind } from '../search/finding.ts';
@@ -142,7 +142,7 @@ export interface Tally {
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */
-  readonly found: readonly Found[];
+  readonly found: readonly ScenarioFinding[];
   /** Only of a finished shard: the failures that its baseline has too. */
   readonly old?: readonly Counterexample[];
   readonly counterexamples: readonly Counterexample[];

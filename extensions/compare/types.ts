@@ -1,6 +1,5 @@
 import type { Adapter, Code, Stack } from '../../adapters/adapter.ts';
-import type { StepIncident } from '../../engine/running/checker/incidents.ts';
-import type { Failure } from '../../engine/running/checker/judge.ts';
+import type { StepFailure, StepIncident } from '../../engine/running/checker/incidents.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import type { Alias, Row, Subject } from '../../engine/running/timeline/types.ts';
 import type { FailureKind } from '../../engine/search/finding.ts';
@@ -32,8 +31,7 @@ export interface Difference extends Pick<CanonicalRow, 'subject' | 'name'> {
   readonly target: string;
 }
 
-/** A promise that a build has broken. */
-export type Broken = Pick<Failure, 'property' | 'kind' | 'message' | 'index' | 'stacks' | 'facts'>;
+export type { StepFailure };
 
 /** One of a kind for each build. */
 export interface Both<T> {
@@ -109,7 +107,7 @@ export interface Incompatibility {
   readonly reader: Side;
   readonly scenario: Scenario;
   /** It is among the symptom's `breaks` too, if it is certain and StarRocks promises this way. */
-  readonly failure: Broken;
+  readonly failure: StepFailure;
 }
 
 /** A scenario that shows a change. */
@@ -140,7 +138,7 @@ export interface Symptom {
   /** The name of the source that has made the scenario of that run; absent for a law, and against a recorded base. */
   readonly source?: string;
   /** What a check inside only one build has reported, where that is the symptom. It is of the target, unless there are `fixes`. */
-  readonly incident?: Broken;
+  readonly incident?: StepFailure;
   /** The incident needs a pause at a point which the base does not have. */
   readonly baseLacksPoint?: true;
   /** The incident came after the builds had parted, and under few schedules, so chance may have kept it from the base. */
@@ -150,9 +148,9 @@ export interface Symptom {
   /** What fails in an upgrade or a downgrade, where that is the symptom. */
   readonly incompatibility?: Incompatibility;
   /** Promises that only the target breaks. */
-  readonly breaks: readonly Broken[];
+  readonly breaks: readonly StepFailure[];
   /** Promises that only the base breaks. */
-  readonly fixes: readonly Broken[];
+  readonly fixes: readonly StepFailure[];
   /** What differs in its first moment and before, the most telling first. Symptoms are grouped by these. */
   readonly aspects: readonly string[];
   /** Absent for a law and an incompatibility. */
@@ -183,7 +181,7 @@ export interface Acceptance {
 export interface RecordedRun {
   readonly scenario: Scenario;
   readonly timeline: readonly Delta[];
-  readonly broken: readonly Broken[];
+  readonly broken: readonly StepFailure[];
   /** The first of each kind. */
   readonly incidents?: readonly StepIncident[];
 }
@@ -195,7 +193,7 @@ export interface RecordedBase {
   readonly seed: number;
   readonly suites: readonly Suite[];
   /** Absent if it answers no laws. */
-  readonly brokenLaws?: readonly Broken[];
+  readonly brokenLaws?: readonly StepFailure[];
   /** Only of a build that measures its coverage. */
   readonly code?: Code;
   readonly runs: readonly RecordedRun[];
@@ -248,7 +246,7 @@ export interface BugScenario {
 
 /** An incident that only the target has shown in the search, and that is no finding. */
 export interface SetAside {
-  readonly incident: Broken;
+  readonly incident: StepFailure;
   /** Up to the incident, and not shrunk. */
   readonly scenario: Scenario;
   readonly reason: string;
@@ -335,7 +333,7 @@ export interface ComparisonResult extends Both<string> {
   /** Only where both builds tell their code, as frontends do. */
   readonly code?: CodeChange;
   /** Cycles in the order of locks that only the target has shown. */
-  readonly cycles?: readonly Broken[];
+  readonly cycles?: readonly StepFailure[];
   /** Each is also named in a remark. */
   readonly setAside?: readonly SetAside[];
   /** What else a reader must know, one sentence each. */

@@ -1,4 +1,4 @@
-import type { Found } from '../../engine/index.ts';
+import type { ScenarioFinding } from '../../engine/index.ts';
 import { Queue, Worker } from './bundled.ts';
 import { type CampaignStore, shrinkingId } from './store.ts';
 
@@ -34,7 +34,7 @@ export async function queueJobs(queue: Queue, count: number): Promise<void> {
 }
 
 /** Queues the shrinking of failures, ahead of everything else. */
-export async function queueShrinking(queue: Queue, failures: readonly Found[]): Promise<void> {
+export async function queueShrinking(queue: Queue, failures: readonly ScenarioFinding[]): Promise<void> {
   if (failures.length > 0) await queue.addBulk(failures.map((found) => entryOf(shrinkingId(found), true)));
 }
 

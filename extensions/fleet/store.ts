@@ -3,7 +3,15 @@ import type { Redis } from 'ioredis';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { UsageError } from '../../cli/errors.ts';
 import { expectSameCampaign, thisKit } from '../../cli/sharding/manifest.ts';
-import { addShrunk, type Found, findingKey, sumOf, type Tally, type Totals, tallyOf } from '../../engine/index.ts';
+import {
+  addShrunk,
+  findingKey,
+  type ScenarioFinding,
+  sumOf,
+  type Tally,
+  type Totals,
+  tallyOf,
+} from '../../engine/index.ts';
 import { checkAs, expectValue } from '../../fixtures/fileForm.ts';
 import { checkManifest, checkTally } from '../../fixtures/parts/checks.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
@@ -46,11 +54,11 @@ export interface Standing {
   readonly done: number;
   readonly totals: Totals;
   /** Failures that nobody has shrunk yet. */
-  readonly waiting: readonly Found[];
+  readonly waiting: readonly ScenarioFinding[];
 }
 
 /** The name of the job that shrinks a failure. */
-export function shrinkingId(found: Found): string {
+export function shrinkingId(found: ScenarioFinding): string {
   return `shrink-${createHash('sha256').update(JSON.stringify(found)).digest('hex')}`;
 }
 
@@ -103,11 +111,11 @@ export class CampaignStore {
   }
 
   /** Of each property and kind, the failure of the earliest run stays, and that with the most harm. */
-  async addFailures(failures: readonly Found[]): Promise<void> {
+  async addFailures(failures: readonly ScenarioFinding[]): Promise<void> {
     await Promise.all(failures.map((found) => this.#addFailure(found)));
   }
 
-  async #addFailure(found: Found): Promise<void> {
+  async #addFailure(found: ScenarioFinding): Promise<void> {
     // One that a list excuses, or a false alarm, must not take the place of one that counts.
     const { circumstances } = found.failure;
     const key = `${findingKey(found.failure)}${circumstances === undefined ? '' : JSON.stringify(circumstances)}`;
@@ -118,7 +126,7 @@ export class CampaignStore {
     await this.#keep('findings', `worst ${key}`, [-harm.lostLoads, -harm.outageMs, run], { found: [found] });
   }
 
-  async addShrunk(found: Found, tally: Tally): Promise<void> {
+  async addShrunk(found: ScenarioFinding, tally: Tally): Promise<void> {
     await this.#keep('shrunk', shrinkingId(found), [0], tally);
   }
 

@@ -4,7 +4,6 @@ import type { AcceptedDocument } from '../../extensions/compare/files/accepted.t
 import type { BaseDocument } from '../../extensions/compare/files/recordedBase.ts';
 import {
   type Acceptance,
-  type Broken,
   type CanonicalRow,
   type Change,
   type CodeChange,
@@ -22,6 +21,7 @@ import {
   type RecordedRun,
   type Regression,
   type SetAside,
+  type StepFailure,
   type Symptom,
   severities,
 } from '../../extensions/compare/index.ts';
@@ -66,7 +66,7 @@ const timeline = named(
 
 const broken = named(
   'broken',
-  closed<Broken>({
+  closed<StepFailure>({
     property: words,
     kind: words,
     message: words,

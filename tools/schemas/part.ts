@@ -2,13 +2,13 @@ import { type Sent, storedCapabilities, type Transcript } from '../../adapters/a
 import {
   type Counterexample,
   type Deviations,
-  type Found,
   type Harm,
   harmLevels,
   type KnownDeviation,
   type LastingHarm,
   type Repetition,
   type Row,
+  type ScenarioFinding,
   type Shard,
   startingPoints,
   subjectKinds,
@@ -117,7 +117,7 @@ const counterexample = named(
     worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
   }),
 );
-const found = open<Found>({
+const found = open<ScenarioFinding>({
   failure: open({
     ...finding,
     message: words,

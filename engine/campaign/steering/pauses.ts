@@ -9,7 +9,7 @@ import {
 } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { surveyed } from '../../running/coverage.ts';
-import type { Found } from '../../running/findings.ts';
+import type { ScenarioFinding } from '../../running/findings.ts';
 import { CycleAttempts } from '../../scenarios/pauses/attempts.ts';
 import { Races } from '../../scenarios/pauses/races.ts';
 import { type Focus, focusOn, withUsersOfFields } from '../../scenarios/pauses/windows.ts';
@@ -24,7 +24,7 @@ const MOST_CHANGED = 20;
 const ATTEMPTS_PER_RUN = 1 / 2;
 
 /** A run that has ended, and what it has shown. */
-export interface Ended extends Pick<Found, 'scenario' | 'run'> {
+export interface Ended extends Pick<ScenarioFinding, 'scenario' | 'run'> {
   readonly incidents: readonly Incident[];
   readonly reached?: { readonly hits: Hits; readonly code: Code } | undefined;
 }

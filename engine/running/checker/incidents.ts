@@ -1,9 +1,16 @@
 import type { Check, Incident } from '../../../adapters/adapter.ts';
 import { propertyOfCheck } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
+import type { Failure } from '../../search/index.ts';
 
 /** Reports and lists of known deviations hold no longer kinds. */
 const KIND_LENGTH = 200;
+
+/** A failure at one step of a scenario. */
+export interface StepFailure extends Failure, Pick<Incident, 'stacks' | 'facts'> {
+  /** Index of the command after which it was seen. */
+  readonly index: number;
+}
 
 /** An incident of a run. */
 export interface StepIncident extends Incident {
@@ -21,7 +28,7 @@ export function placesOfChecks(properties: readonly Property[]): ReadonlyMap<Che
 }
 
 /** An incident as a failure of its property. */
-export function failureOf({ check, kind, message, index, stacks, facts }: StepIncident) {
+export function failureOf({ check, kind, message, index, stacks, facts }: StepIncident): StepFailure {
   const named = { property: propertyOfCheck[check].id, kind: kind.slice(0, KIND_LENGTH) };
   return { ...named, message, index, ...(stacks && { stacks }), ...(facts && { facts }) };
 }

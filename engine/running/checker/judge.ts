@@ -1,4 +1,4 @@
-import type { Incident, Inspection, Observation } from '../../../adapters/adapter.ts';
+import type { Inspection, Observation } from '../../../adapters/adapter.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
@@ -16,21 +16,24 @@ import {
   subjectOfCommand,
   validUnderPauses,
 } from '../../../properties/questions/index.ts';
-import type { Failure as BasicFailure } from '../../search/finding.ts';
 import { goalsMetBy } from '../overlaps.ts';
-import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
+import { failureOf, placesOfChecks, type StepFailure, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 
 /** One divergence of one property, where it was first seen in a run. */
-export interface Failure extends BasicFailure, Pick<Incident, 'stacks' | 'facts'> {
+export interface Failure extends StepFailure {
   /** What it is about; absent for the cluster as a whole. */
   readonly subject?: Subject;
-  /** Index of the command after which it was seen. */
-  readonly index: number;
   /** The facts of each way in which it has shown; only where a list of known deviations asks for them. */
   readonly circumstances?: readonly Facts[];
   /** That list excuses it in all of those ways. */
   readonly isKnown?: true;
+}
+
+/** A failure with its circumstances at one moment, as a listener hears them. */
+export interface FailureWithFacts {
+  readonly failure: Failure;
+  readonly facts: Facts;
 }
 
 /** Follows a run for the sake of known deviations. */

@@ -9,7 +9,7 @@ import type { Command, Scenario } from '../../../model/scenario.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
-import type { Found } from '../../running/findings.ts';
+import type { ScenarioFinding } from '../../running/findings.ts';
 import { without } from '../../scenarios/edits.ts';
 import { testScenario } from '../../testing/index.ts';
 import { ScenarioArbitrary } from '../arbitrary.ts';
@@ -65,7 +65,7 @@ describe('shrinking', () => {
     const judge = newJudge(properties, profile);
     runSync(adapter, noisy, judge);
     const failure = judge.failures.find((other) => other.property === 'WQ-7') ?? expect.unreachable();
-    const found: Found = { failure, scenario: noisy, run: 1 };
+    const found: ScenarioFinding = { failure, scenario: noisy, run: 1 };
     const counterexample = await minimize(found, { adapter, profile, properties, executions: 2000 });
     const evidence = counterexample.evidence;
     expect(evidence.form === 'scenario' && evidence.scenario.commands).toEqual(

@@ -3,7 +3,7 @@ import type { Command, CommandKind, Scenario } from '../../../model/scenario.ts'
 import type { Property } from '../../../properties/questions/index.ts';
 
 /** Something that is still wrong when the faults have long ended. */
-export interface Symptom {
+export interface Damage {
   /** The same for two systems that suffer alike, wherever each has put its replicas: `t1 queries`. */
   readonly key: string;
   readonly text: string;
@@ -16,7 +16,7 @@ export interface Symptom {
 }
 
 /** Is told what a run has left behind, once its last question was answered. */
-export type Tell = (symptoms: readonly Symptom[]) => void;
+export type Tell = (symptoms: readonly Damage[]) => void;
 
 /** How one kind of cluster is given the chance to recover, and is then examined. */
 export interface Inquiry {

@@ -14,7 +14,7 @@ import { type Counterexample, harmLevels, type LastingHarm } from '../../running
 import { interruption } from '../../search/budget.ts';
 import type { FailureKind } from '../../search/finding.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
-import type { Inquiry, Symptom } from './inquiry.ts';
+import type { Damage, Inquiry } from './inquiry.ts';
 import { changedAnswers, exitsAtLastStep, restartAfter } from './restarts.ts';
 import { harmBySettling, recurrences } from './settled.ts';
 import { sharedDataInquiry } from './sharedData.ts';
@@ -188,9 +188,8 @@ async function harmAfter(
 }
 
 /** The reference puts its replicas elsewhere, so symptoms are compared by how many of a kind each table has. */
-async function ownAmong(all: readonly Symptom[], profile: Profile, run: Continued): Promise<readonly Symptom[]> {
-  const count = (symptoms: readonly Symptom[], { key }: Symptom): number =>
-    countOf(symptoms, (each) => each.key === key);
+async function ownAmong(all: readonly Damage[], profile: Profile, run: Continued): Promise<readonly Damage[]> {
+  const count = (symptoms: readonly Damage[], { key }: Damage): number => countOf(symptoms, (each) => each.key === key);
   let own = all.filter(({ isInevitable }) => isInevitable !== true);
   for (const scenario of withOtherDecisions(run.scenario)) {
     if (own.length === 0) break;
@@ -204,8 +203,8 @@ async function symptomsOf(
   adapter: Adapter,
   profile: Profile,
   { scenario, waited, incident }: Continued,
-): Promise<readonly Symptom[] | undefined> {
-  let symptoms: readonly Symptom[] | undefined;
+): Promise<readonly Damage[] | undefined> {
+  let symptoms: readonly Damage[] | undefined;
   const examiner = inquiryInto(scenario).examiner(waited, scenario.commands.length - 1, (told) => {
     symptoms = hasMaterializedView(scenario) ? told.filter(({ restsOnReplicaReads }) => !restsOnReplicaReads) : told;
   });

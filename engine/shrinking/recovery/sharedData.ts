@@ -2,7 +2,7 @@ import { heal, restartFrontend, write } from '../../../model/commands/script.ts'
 import type { Scenario } from '../../../model/scenario.ts';
 import type { SharedTableView } from '../../../model/views/sharedData.ts';
 import { Folders, Jobs, type SharedDataStep, type Watcher } from '../../../properties/questions/index.ts';
-import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
+import { type Damage, examining, type Inquiry, type Tell } from './inquiry.ts';
 import { namesIn, Owed, type OwedRows } from './owed.ts';
 
 /** The inquiry into a cluster with shared data. */
@@ -27,7 +27,7 @@ function tablesOf({ commands }: Scenario): readonly string[] {
 
 function examine(waited: number, last: number, tell: Tell): Watcher<SharedDataStep> {
   const owed = new Owed();
-  const symptoms: Symptom[] = [];
+  const symptoms: Damage[] = [];
   return (step) => {
     if (step.index === waited) symptoms.push(...ofSnapshots(step));
     if (step.index > waited) symptoms.push(...ofLoad(step));
@@ -38,7 +38,7 @@ function examine(waited: number, last: number, tell: Tell): Watcher<SharedDataSt
   };
 }
 
-function ofCatalog(step: SharedDataStep, { names, rows }: Owed): readonly Symptom[] {
+function ofCatalog(step: SharedDataStep, { names, rows }: Owed): readonly Damage[] {
   const { catalog } = step.after;
   const present = namesIn(catalog);
   return [
@@ -51,7 +51,7 @@ function ofTable(
   { after, story }: SharedDataStep,
   { name, path, loads }: SharedTableView,
   owed: OwedRows,
-): readonly Symptom[] {
+): readonly Damage[] {
   const due = owed.loads.filter((load) => !story.lost.has(load));
   if (loads === undefined) {
     const isDeleted = due.length > 0 && owed.objects.some((key) => !after.bucket.data.has(path + key));
@@ -69,11 +69,11 @@ function ofTable(
     );
 }
 
-function loss(subject: string, text: string): Symptom {
+function loss(subject: string, text: string): Damage {
   return { key: `${subject} lost`, text, isLoss: true };
 }
 
-function ofLoad({ command, outcome, before }: SharedDataStep): readonly Symptom[] {
+function ofLoad({ command, outcome, before }: SharedDataStep): readonly Damage[] {
   if (command.do !== 'writeTable' || !before.catalog.tables.some(({ name }) => name === command.table)) return [];
   if (outcome.kind === 'loaded' && outcome.status === 'VISIBLE') return [];
   const fate = outcome.kind === 'loaded' ? 'does not become visible' : 'fails';
@@ -81,7 +81,7 @@ function ofLoad({ command, outcome, before }: SharedDataStep): readonly Symptom[
 }
 
 /** Judges the last wait. What was there both before and after it is no part of a job that happens to be under way. */
-function ofSnapshots(step: SharedDataStep): readonly Symptom[] {
+function ofSnapshots(step: SharedDataStep): readonly Damage[] {
   const { before, after, story, beforeMs, afterMs } = step;
   if (afterMs - beforeMs <= 2 * after.intervalMs || story.automation.state === 'unknown') return [];
   const isOn = story.automation.state === 'on';

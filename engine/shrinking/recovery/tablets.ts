@@ -5,7 +5,7 @@ import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts'
 import { leakedSlots, unrepairedTablets } from '../../../properties/core/index.ts';
 import { Cluster, type Step, settleMs, type Watcher } from '../../../properties/questions/index.ts';
 import { Copies } from './copies.ts';
-import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
+import { type Damage, examining, type Inquiry, type Tell } from './inquiry.ts';
 
 /** The inquiry into a cluster that keeps replicated tablets. */
 export const tabletInquiry: Inquiry = {
@@ -42,7 +42,7 @@ function readsOf({ table, partitions, buckets }: CreateTable, backends: readonly
 
 function examine(waited: number, last: number, tell: Tell): Watcher {
   const copies = new Copies();
-  const symptoms: Symptom[] = [];
+  const symptoms: Damage[] = [];
   return (step) => {
     copies.enter(step, step.index > waited);
     if (step.index === waited) symptoms.push(...ofHealth(step.after, copies), ...ofSlots(step.after));
@@ -51,7 +51,7 @@ function examine(waited: number, last: number, tell: Tell): Watcher {
   };
 }
 
-function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
+function ofHealth(seen: Observation, copies: Copies): readonly Damage[] {
   return unrepairedTablets(seen).map((tablet) => ({
     key: `${tablet.table} health`,
     text: `${placeText(tablet)} is not healthy`,
@@ -59,11 +59,11 @@ function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
   }));
 }
 
-function ofSlots(seen: Observation): readonly Symptom[] {
+function ofSlots(seen: Observation): readonly Damage[] {
   return leakedSlots(seen).map((backend) => ({ key: 'slots', text: `a clone slot of ${backend} is not free` }));
 }
 
-function ofLoad({ command, outcome, before }: Step, copies: Copies): readonly Symptom[] {
+function ofLoad({ command, outcome, before }: Step, copies: Copies): readonly Damage[] {
   if (command.do !== 'load' || (outcome.kind === 'loaded' && outcome.status === 'VISIBLE')) return [];
   const tablets = Cluster.tabletsIn(before, command.table, command.partitions);
   if (tablets === undefined) return [];
@@ -71,7 +71,7 @@ function ofLoad({ command, outcome, before }: Step, copies: Copies): readonly Sy
   return [{ key: `${command.table} loads`, text, isInevitable: tablets.some((each) => copies.wereAllHit(each)) }];
 }
 
-function ofQuery(step: Step, copies: Copies): readonly Symptom[] {
+function ofQuery(step: Step, copies: Copies): readonly Damage[] {
   const { command, outcome, before, ledger } = step;
   if (command.do !== 'query') return [];
   const { table } = command;
@@ -91,17 +91,17 @@ function ofQuery(step: Step, copies: Copies): readonly Symptom[] {
   ];
 }
 
-function ofTablet(step: Step, tablet: TabletView, copies: Copies): readonly Symptom[] {
+function ofTablet(step: Step, tablet: TabletView, copies: Copies): readonly Damage[] {
   const { visible, waiting, unread } = loadsOf(step, tablet, copies);
   const lost = unread.filter((label) => !tablet.replicas.some((row) => copies.mayHold(step, tablet, row, label)));
   const damaged = tablet.replicas.filter((row) => row.Status === 'OK' && copies.fails(step, tablet, row, visible));
   const [{ table }, place] = [tablet, placeText(tablet)];
-  const symptom = (subject: string, text: string): Symptom => ({
+  const symptom = (subject: string, text: string): Damage => ({
     key: `${table} ${subject}`,
     text,
     restsOnReplicaReads: subject === 'rows' || subject === 'replicas',
   });
-  const about = (labels: readonly string[], subject: string, text: string): readonly Symptom[] =>
+  const about = (labels: readonly string[], subject: string, text: string): readonly Damage[] =>
     labels.length === 0 ? [] : [{ ...symptom(subject, `${text} ${labelsText(labels)}`), isLoss: subject === 'rows' }];
   return [
     ...about(lost, 'rows', `no replica of ${place} can give the rows of`),

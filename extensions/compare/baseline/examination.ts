@@ -1,7 +1,7 @@
 import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import type { Failure } from '../../../engine/running/checker/judge.ts';
-import type { Found } from '../../../engine/running/findings.ts';
+import type { ScenarioFinding } from '../../../engine/running/findings.ts';
 import { cutAfter, without } from '../../../engine/scenarios/edits.ts';
 import { mayGoOnAfter } from '../../../engine/shrinking/minimize.ts';
 import { failsOnReference, failsOnSoundSystem } from '../../../engine/tolerating/accusations.ts';
@@ -18,12 +18,12 @@ import { type Replayed, replayOn } from './replay.ts';
 const schedules = { first: 3, least: 20, most: 60 };
 
 /** A scenario in which the target fails, and that run. */
-interface Case extends Pick<Found, 'scenario' | 'failure'> {
+interface Case extends Pick<ScenarioFinding, 'scenario' | 'failure'> {
   readonly target: Replayed;
 }
 
 /** What has become of a failure that the baseline did not match at once, with its shortest scenario. */
-export interface Examined extends Pick<Found, 'scenario' | 'failure'> {
+export interface Examined extends Pick<ScenarioFinding, 'scenario' | 'failure'> {
   /**
    * `rare`: the baseline never shows it, but the target too seldom to rule out chance. `incomparable`: the baseline cannot be brought
    * to the end of the scenario, or cannot be held at its pause.

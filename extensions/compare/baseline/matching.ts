@@ -1,10 +1,10 @@
 import type { FailureKind } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';
-import type { Failure } from '../../../engine/running/checker/judge.ts';
+import type { Failure, FailureWithFacts } from '../../../engine/running/checker/judge.ts';
 import { hasCounterpart } from '../examining/counterparts.ts';
 import { isAmong } from '../examining/promises.ts';
 import type { Both } from '../types.ts';
-import type { Failed, Occurrence } from './replay.ts';
+import type { Failed } from './replay.ts';
 
 /** The first failure of that property and kind in a run. */
 export function firstOf(finding: FailureKind, failed: Failed): Failure | undefined {
@@ -26,9 +26,10 @@ export function unmatched(
   runs: Both<Failed>,
   stepsLater = Number.POSITIVE_INFINITY,
 ): Failure | undefined {
-  const left = occurrencesOf(finding, runs.base);
+  const left = occurrencesOf(finding, runs.base).map((each) => ({ ...each, signature: signatureOf(each) }));
   if (left.length === 0 && isRenamed(finding, runs)) return undefined;
-  for (const { failure, signature } of occurrencesOf(finding, runs.target)) {
+  for (const { failure, facts } of occurrencesOf(finding, runs.target)) {
+    const signature = signatureOf({ failure, facts });
     const nth = left.findIndex(
       (each) => each.signature === signature && each.failure.index <= failure.index + stepsLater,
     );
@@ -38,7 +39,12 @@ export function unmatched(
   return undefined;
 }
 
-function occurrencesOf({ property, kind }: FailureKind, { occurrences }: Failed): Occurrence[] {
+/** Only the names that the scenario has given to the subject count, since builds differ in their ids. */
+function signatureOf({ failure: { subject }, facts }: FailureWithFacts): string {
+  return JSON.stringify([facts, subject?.table, subject?.load]);
+}
+
+function occurrencesOf({ property, kind }: FailureKind, { occurrences }: Failed): FailureWithFacts[] {
   return occurrences.filter(({ failure }) => failure.property === property && failure.kind === kind);
 }
 

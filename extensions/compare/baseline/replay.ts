@@ -1,7 +1,7 @@
 import { type Adapter, carriesOut } from '../../../adapters/adapter.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import type { StepIncident } from '../../../engine/running/checker/incidents.ts';
-import { type Failure, type Judge, newJudge } from '../../../engine/running/checker/judge.ts';
+import { type Failure, type FailureWithFacts, type Judge, newJudge } from '../../../engine/running/checker/judge.ts';
 import { type OnStep, runAsync, runSync } from '../../../engine/running/execute.ts';
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Profile } from '../../../model/profile.ts';
@@ -12,16 +12,10 @@ import { distinct } from '../examining/counterparts.ts';
 import type { Build } from '../traces/build.ts';
 import { blaming, type ExecutionOrder, propertiesWith, withOtherChoices } from '../traces/execute.ts';
 
-/** The first failure of one subject in one way. */
-export interface Occurrence {
-  readonly failure: Failure;
-  /** Its property, kind and facts, and the names that the scenario has given to its subject. Ids are left out, since builds differ in them. */
-  readonly signature: string;
-}
-
 /** What has failed in a run. */
 export interface Failed {
-  readonly occurrences: readonly Occurrence[];
+  /** The first for each subject and facts. */
+  readonly occurrences: readonly FailureWithFacts[];
   readonly incidents: readonly StepIncident[];
 }
 
@@ -50,11 +44,11 @@ export function replaysElsewhere(adapter: Adapter): adapter is Adapter & Replays
 
 /** A judge that keeps a failure for each subject, and not only the first of each kind. */
 export function listingJudge(properties: readonly Property[], profile: Profile): Judge & Failed {
-  const [occurrences, heard]: [Occurrence[], Set<string>] = [[], new Set()];
+  const [occurrences, heard]: [FailureWithFacts[], Set<string>] = [[], new Set()];
   const hear = (failure: Failure, facts: Facts): void => {
     const { table, load, tablets: _, ...ids } = failure.subject ?? {};
-    const signature = JSON.stringify([failure.property, failure.kind, facts, table, load]);
-    if (heard.size < heard.add(signature + JSON.stringify(ids)).size) occurrences.push({ failure, signature });
+    const key = JSON.stringify([failure.property, failure.kind, facts, table, load, ids]);
+    if (heard.size < heard.add(key).size) occurrences.push({ failure, facts });
   };
   return { ...newJudge(properties, profile, { hear }), occurrences };
 }

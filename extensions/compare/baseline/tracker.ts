@@ -4,7 +4,7 @@ import { lawsOf } from '../../../engine/campaign/jobs.ts';
 import type { CampaignOptions, StoredBug } from '../../../engine/campaign/options.ts';
 import type { FailureKind } from '../../../engine/index.ts';
 import { findingKey } from '../../../engine/index.ts';
-import type { Found, LastingHarm } from '../../../engine/running/findings.ts';
+import type { LastingHarm, ScenarioFinding } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
 import { cutAfter, identityOf } from '../../../engine/scenarios/edits.ts';
 import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
@@ -117,7 +117,7 @@ export class Tracker {
     return [...this.#stored].filter(([key, entries]) => !this.#isSeen(key) && entries.some(mayShow));
   }
 
-  #unshrunk(): readonly Found[] {
+  #unshrunk(): readonly ScenarioFinding[] {
     const { old, upheld } = this.#triage;
     return [...old].flatMap(([key, found]) =>
       this.#measuresOf(key).isShrunk || upheld.has(key) || this.#isReworded(key) ? [] : [found],
@@ -135,7 +135,7 @@ export class Tracker {
     return { ...(harm && { harm }), ...(isShrunk && { isShrunk }) };
   }
 
-  async #shrink(met: Found): Promise<void> {
+  async #shrink(met: ScenarioFinding): Promise<void> {
     const [{ pair, budget, old }, key] = [this.#triage, findingKey(met.failure)];
     const { scenario, failure, target } = await new Examination(pair, budget, met.failure).shortest(met.scenario);
     const isShrunk = !isOver(budget.endMs);

@@ -2,7 +2,7 @@ import { type Adapter, type LawCall, TargetError } from '../../../adapters/adapt
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import type { CampaignOptions, Triage } from '../../../engine/campaign/options.ts';
 import { findingKey } from '../../../engine/index.ts';
-import { type Counterexample, type Found, unshrunk } from '../../../engine/running/findings.ts';
+import { type Counterexample, type ScenarioFinding, unshrunk } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
 import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import type { EndMs } from '../../../engine/search/pacing/timeLimit.ts';
@@ -24,7 +24,7 @@ const usualExecutions = { sync: 1_000, async: 250 };
 
 /** A failure that the baseline could not be made to show. */
 export interface Upheld extends Pick<Counterexample, 'foundCommands' | 'shrinkExecutions'> {
-  readonly found: Found;
+  readonly found: ScenarioFinding;
   readonly age: Exclude<Examined['age'], 'old'>;
 }
 
@@ -33,7 +33,7 @@ export class BaselineTriage implements Triage {
   readonly pair: Pair;
   readonly budget: Budget;
   /** The old failure that takes the fewest commands. */
-  readonly old = new Map<string, Found>();
+  readonly old = new Map<string, ScenarioFinding>();
   readonly oldLaws = new Map<string, Counterexample>();
   readonly upheld = new Map<string, Upheld>();
   /** What the baseline has shown in the scenarios in which the target has failed. */
@@ -61,20 +61,20 @@ export class BaselineTriage implements Triage {
     };
   }
 
-  follow(played: Omit<Found, 'failure'>): ReturnType<Triage['follow']> {
+  follow(played: Omit<ScenarioFinding, 'failure'>): ReturnType<Triage['follow']> {
     const { properties, profile } = this.pair.target;
     const judge = listingJudge(properties, profile);
     // Most scenarios of a real build have an old failure, so a baseline with a core of its own does not wait for one.
     const early = replaysElsewhere(this.pair.base.adapter) ? replayOn(this.pair.base, played.scenario) : undefined;
     const settled = Promise.allSettled([early]);
-    const newFailures = async (): Promise<readonly Found[]> => {
+    const newFailures = async (): Promise<readonly ScenarioFinding[]> => {
       await settled;
       const met = judge.failures.map((failure) => ({ failure, ...played }));
       const notes = met.filter(({ failure }) => isNote(this.#options, failure));
       if (notes.length === met.length) return notes;
       const runs = { base: await (early ?? replayOn(this.pair.base, played.scenario)), target: judge };
       for (const { failure } of runs.base.occurrences) this.shownByBaseline.add(findingKey(failure));
-      const kept: Found[] = [];
+      const kept: ScenarioFinding[] = [];
       for (const found of met) kept.push(...(notes.includes(found) ? [found] : await this.weigh(found, runs)));
       return kept;
     };
@@ -92,7 +92,7 @@ export class BaselineTriage implements Triage {
   }
 
   /** What the campaign must hear of one kind of failure in a scenario: a new failure, a false alarm, or nothing. */
-  async weigh(met: Found, runs: Both<Failed>): Promise<readonly Found[]> {
+  async weigh(met: ScenarioFinding, runs: Both<Failed>): Promise<readonly ScenarioFinding[]> {
     const failure = unmatched(met.failure, runs, 0);
     if (failure === undefined) this.noteOld(met);
     if (failure === undefined || !this.#isDue({ ...met, failure }, runs.base)) return [];
@@ -101,12 +101,12 @@ export class BaselineTriage implements Triage {
   }
 
   /** Keeps an old failure if it is the shortest of its kind. */
-  noteOld(found: Found): void {
+  noteOld(found: ScenarioFinding): void {
     const kept = this.old.get(findingKey(found.failure));
     if (kept === undefined || found.failure.index < kept.failure.index) this.old.set(findingKey(found.failure), found);
   }
 
-  async #examine(met: Found): Promise<readonly Found[]> {
+  async #examine(met: ScenarioFinding): Promise<readonly ScenarioFinding[]> {
     const examination = new Examination(this.pair, this.budget, met.failure);
     const { age, scenario, failure } = await examination.of(met.scenario);
     const found = { ...met, scenario, failure };
@@ -123,7 +123,7 @@ export class BaselineTriage implements Triage {
    * Whether to examine a failure. After another tie-break, old bugs strike other subjects all the time. So where the baseline has shown
    * the same kind by then, only the 1st, 2nd, 4th, 8th ... case is examined.
    */
-  #isDue({ failure }: Found, base: Failed): boolean {
+  #isDue({ failure }: ScenarioFinding, base: Failed): boolean {
     const key = findingKey(failure);
     const decided = [...this.upheld].filter(([, { age }]) => age !== 'rare');
     if (decided.some(([other]) => other === key || this.#options.bail === true)) return false;

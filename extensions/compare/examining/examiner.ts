@@ -11,7 +11,7 @@ import { otherHolds } from '../traces/holds/otherPauses.ts';
 import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, lastWait } from '../traces/waits.ts';
-import { type Both, type Broken, opposite, type Side, type Symptom } from '../types.ts';
+import { type Both, opposite, type Side, type StepFailure, type Symptom } from '../types.ts';
 import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
 import { breaking, brokenOnlyBy, isAmong, recurring } from './promises.ts';
 import { isWithinBase } from './schedules.ts';
@@ -48,7 +48,7 @@ export interface Examiner {
   /** Undefined if it is a free choice after all. */
   symptomOf(run: Run, found: Divergence): Promise<Symptom | undefined>;
   /** Undefined if the other build can break it too. */
-  accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined>;
+  accusationOf(run: Run, side: Side, promise: StepFailure): Promise<Accusation | undefined>;
   /** What both builds do in a scenario and after its faults; undefined if that cannot be tried. */
   recoveryAfter(scenario: Scenario): Promise<Recovery | undefined>;
   /** An example of what only the target does not recover from after a run; undefined if that is due to chance. */
@@ -115,7 +115,7 @@ export class LiveExaminer implements Examiner {
     );
   }
 
-  async accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined> {
+  async accusationOf(run: Run, side: Side, promise: StepFailure): Promise<Accusation | undefined> {
     const [pair, start] = [this.#pair, cutAfter(run.scenario, promise.index)];
     if (side === 'base' && !(await this.#mayBeFixed(promise, start))) return undefined;
     const show = async (candidate: Scenario) =>
@@ -185,7 +185,7 @@ export class LiveExaminer implements Examiner {
   }
 
   /** Asked before shrinking, since most bugs of the base that the target avoids are only not reached. */
-  async #mayBeFixed(promise: Broken, scenario: Scenario): Promise<boolean> {
+  async #mayBeFixed(promise: StepFailure, scenario: Scenario): Promise<boolean> {
     const recovery = await this.recoveryAfter(scenario);
     if (recovery === undefined) return false;
     const found = await this.#pair.diverge(scenario, []);
@@ -193,7 +193,7 @@ export class LiveExaminer implements Examiner {
   }
 
   /** Chance can lead either build to a bug that both have. It does not under most schedules of one, and none of the other. */
-  async #isUsual(side: Side, promise: Broken, given: Scenario): Promise<boolean> {
+  async #isUsual(side: Side, promise: StepFailure, given: Scenario): Promise<boolean> {
     const [pair, scenario] = [this.#pair, this.#pair.settled(given)];
     if (!pair.isStepped) return true;
     if (!pair.base.hasSchedulesFor(scenario)) return false;

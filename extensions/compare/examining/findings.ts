@@ -11,7 +11,7 @@ import {
   isPaused,
   stepsBeforePause,
 } from '../traces/divergence.ts';
-import { type Acceptance, type Broken, comparedPromises, opposite, type Side, type Symptom } from '../types.ts';
+import { type Acceptance, comparedPromises, opposite, type Side, type StepFailure, type Symptom } from '../types.ts';
 import type { Accusation, Examiner, Run } from './examiner.ts';
 import { IncidentFindings } from './incidentFindings.ts';
 import { brokenOnlyBy } from './promises.ts';
@@ -33,7 +33,7 @@ export class Findings {
   readonly #examiner: Examiner;
   readonly #accepted: readonly Acceptance[];
   readonly #symptoms: Symptom[] = [];
-  readonly #accusations: (Accusation & { side: Side; promise: Broken })[] = [];
+  readonly #accusations: (Accusation & { side: Side; promise: StepFailure })[] = [];
   readonly #attempts = new Map<string, number>();
   /** The promises that each build has broken in any run. */
   readonly #failed = { base: new Set<string>(), target: new Set<string>() };
@@ -168,7 +168,7 @@ export class Findings {
     if (own.length === 0 || known.some(({ kind }) => kinds.includes(kind))) return;
     const after = kinds.length > 0 ? 'change' : differsOnlyInWords(run.scenario, run) ? 'unknown' : 'choice';
     const reported = known.flatMap((symptom) => symptom[promisesOf[side]].map(({ property }) => property));
-    const keyOf = (promise: Broken): string => `${side} ${findingKey(promise)}`;
+    const keyOf = (promise: StepFailure): string => `${side} ${findingKey(promise)}`;
     const promise = own.find(
       (each) => this.#mayCount(after, side, each) && (this.#attempts.get(keyOf(each)) ?? 0) < ATTEMPTS,
     );
@@ -190,7 +190,7 @@ export class Findings {
    * the other build must never have broken that promise; and after other wording, none at all. Nor is anything fixed that the
    * target still fails elsewhere.
    */
-  #mayCount(after: Accusation['after'], side: Side, promise: Broken): boolean {
+  #mayCount(after: Accusation['after'], side: Side, promise: StepFailure): boolean {
     const failed = this.#failed[opposite[side]];
     if (after === 'unknown') return failed.size === 0;
     return (after === 'change' && side === 'target') || !failed.has(findingKey(promise));

@@ -3,7 +3,7 @@ import { failureOf, type StepIncident } from '../../../engine/running/checker/in
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { isPaused } from '../traces/divergence.ts';
-import { type Acceptance, type Broken, opposite, type SetAside, type Side, type Symptom } from '../types.ts';
+import { type Acceptance, opposite, type SetAside, type Side, type StepFailure, type Symptom } from '../types.ts';
 import { covers, hasCounterpart, incidentKey, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import type { Examiner, Run } from './examiner.ts';
 import { isOfThread, type Upheld } from './incidents.ts';
@@ -43,7 +43,7 @@ export class IncidentFindings {
   }
 
   /** The cycles in the order of locks that the base has shown in no run. */
-  get cycles(): readonly Broken[] {
+  get cycles(): readonly StepFailure[] {
     return this.#onlyOfTarget().flatMap(({ incident }) => (incident.check === 'cycle' ? [failureOf(incident)] : []));
   }
 

@@ -7,10 +7,10 @@ import type { Build } from '../traces/build.ts';
 import { refusedPauses } from '../traces/holds/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import { type Both, type Broken, opposite, type Side } from '../types.ts';
+import { type Both, opposite, type Side, type StepFailure } from '../types.ts';
 
 /** The promises that one build breaks within so many steps, and the other keeps throughout. */
-export function brokenOnlyBy(side: Side, traces: Both<Trace>, steps = Number.POSITIVE_INFINITY): Broken[] {
+export function brokenOnlyBy(side: Side, traces: Both<Trace>, steps = Number.POSITIVE_INFINITY): StepFailure[] {
   const other = traces[opposite[side]];
   // A build that could not be held has not met the same race.
   const fair = Math.min(steps, other.steps, ...refusedPauses(other), ...refusedPauses(traces[side]));
@@ -25,7 +25,7 @@ export function isAmong(all: readonly FailureKind[], one: FailureKind): boolean 
 /** The scenario up to where only this build breaks the promise. */
 export function breaking(
   side: Side,
-  promise: Broken,
+  promise: StepFailure,
   scenario: Scenario,
   traces: Both<Trace>,
 ): { scenario: Scenario } | undefined {
@@ -39,10 +39,10 @@ export function breaking(
  */
 export async function recurring(
   pair: Pair,
-  { side, scenario, promises }: { side: Side; scenario: Scenario; promises: readonly Broken[] },
+  { side, scenario, promises }: { side: Side; scenario: Scenario; promises: readonly StepFailure[] },
   schedules: readonly Schedule[],
   least: number,
-): Promise<Broken[]> {
+): Promise<StepFailure[]> {
   const lacking = new Map(promises.map((each) => [each, pair[side].hasSchedulesFor(scenario) ? least : 0]));
   for (const [nth, schedule] of schedules.entries()) {
     const isNeeded = (build: Build): boolean =>

@@ -10,7 +10,7 @@ import { aspectOf } from '../traces/differences.ts';
 import type { Divergence } from '../traces/divergence.ts';
 import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Both, Broken, Side, Symptom } from '../types.ts';
+import type { Both, Side, StepFailure, Symptom } from '../types.ts';
 import { exampleOf } from './example.ts';
 import { brokenOnlyBy, isAmong, recurring } from './promises.ts';
 
@@ -34,9 +34,9 @@ export async function symptomIn(pair: Pair, shown: Shown, from: number): Promise
   const steps = scenario.commands.length;
   const recovery = await recoveryAfter(pair, scenario);
   await pair.both((build) => expectRepeatable(build, scenario, build === pair.base ? recovery.base : recovery.target));
-  const through = (promises: readonly Broken[]): Scenario =>
+  const through = (promises: readonly StepFailure[]): Scenario =>
     cutAfter(recovery.scenario, Math.max(steps - 1, ...promises.map(({ index }) => index)));
-  const upheld = (side: Side, all: readonly Broken[]): Promise<Broken[]> => {
+  const upheld = (side: Side, all: readonly StepFailure[]): Promise<StepFailure[]> => {
     const promises = accusing(pair[side], through(all), all);
     const schedules = schedulesFor(0, recurrences.of).map((each) => ({ ...each, from: Math.max(0, from) }));
     return recurring(
@@ -54,7 +54,7 @@ export async function symptomIn(pair: Pair, shown: Shown, from: number): Promise
 }
 
 /** The promises that the base breaks in a scenario, and the target keeps in the same situation. */
-export async function fixedIn({ base }: Pair, { scenario, found }: Shown, recovery: Recovery): Promise<Broken[]> {
+export async function fixedIn({ base }: Pair, { scenario, found }: Shown, recovery: Recovery): Promise<StepFailure[]> {
   const own = brokenOnlyBy('base', recovery, scenario.commands.length);
   const byThen = found === undefined || own.length === 0 ? own : (await base.judge(found.scenario)).broken;
   return own.filter((each) => isFixed(each, recovery, isAmong(byThen, each) ? undefined : found));
@@ -73,7 +73,7 @@ export function recordedSymptomIn(
 }
 
 /** What a sound system fails alike is a mistake of the kit. */
-function accusing(build: Build, scenario: Scenario, broken: readonly Broken[]): Broken[] {
+function accusing(build: Build, scenario: Scenario, broken: readonly StepFailure[]): StepFailure[] {
   return broken.filter((each) => !failsOnSoundSystem(build, each, scenario));
 }
 

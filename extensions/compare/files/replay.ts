@@ -4,7 +4,7 @@ import type { Compared, Limit } from '../../../fixtures/documents.ts';
 import { type ComparedReplay, verdictOf } from '../../../fixtures/replay.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isAmong } from '../examining/promises.ts';
-import { type Broken, cellOf } from '../index.ts';
+import { cellOf, type StepFailure } from '../index.ts';
 import { excessOver, sampled } from '../outcomes/sampling.ts';
 import { Build } from '../traces/build.ts';
 
@@ -28,7 +28,11 @@ export const replayCompared: ComparedReplay = async (scenario, compared, { adapt
  * How a build falls short of what a comparison has kept. Other promises do not count, since the base may break those too.
  * @throws TargetError when it breaks off
  */
-async function shortfallsOf(build: Build, scenario: Scenario, { keeps, shows, limit }: Compared): Promise<Broken[]> {
+async function shortfallsOf(
+  build: Build,
+  scenario: Scenario,
+  { keeps, shows, limit }: Compared,
+): Promise<StepFailure[]> {
   const trace = await build.judge(scenario);
   const failures = [...trace.broken, ...trace.incidents.map(failureOf)];
   const broken = failures.filter((each, nth) => isAmong(keeps, each) && !isAmong(failures.slice(0, nth), each));
@@ -44,7 +48,7 @@ async function shortfallsOf(build: Build, scenario: Scenario, { keeps, shows, li
   return [...broken, ...changed, ...(limit === undefined ? [] : await excessesOf(build, scenario, limit))];
 }
 
-async function excessesOf(build: Build, scenario: Scenario, limit: Limit): Promise<Broken[]> {
+async function excessesOf(build: Build, scenario: Scenario, limit: Limit): Promise<StepFailure[]> {
   const total = excessOver(limit, scenario, await build.run(sampled(scenario)));
   if (total === undefined) return [];
   const message = `the measure '${limit.measure}' comes to ${Math.ceil(total)}, and its limit is ${Math.floor(limit.most)}`;

@@ -13,7 +13,7 @@ import { isPaused } from '../traces/divergence.ts';
 import { isLarge, withOtherChoices } from '../traces/execute.ts';
 import type { Pair } from '../traces/pair.ts';
 import { followedBy, joined, lastWait } from '../traces/waits.ts';
-import { type Both, type Broken, comparedPromises, type Regression, type Symptom } from '../types.ts';
+import { type Both, comparedPromises, type Regression, type StepFailure, type Symptom } from '../types.ts';
 import { largeScenario, largeSizes } from './large.ts';
 import { type Course, courseOf, curveOf } from './measures.ts';
 import { regressionIn, worseMeasures } from './regression.ts';
@@ -185,7 +185,7 @@ export class Outcomes {
   }
 }
 
-function stuckIn({ commands }: Scenario, { curves }: Regression): Broken {
+function stuckIn({ commands }: Scenario, { curves }: Regression): StepFailure {
   const { value = 0, seconds = 0 } = curves.target[0]?.at(-1) ?? {};
   const message = `after ${seconds} s it has still to repair or move ${counted(value, 'replica')}, and the base none`;
   return { property: comparedPromises.repair.id, kind: 'repair stuck', message, index: commands.length - 1 };

@@ -1,6 +1,6 @@
 import { differencesOf, isGauge } from '../traces/differences.ts';
 import type { Divergence } from '../traces/divergence.ts';
-import type { Broken, CanonicalRow } from '../types.ts';
+import type { CanonicalRow, StepFailure } from '../types.ts';
 import { consequencesFor } from './consequences.ts';
 import type { Recovery } from './recovery.ts';
 
@@ -19,7 +19,11 @@ const substance: ReadonlySet<CanonicalRow['subject']> = new Set([
  *
  * @param parted where the builds have parted, if that was before the base broke it
  */
-export function isFixed({ index }: Pick<Broken, 'index'>, recovery: Recovery, parted: Divergence | undefined): boolean {
+export function isFixed(
+  { index }: Pick<StepFailure, 'index'>,
+  recovery: Recovery,
+  parted: Divergence | undefined,
+): boolean {
   if (consequencesFor('target', recovery).length > 0) return false;
   if (parted === undefined) return true;
   const progress = differencesOf({ base: parted.before, target: recovery.base.at(index + 1) });

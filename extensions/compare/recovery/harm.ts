@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Build } from '../traces/build.ts';
 import type { Pair } from '../traces/pair.ts';
-import { type Broken, type Consequence, comparedPromises } from '../types.ts';
+import { type Consequence, comparedPromises, type StepFailure } from '../types.ts';
 import { consequencesFor } from './consequences.ts';
 import { acceptedOnlyIn } from './damage.ts';
 import type { Recovery } from './recovery.ts';
@@ -16,7 +16,7 @@ export function harmIn(recovery: Omit<Recovery, 'seconds'>): Consequence[] {
 }
 
 /** Such damage after a scenario, as a broken promise. */
-export function brokenBy({ harm, text }: Consequence, { commands }: Scenario): Broken {
+export function brokenBy({ harm, text }: Consequence, { commands }: Scenario): StepFailure {
   return {
     property: comparedPromises.harm.id,
     kind: `lasting harm: ${harm}`,

@@ -13,7 +13,6 @@ import { narrate } from '../../../reports/narrate.ts';
 import { counted } from '../../../reports/text.ts';
 import {
   type Both,
-  type Broken,
   type Change,
   type ComparisonResult,
   comparedPromises,
@@ -24,6 +23,7 @@ import {
   opposite,
   type Side,
   type State,
+  type StepFailure,
   type Symptom,
 } from '../index.ts';
 import { regressionRows } from './outcomes.ts';
@@ -180,7 +180,11 @@ function disksText({ backends }: Topology): string {
 }
 
 /** The summary has the message of an incident. */
-function promiseText(side: Side, { property, kind, message, index }: Broken, { example, incident }: Symptom): string {
+function promiseText(
+  side: Side,
+  { property, kind, message, index }: StepFailure,
+  { example, incident }: Symptom,
+): string {
   const claim = `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${titleOfPromise({ property, kind })}")`;
   return message === incident?.message ? `${claim}.` : `${claim}: ${named(message, example, side)}`;
 }

@@ -6,12 +6,12 @@ import { mentions, naming } from '../../../reports/story/names.ts';
 import {
   ANSWER,
   type Both,
-  type Broken,
   type Change,
   EXISTS,
   type Example,
   type Side,
   type State,
+  type StepFailure,
   type Symptom,
   statesOf,
 } from '../index.ts';
@@ -43,7 +43,7 @@ export function titleOf(symptom: Symptom): string {
   return example === undefined ? title : `${title}: ${named(promise.message, example, side)}`;
 }
 
-function worstOf(promises: readonly Broken[]): Broken | undefined {
+function worstOf(promises: readonly StepFailure[]): StepFailure | undefined {
   return promises.find((promise) => losesRows(builtIn, promise)) ?? promises[0];
 }
 
@@ -72,7 +72,7 @@ export function summaryOf(symptom: Symptom): string[] {
 }
 
 /** The message of an exception ends with the first line of its stack, which is shown too. */
-function withoutStackTitle({ message, stacks = [] }: Broken): string {
+function withoutStackTitle({ message, stacks = [] }: StepFailure): string {
   const end = `: ${stacks[0]?.title}`;
   return message.endsWith(end) ? `${message.slice(0, -end.length)}.` : message;
 }

@@ -11,7 +11,7 @@ import { type Recovery, withRecovery } from '../recovery/recovery.ts';
 import { wordsOf } from '../traces/divergence.ts';
 import { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import { type Broken, comparedPromises, type Symptom } from '../types.ts';
+import { comparedPromises, type StepFailure, type Symptom } from '../types.ts';
 
 /** So many exceptions stay with an example. */
 const MOST_EXCEPTIONS = 3;
@@ -67,13 +67,13 @@ function showing({ regression, breaks }: Symptom, scenario: Scenario, pair: Pair
     : scenario;
 }
 
-function comparedFailuresIn({ regression, breaks }: Symptom, run: Omit<Recovery, 'seconds'>): readonly Broken[] {
+function comparedFailuresIn({ regression, breaks }: Symptom, run: Omit<Recovery, 'seconds'>): readonly StepFailure[] {
   if (regression === undefined) return consequencesFor('target', run).map((each) => brokenBy(each, run.scenario));
   const exceeds = (trace: Trace): boolean => excessOver(regression, run.scenario, trace) !== undefined;
   return exceeds(run.target) && !exceeds(run.base) ? breaks : [];
 }
 
-function failuresIn(trace: Trace | undefined): Broken[] {
+function failuresIn(trace: Trace | undefined): StepFailure[] {
   return trace === undefined
     ? []
     : [...trace.broken, ...trace.incidents.filter(({ isHarmless }) => !isHarmless).map(failureOf)];

@@ -22,7 +22,7 @@ import { suites as allSuites } from '../../../properties/questions/index.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
 import { seedsToward } from './seeds.ts';
-import { type Change, comparisonSources } from './sources.ts';
+import { type ChangedCode, comparisonSources } from './sources.ts';
 import { withFlips, withShortIntervals } from './switches.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
@@ -112,7 +112,7 @@ export function* guidedScenarios(
   }
 }
 
-function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undefined): Change {
+function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undefined): ChangedCode {
   return {
     corpus: corpus.scenarios.filter((scenario) => fits(scenario, options)),
     aimed: seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options)),

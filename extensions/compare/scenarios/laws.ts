@@ -7,13 +7,13 @@ import { tolerate } from '../../../engine/tolerating/tolerate.ts';
 import { essenceOf, type LawProperty } from '../../../properties/questions/index.ts';
 import { isAmong } from '../examining/promises.ts';
 import type { Build } from '../traces/build.ts';
-import type { Both, Broken, Symptom } from '../types.ts';
+import type { Both, StepFailure, Symptom } from '../types.ts';
 
 /** How often each law is asked. It depends on no option, so a recorded base was asked the same. */
 const QUESTIONS = 30;
 
 /** A law that a build breaks, with its questions unless it comes from a recording. */
-export type BrokenLaw = Broken & Pick<Symptom, 'law'>;
+export type BrokenLaw = StepFailure & Pick<Symptom, 'law'>;
 
 /** The laws that a build breaks; undefined if it answers none. */
 export async function brokenLaws(build: Build, seed: number): Promise<BrokenLaw[] | undefined> {

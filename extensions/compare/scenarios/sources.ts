@@ -14,13 +14,13 @@ import { inspectionRows, sharedDataRows, simulationSources } from '../../simulat
 /** What the sources of a comparison draw for. */
 export interface ComparedDrawing extends Drawing {
   /** Only for stepped frontends with replicated tablets. */
-  readonly change?: Change;
+  readonly change?: ChangedCode;
   /** Only for builds that differ in how they restore. */
   readonly restoresFirst?: boolean;
 }
 
 /** What is known of the code in which two builds differ. */
-export interface Change {
+export interface ChangedCode {
   /** The scenarios of the seed corpus. */
   readonly corpus: readonly Scenario[];
   /** Those of them that reach the changed methods, each up to that step. */
@@ -42,7 +42,7 @@ export function comparisonSources({ options, change, restoresFirst, ...drawing }
 }
 
 /** A comparison runs only some dozen scenarios in a minute, so most are about the change. */
-function aimedAt(change: Change, options: WalkOptions): readonly Source[] {
+function aimedAt(change: ChangedCode, options: WalkOptions): readonly Source[] {
   const { aimed, corpus, topics } = change;
   const sql = options.capabilities.has('statement');
   const whileUnentered: Source['draw'] = (nth, random) =>

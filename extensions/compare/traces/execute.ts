@@ -23,7 +23,7 @@ import { propertiesWithSafety } from '../../../properties/catalog.ts';
 import { checkOf } from '../../../properties/incidents.ts';
 import { type Property, suites } from '../../../properties/questions/index.ts';
 import { rescheduled, type Schedule } from '../../simulation/virtualTime/schedules.ts';
-import type { Broken } from '../types.ts';
+import type { StepFailure } from '../types.ts';
 import { stepsBeforePause } from './divergence.ts';
 import type { Look } from './trace.ts';
 
@@ -51,7 +51,7 @@ export interface ExecutionOrder {
 export interface Execution {
   readonly looks: readonly Look[];
   /** Without incidents, which are compared by rules of their own. */
-  readonly broken: readonly Broken[];
+  readonly broken: readonly StepFailure[];
   readonly incidents: readonly StepIncident[];
   /** What has run of the code, if that was asked for and the build has probes. */
   readonly hits?: Hits | undefined;

@@ -3,7 +3,7 @@ import type { Details, Handover, Observation, Trail } from '../../../adapters/ad
 import type { StepIncident } from '../../../engine/running/checker/incidents.ts';
 import { Aliases } from '../../../engine/running/timeline/aliases.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
-import type { Both, Broken, Delta, RecordedRun, State } from '../types.ts';
+import type { Both, Delta, RecordedRun, State, StepFailure } from '../types.ts';
 import { answerRows } from './answers.ts';
 import { detailRows } from './details.ts';
 import { deltasOf, observedRows, statesOf } from './state.ts';
@@ -19,7 +19,7 @@ export interface Look {
 export interface Trace {
   /** How many commands it has answered. */
   readonly steps: number;
-  readonly broken: readonly Broken[];
+  readonly broken: readonly StepFailure[];
   /** All that the checks inside the build have reported; none unless the run was judged. */
   readonly incidents: readonly StepIncident[];
   /** As the build gave them; a recording has none. */
@@ -39,7 +39,7 @@ export interface Trace {
 /** Most steps of two builds are identical, ids included, so a state is made only when it is asked for. */
 export function traceOf(
   looks: readonly Look[],
-  broken: readonly Broken[],
+  broken: readonly StepFailure[],
   incidents: readonly StepIncident[] = [],
 ): Trace {
   const [names, states] = [new Aliases(), new Map<number, State>()];

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MetadataReading, ValueCounts } from '../../../adapters/adapter.ts';
 import { sumOf } from '../../../model/util/lists.ts';
 import { counted } from '../../../model/util/words.ts';
-import type { Broken } from '../types.ts';
+import type { StepFailure } from '../types.ts';
 
 /** What a field holds that nothing has set. */
 const UNSET: ReadonlySet<string> = new Set(['empty', '0', '-1', '0.0', 'false']);
@@ -15,7 +15,7 @@ export interface Trio<T> {
 }
 
 /** Something that only the mixed run shows. */
-export interface Flaw extends Pick<Broken, 'kind' | 'message' | 'stacks'> {
+export interface Flaw extends Pick<StepFailure, 'kind' | 'message' | 'stacks'> {
   /** It rests on taking two fields for one that was renamed. */
   readonly isGuessed?: boolean;
 }

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Broken } from '../types.ts';
+import type { StepFailure } from '../types.ts';
 
 /** Something that goes wrong in a restore or after it. */
-type Flaw = Pick<Broken, 'kind' | 'message' | 'index'>;
+type Flaw = Pick<StepFailure, 'kind' | 'message' | 'index'>;
 
 /** A run ends before a command whose outcome nobody knows. */
 const unanswered = { kind: 'indefinite', message: 'the frontend gives no readable answer' } as const;

@@ -3,7 +3,7 @@ import { failureOf } from '../../../engine/running/checker/incidents.ts';
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { Cluster } from '../../../properties/questions/index.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Both, Broken } from '../types.ts';
+import type { Both, StepFailure } from '../types.ts';
 import type { Flaw, Trio } from './readings.ts';
 
 /**
@@ -33,14 +33,17 @@ export function haveSameBackends({ base, target }: Both<Trace>, steps: number): 
 }
 
 /** What goes wrong from this command on under a leader with the other build's metadata, and under neither with its own. */
-export function failuresAfter(index: number, { writer, reader, mixed }: Trio<Trace>): (Flaw & Pick<Broken, 'index'>)[] {
+export function failuresAfter(
+  index: number,
+  { writer, reader, mixed }: Trio<Trace>,
+): (Flaw & Pick<StepFailure, 'index'>)[] {
   const known = [writer, reader].flatMap(failuresIn).map(({ kind }) => kind);
   const end = Math.min(writer.steps, reader.steps);
   return failuresIn(mixed).filter((each) => each.index >= index && each.index < end && !known.includes(each.kind));
 }
 
 /** The incidents, broken promises and refused commands of a run. The kind of each tells it from the others. */
-function failuresIn({ broken, incidents, looks }: Trace): (Flaw & Pick<Broken, 'index'>)[] {
+function failuresIn({ broken, incidents, looks }: Trace): (Flaw & Pick<StepFailure, 'index'>)[] {
   const harmful = incidents.filter(
     ({ check, isHarmless }) => !isHarmless && check !== 'cycle' && !isAboutReplay(check),
   );

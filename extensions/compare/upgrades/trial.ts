@@ -4,7 +4,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import { type Both, type Broken, comparedPromises, opposite, type Side } from '../types.ts';
+import { type Both, comparedPromises, opposite, type Side, type StepFailure } from '../types.ts';
 import { type Flaw, flawsIn, type Trio } from './readings.ts';
 import { restoreFlaws } from './restore.ts';
 import { failuresAfter, haveSameBackends } from './takeOver.ts';
@@ -22,7 +22,7 @@ export interface Trial extends Plan {
 }
 
 /** A promise about upgrades that is broken. */
-export type UpgradeFailure = Broken & Flaw;
+export type UpgradeFailure = StepFailure & Flaw;
 
 /** What has come of giving one build the other's metadata. */
 export interface Exchange {
