@@ -1,5 +1,6 @@
 import type { Stepping } from '../../adapters/adapter.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
+import { partOf } from '../search/pacing/timeLimit.ts';
 import type { CampaignOptions } from './options.ts';
 
 /** Behind a wire a question about a law costs a thousand times as much as in memory. */
@@ -96,6 +97,6 @@ function inSimulation(options: CampaignOptions, { startMs }: Stepping): Partial<
   };
 }
 
-function partOfTime({ timeLimitMs = 0 }: CampaignOptions, share: number, mostMs: number): number {
-  return Math.min(mostMs, share * timeLimitMs);
+function partOfTime({ timeLimitMs }: CampaignOptions, share: number, mostMs: number): number {
+  return partOf(timeLimitMs, { share, mostMs });
 }

@@ -55,7 +55,8 @@ export async function confirmAfresh(context: CampaignContext): Promise<void> {
   let isAnyConfirmed = false;
   await inLanes(stepping.jobs, accusing, async ([nth, counterexample]) => {
     totals.counterexamples[nth] = unconfirmed(counterexample, 0);
-    if (isAnyConfirmed && isOver(budget.hasBailed ? budget.shrinkEndMs : budget.endMs - stepping.startMs)) return;
+    if (isAnyConfirmed && (budget.hasBailed ? isOver(budget.shrinkEndMs) : !budget.hasTimeFor(stepping.startMs)))
+      return;
     const interrupted = await interruption(async () => {
       const tried = await triedAfresh(context, adapter, stepping, counterexample);
       totals.counterexamples[nth] = tried;

@@ -1,5 +1,5 @@
 import { TargetError } from '../../adapters/adapter.ts';
-import { type EndMs, endAfter, isOver } from './pacing/timeLimit.ts';
+import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
 
 /** Why a target could not be tested any further. */
 export interface Interruption {
@@ -22,6 +22,8 @@ export interface Limits {
   readonly bail?: boolean | undefined;
   /** Ends the search as interrupted. */
   readonly signal?: AbortSignal | undefined;
+  /** Whether cases are left without which there is no verdict. Neither the time nor `bail` keeps them from running. */
+  readonly hasRequiredCases?: () => boolean;
 }
 
 /** The time that the later phases need. It grows with what is found, so it is asked for anew each time. */
@@ -41,7 +43,7 @@ export class Budget {
   readonly #limits: Limits;
   readonly #reserves: Reserves;
   readonly #end: EarlyEnd;
-  #bailEndMs: EndMs | undefined;
+  #bailedAtMs = never;
   #error: unknown;
 
   /** @param end where an early end is recorded */
@@ -58,7 +60,7 @@ export class Budget {
 
   /** When repeating and shrinking must end. */
   get shrinkEndMs(): EndMs {
-    return Math.min(this.endMs - this.#reserves.closingMs(), this.#bailEndMs ?? this.endMs);
+    return Math.min(this.endMs - this.#reserves.closingMs(), this.endAfterBail(this.#reserves.afterBailMs));
   }
 
   /** When new cases must end, unless a violation ends them sooner. */
@@ -68,6 +70,7 @@ export class Budget {
 
   /** When new cases must end. */
   get searchEndMs(): EndMs {
+    if (this.#limits.hasRequiredCases?.()) return never;
     return this.hasBailed ? 0 : this.plannedSearchEndMs;
   }
 
@@ -89,14 +92,30 @@ export class Budget {
     return this.#error;
   }
 
+  /** Whether work that takes so long would end in time. */
+  hasTimeFor(ms: number): boolean {
+    return !isOver(this.endMs - ms);
+  }
+
+  /** When work must end that may go on for so long after a bail. */
+  endAfterBail(ms: number): EndMs {
+    return Math.min(this.endMs, this.#bailedAtMs + ms);
+  }
+
   /** Ends the search if the user has asked for `bail`. */
   noteViolation(): void {
     if (this.#limits.bail === true) this.#end.bailed = true;
   }
 
+  /** Lets the search go on, because a later run has refuted all that had ended it. */
+  withdrawViolations(): void {
+    delete this.#end.bailed;
+    this.#bailedAtMs = never;
+  }
+
   /** After a bail this starts the one short time that all findings share, also those that shrinking meets. */
   beginShrinking(): void {
-    if (this.hasBailed) this.#bailEndMs ??= endAfter(this.#reserves.afterBailMs);
+    if (this.hasBailed) this.#bailedAtMs = Math.min(this.#bailedAtMs, performance.now());
   }
 
   /** Does work on the target, unless that has broken off. If it breaks off now, the search ends with what it has. */

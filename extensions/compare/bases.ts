@@ -12,7 +12,7 @@ import { suites as allSuites } from '../../properties/questions/index.ts';
 import { EVERY_STATEMENT } from '../simulation/scenarios/everyStatement.ts';
 import { distinct, newCyclesIn } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
-import type { Budget } from './examining/shrink.ts';
+import type { ShrinkLimits } from './examining/shrink.ts';
 import { Outcomes } from './outcomes/outcomes.ts';
 import { BugFixtures, FIXTURES_AT_ONCE } from './scenarios/bugFixtures.ts';
 import type { ChangeCoverage } from './scenarios/changeCoverage.ts';
@@ -54,11 +54,11 @@ export interface Sides {
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
   /** Present if another version of the kit has recorded the base. */
   readonly otherKit?: OtherKit | undefined;
-  /** Undefined when there are no more. */
-  run(number: number, coverage?: ChangeCoverage): Promise<Run | 'incomparable' | undefined>;
+  /** Undefined if the recorded run cannot be compared any more. */
+  run(number: number, coverage?: ChangeCoverage): Promise<Run | undefined>;
 }
 
-type Time = Required<Pick<Budget, 'endMs' | 'leastMs' | 'isHurried'>>;
+type Time = Required<Pick<ShrinkLimits, 'endMs' | 'leastMs' | 'isHurried'>>;
 
 /** @param time that of shrinking */
 export function sidesOf(options: ComparisonOptions, time: Time): Sides {
@@ -179,7 +179,7 @@ function recorded(recording: RecordedBase, adapter: Adapter): Sides {
       const [base, isSameBuild] = [recordedTrace(run), isSameModel || coverage?.files.length === 0];
       const comparable =
         otherKit === undefined ? trace : otherKit.comparable(run, { base, target: trace }, isSameBuild);
-      return comparable === undefined ? 'incomparable' : { number, scenario: run.scenario, base, target: comparable };
+      return comparable && { number, scenario: run.scenario, base, target: comparable };
     },
   };
 }

@@ -12,6 +12,17 @@ export function isOver(endMs: EndMs): boolean {
   return performance.now() >= endMs;
 }
 
+/** A part of a time limit, up to a maximum. */
+export interface TimeShare {
+  readonly share: number;
+  readonly mostMs: number;
+}
+
+/** How long that part is; 0 without a limit. */
+export function partOf(limitMs: number | undefined, { share, mostMs }: TimeShare): number {
+  return Math.min(mostMs, share * (limitMs ?? 0));
+}
+
 /** When one of several pieces of work must end, so that each of them gets as much of what is left. */
 export function fairEnd(endMs: EndMs, pieces: number): EndMs {
   const nowMs = performance.now();

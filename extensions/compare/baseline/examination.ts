@@ -8,7 +8,7 @@ import { failsOnReference, failsOnSoundSystem } from '../../../engine/tolerating
 import type { Scenario } from '../../../model/scenario.ts';
 import { schedulesFor } from '../../simulation/virtualTime/schedules.ts';
 import { RECURRENCES } from '../examining/incidents.ts';
-import { type Budget, shrunk } from '../examining/shrink.ts';
+import { type ShrinkLimits, shrunk } from '../examining/shrink.ts';
 import { otherHolds } from '../traces/holds/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import { firstOf, isShared, unmatched } from './matching.ts';
@@ -36,10 +36,10 @@ export class Examination {
   /** How many shorter scenarios were tried. */
   executions = 0;
   readonly #pair: Pair;
-  readonly #budget: Budget;
+  readonly #budget: ShrinkLimits;
   readonly #failure: Failure;
 
-  constructor(pair: Pair, budget: Budget, failure: Failure) {
+  constructor(pair: Pair, budget: ShrinkLimits, failure: Failure) {
     this.#pair = pair;
     this.#budget = budget;
     this.#failure = failure;

@@ -11,7 +11,7 @@ import { shrinkingInSteps } from '../../../engine/shrinking/candidates/stepped.t
 import { checked } from '../../../engine/tolerating/accusations.ts';
 import { isNote } from '../../../engine/tolerating/notes.ts';
 import type { LawProperty } from '../../../properties/questions/index.ts';
-import type { Budget } from '../examining/shrink.ts';
+import type { ShrinkLimits } from '../examining/shrink.ts';
 import { Build } from '../traces/build.ts';
 import { Pair } from '../traces/pair.ts';
 import type { Both } from '../types.ts';
@@ -31,7 +31,7 @@ export interface Upheld extends Pick<Counterexample, 'foundCommands' | 'shrinkEx
 /** Divides the failures of a campaign into old and new ones, by replaying them on the baseline. All maps go by property and kind. */
 export class BaselineTriage implements Triage {
   readonly pair: Pair;
-  readonly budget: Budget;
+  readonly budget: ShrinkLimits;
   /** The old failure that takes the fewest commands. */
   readonly old = new Map<string, ScenarioFinding>();
   readonly oldLaws = new Map<string, Counterexample>();

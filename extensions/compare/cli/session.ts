@@ -15,10 +15,10 @@ import {
   verdictOf,
 } from '../index.ts';
 import { isAboutUpgrade } from '../results/acceptances.ts';
-import { OVERTIME_MS } from '../results/deadlines.ts';
 import { mergedResults } from '../results/merge.ts';
 import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
 import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
+import { OVERTIME_MS } from '../search/driver.ts';
 import { Builds, isFrontend } from './builds.ts';
 import { differingFiles } from './jars.ts';
 import type { Progress } from './progress.ts';

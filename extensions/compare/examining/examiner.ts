@@ -15,7 +15,7 @@ import { type Both, opposite, type Side, type StepFailure, type Symptom } from '
 import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
 import { breaking, brokenOnlyBy, isAmong, recurring } from './promises.ts';
 import { isWithinBase } from './schedules.ts';
-import { type Budget, shrunk, usesOnly } from './shrink.ts';
+import { type ShrinkLimits, shrunk, usesOnly } from './shrink.ts';
 import { fixedIn, recordedSymptomIn, symptomIn } from './symptoms.ts';
 import { isTie } from './ties.ts';
 
@@ -69,18 +69,18 @@ const LONGER_RECOVERY = 3;
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {
   readonly #pair: Pair;
-  readonly #given: Budget;
+  readonly #given: ShrinkLimits;
   #endMs: number | undefined;
   /** The divergences that have stood all schedules. */
   readonly #changes = new Set<string>();
 
-  constructor(pair: Pair, budget: Budget) {
+  constructor(pair: Pair, budget: ShrinkLimits) {
     this.#pair = pair;
     this.#given = budget;
   }
 
   /** It is first asked for when something has been found. */
-  get #budget(): Budget {
+  get #budget(): ShrinkLimits {
     const { endMs, leastMs = 0 } = this.#given;
     this.#endMs ??= Math.max(endMs, performance.now() + leastMs);
     return { ...this.#given, endMs: this.#endMs };

@@ -28,8 +28,8 @@ const promisesOf = { base: 'fixes', target: 'breaks' } as const;
 export class Findings {
   readonly counts = { commands: 0, compared: 0, cosmetic: 0, freeChoices: 0 };
   readonly incidents: IncidentFindings;
-  /** Whether the builds have differed in the latest run, if only by a free choice. */
-  haveParted = false;
+  /** The runs in which the builds have differed, if only by a free choice. */
+  readonly parted = new WeakSet<Run>();
   readonly #examiner: Examiner;
   readonly #accepted: readonly Acceptance[];
   readonly #symptoms: Symptom[] = [];
@@ -75,7 +75,7 @@ export class Findings {
   }
 
   #count(run: Run, first: Divergence | undefined): void {
-    this.haveParted = first !== undefined;
+    if (first !== undefined) this.parted.add(run);
     this.counts.commands += run.target.steps;
     this.counts.compared += stepsUpTo(first, run);
     if (first === undefined && differsCosmetically(run.scenario, run)) this.counts.cosmetic += 1;

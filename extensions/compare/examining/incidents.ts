@@ -15,7 +15,7 @@ import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
 import { covers, distinct, hasCounterpart, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import { exampleOf } from './example.ts';
-import { type Budget, shrunk } from './shrink.ts';
+import { type ShrinkLimits, shrunk } from './shrink.ts';
 
 /** How many other schedules are tried before shrinking, after it, and after it under a pause. */
 const schedules = { first: 2, last: 20, paused: 7 };
@@ -47,7 +47,7 @@ export interface Upheld {
 type Doubts = Pick<Symptom, 'baseLacksPoint' | 'isRare'>;
 
 /** Shrinks the scenario of an incident, and tries to make the other build show it. Undefined if that may have the same bug. */
-export async function examined(pair: Pair, budget: Budget, given: Suspicion): Promise<Upheld | undefined> {
+export async function examined(pair: Pair, budget: ShrinkLimits, given: Suspicion): Promise<Upheld | undefined> {
   const best = await shortest(pair, budget, given);
   if (best === undefined) return undefined;
   const { scenario, incident, traces } = best;
@@ -81,7 +81,7 @@ async function isFixedIn(pair: Pair, suspicion: Suspicion, recovery: Recovery | 
   return recovery === undefined ? parted === undefined : isFixed(suspicion.incident, recovery, parted);
 }
 
-async function shortest(pair: Pair, budget: Budget, given: Suspicion): Promise<Suspicion | undefined> {
+async function shortest(pair: Pair, budget: ShrinkLimits, given: Suspicion): Promise<Suspicion | undefined> {
   const show = (candidate: Scenario) => shownIn(pair, given, candidate);
   const met = await show(cutAfter(given.scenario, given.incident.index));
   if (met === undefined || budget.executions === 0) return met;

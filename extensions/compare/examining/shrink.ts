@@ -6,7 +6,7 @@ import { candidatesOf } from '../../../engine/shrinking/candidates/turns.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 
 /** How scenarios are shrunk, and what that may cost. */
-export interface Budget {
+export interface ShrinkLimits {
   readonly strategy: typeof shrinking;
   readonly executions: number;
   readonly endMs: number;
@@ -28,7 +28,7 @@ interface Showing {
 export async function shrunk<T extends Showing>(
   start: T,
   show: (candidate: Scenario) => Promise<T | undefined>,
-  budget: Budget,
+  budget: ShrinkLimits,
 ): Promise<T> {
   let best = start;
   await shrink(withoutContext(start.scenario), {

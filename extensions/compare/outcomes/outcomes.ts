@@ -38,7 +38,7 @@ export class Outcomes {
   /** What has become of the large cluster. */
   readonly remarks = new Set<string>();
   /** Whether both builds can run that, and have not yet. */
-  isLargeDue: boolean;
+  #isLargeDue: boolean;
   readonly #pair: Pair;
   readonly #endMs: number;
   #attempts = 0;
@@ -47,7 +47,7 @@ export class Outcomes {
   constructor(pair: Pair, endMs = never) {
     this.#pair = pair;
     this.#endMs = endMs;
-    this.isLargeDue = [pair.base, pair.target].every(
+    this.#isLargeDue = [pair.base, pair.target].every(
       ({ adapter }) => adapter.stepping?.openLarge !== undefined && adapter.topology === undefined,
     );
   }
@@ -65,10 +65,16 @@ export class Outcomes {
     await this.#examine(scenario, { run: 0, source: `the workload with ${name}` });
   }
 
+  /** Whether the large cluster is to be run now. It gets one chance. */
+  takeLarge(): boolean {
+    const [isDue, isLate] = [this.#isLargeDue, isOver(this.#endMs - LARGE_MS)];
+    this.#isLargeDue = false;
+    if (isDue && isLate) this.remarks.add('no time was left for the large cluster');
+    return isDue && !isLate;
+  }
+
   /** Runs the large cluster. A proof takes eight more runs at least, so it is first tried with fewer tablets. */
   async measureLarge(seed: number): Promise<void> {
-    this.isLargeDue = false;
-    if (isOver(this.#endMs - LARGE_MS)) return void this.remarks.add('no time was left for the large cluster');
     const sized = (tablets: number): Scenario => largeScenario(this.#pair.base.profile.name, seed, tablets);
     const [full, origin] = [sized(largeSizes.full), { run: 0, source: 'the large cluster' }];
     if (!this.#fits(full)) return void this.remarks.add('the large cluster needs a command that was left out');

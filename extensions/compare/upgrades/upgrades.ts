@@ -2,7 +2,7 @@ import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { counted } from '../../../model/util/words.ts';
 import type { Run } from '../examining/examiner.ts';
-import { type Budget, shrunk } from '../examining/shrink.ts';
+import { type ShrinkLimits, shrunk } from '../examining/shrink.ts';
 import type { Pair } from '../traces/pair.ts';
 import { type Acceptance, comparedPromises, opposite, type Side, type Symptom } from '../types.ts';
 import { planFor, planFrom } from './plans.ts';
@@ -33,14 +33,14 @@ export class Upgrades {
   readonly symptoms: Symptom[] = [];
   readonly counts = { readings: 0, takeOvers: 0, restores: 0 };
   readonly #pair: Pair;
-  readonly #budget: Budget;
+  readonly #budget: ShrinkLimits;
   /** By the kind of each symptom. */
   readonly #shown = new Map<string, Shown>();
   readonly #excluded = new Set<string>();
   readonly #accepted: readonly Acceptance[];
   #untried = 0;
 
-  constructor(pair: Pair, budget: Budget, accepted: readonly Acceptance[] = []) {
+  constructor(pair: Pair, budget: ShrinkLimits, accepted: readonly Acceptance[] = []) {
     this.#pair = pair;
     this.#budget = { ...budget, executions: Math.min(budget.executions, MOST_CANDIDATES) };
     this.#accepted = accepted;

@@ -3,7 +3,7 @@ import type { Incident, Stepping } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, lockCycle, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
 import { compareBuilds } from '../compare.ts';
 import type { ComparisonOptions } from '../index.ts';
-import { mergedResults } from './merge.ts';
+import { mergedResults } from '../results/merge.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,0 +1,89 @@
+import { type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import type { Comparison } from '../search/comparison.ts';
+import type { ComparisonResult } from '../types.ts';
+import { verdictOf, withoutRealTime } from './verdict.ts';
+
+/** @param error what has ended the search. Nothing counts that was found on a build which differs from itself. */
+export function resultOf(comparison: Comparison, error?: TargetError): ComparisonResult {
+  const { options, sides, findings, coverage, holding, scenarios, replayed, wasBrokenOff } = comparison;
+  const { base, target, accepted = [] } = options;
+  const { counts } = findings;
+  const { cycles, setAside } = findings.incidents;
+  const changes = error instanceof UnreliableError ? [] : (comparison.confirmed ?? comparison.changes);
+  const { incomparable = 0, remarks: ofKit = [] } = sides.otherKit ?? {};
+  const reason = (error && withoutRealTime(error.message)) ?? whyIdle(comparison);
+  const lapsed = options.upgrade === true ? [] : accepted.filter((each) => !holding.includes(each));
+  return {
+    verdict: verdictOf(changes, reason),
+    ...(reason === undefined ? {} : { reason }),
+    ...{ base: base.target, target: target.target, profile: sides.target.profile.name, seed: sides.seed },
+    runs: scenarios + replayed,
+    ...counts,
+    ...extraCounts(comparison),
+    ...(incomparable > 0 && { incomparable }),
+    changes,
+    accepted: holding,
+    ...(coverage && {
+      code: coverage.summary(sides.base === undefined ? ['target'] : ['target', 'base']),
+    }),
+    ...(cycles.length > 0 && { cycles }),
+    ...(setAside.length > 0 && { setAside }),
+    remarks: [
+      ...sides.remarks,
+      ...shortfalls(comparison),
+      ...(sides.upgrades?.remarks ?? []),
+      ...(sides.outcomes?.remarks ?? []),
+      ...ofKit,
+      ...(wasBrokenOff && changes[0]?.severity !== 'violation'
+        ? ['the last scenario was not examined to its end, so a change may still break a promise']
+        : []),
+      ...setAside.map(
+        (each) => `${each.incident.kind} was set aside: ${each.reason}; comparison.html has its steps and stacks`,
+      ),
+      ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
+    ],
+  };
+}
+
+function whyIdle({ options, sides, findings }: Comparison): string | undefined {
+  const { incomparable = 0, isInDoubt = false } = sides.otherKit ?? {};
+  if (options.upgrade === true) return sides.upgrades?.counts.readings ? undefined : 'no upgrade could be tried';
+  if (findings.counts.commands > 0 && !isInDoubt) return undefined;
+  return incomparable > 0
+    ? 'the kit has changed too much since the base was recorded: record it again'
+    : 'no command was run';
+}
+
+function extraCounts({
+  sides,
+  replayed,
+  workloads,
+}: Comparison): Pick<ComparisonResult, 'replayed' | 'races' | 'workloads' | 'upgrades'> {
+  const upgrades = sides.upgrades?.counts;
+  const races = sides.live?.races ?? 0;
+  return {
+    ...(replayed > 0 && { replayed }),
+    ...(races > 0 && { races }),
+    ...(workloads.done > 0 && { workloads: workloads.done }),
+    ...(upgrades !== undefined && upgrades.readings > 0 && { upgrades: { ...upgrades } }),
+  };
+}
+
+/** What the time limit has left undone. */
+function shortfalls(comparison: Comparison): string[] {
+  const { options, sides, budget, scenarios, workloads, upgrades } = comparison;
+  if (budget.hasTimeFor(comparison.examiningMs + comparison.confirmingMs)) return [];
+  const { runs: recorded, live, otherKit } = sides;
+  const due = Math.min(options.runs ?? recorded ?? 0, recorded ?? Number.POSITIVE_INFINITY);
+  const done = scenarios + (otherKit?.incomparable ?? 0);
+  return Object.entries({
+    ...(options.upgrade !== true && {
+      scenarios: { due, done },
+      fixtures: live?.fixtures ?? { due: 0, done: 0 },
+    }),
+    workloads,
+    upgrades,
+  })
+    .filter(([, count]) => count.done < count.due)
+    .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`);
+}
