@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { announced, lastingProgress, progressLine } from './progress.ts';
+import { announced, progressLine, SearchProgress } from './progress.ts';
 
 describe('progress', () => {
   test('is silent in a pipe', () => {
@@ -20,17 +20,18 @@ describe('progress', () => {
     expect(written).toEqual(['slow, for 3 s now\n', 'slow, for 30 s now\n']);
   });
 
-  test('of a long search reaches a pipe twice a minute, until it ends', () => {
+  test('of a long search reaches a pipe twice a minute, until it ends', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const written: string[] = [];
-    const line = lastingProgress({ write: (text) => written.push(text) }, 'starting');
+    const progress = new SearchProgress({ write: (text) => written.push(text) });
+    await progress.during(async () => {
+      vi.advanceTimersByTime(40_000);
+      progress.show('3 steps');
+      vi.advanceTimersByTime(40_000);
+    });
     vi.advanceTimersByTime(40_000);
-    line.show('3 steps');
-    vi.advanceTimersByTime(40_000);
-    line.end();
-    vi.advanceTimersByTime(40_000);
-    expect(written).toEqual(['after 30 s, starting\n', 'after 60 s, 3 steps\n']);
+    expect(written).toEqual(['30 s: starting\n', '60 s: 3 steps\n']);
   });
 
   test('is one line on a terminal, not too often, and goes away', () => {

@@ -1,5 +1,6 @@
 import type { Progress } from '../engine/index.ts';
 import { counted, plain } from '../reports/text.ts';
+import { inert } from '../reports/wrapping.ts';
 
 /** A line on a terminal that says how far a long work has come. */
 export interface ProgressLine {
@@ -45,19 +46,83 @@ export function progressLine(terminal: Terminal, now: () => number = Date.now): 
 /** In a pipe, work is named when it has taken so many seconds, and again at this distance. */
 const inPipe = { firstSeconds: 3, everySeconds: 30 };
 
-/** The progress line of work that takes minutes. A pipe gets its latest text at intervals, until `end`. */
-export function lastingProgress(terminal: Terminal, first: string): ProgressLine & { end(): void } {
-  const line = progressLine(terminal);
-  if (terminal.isTTY === true) return { ...line, end: line.clear };
-  let [latest, seconds] = [first, 0];
-  const timer = setInterval(() => {
-    seconds += inPipe.everySeconds;
-    terminal.write(`after ${seconds} s, ${plain(latest)}\n`);
-  }, 1000 * inPipe.everySeconds);
-  const show = (text: string): void => {
-    latest = text;
-  };
-  return { ...line, show, end: () => clearInterval(timer) };
+/** How a search is followed. */
+interface Following {
+  /** When the command began, as `performance.now()` counts; now when absent. */
+  readonly startMs?: number;
+  readonly quiet?: boolean | undefined;
+  /** After how many seconds a pipe first gets the state, and at which distance from then on. */
+  readonly inPipe?: typeof inPipe;
+}
+
+/** Says how far a search has come and what it has found, on any kind of target. A pipe gets the state at intervals, so that CI sees it live. */
+export class SearchProgress implements ProgressLine, Terminal {
+  readonly #terminal: Terminal;
+  readonly #line: ProgressLine;
+  readonly #startMs: number;
+  readonly #everySeconds: number;
+  readonly #said = new Set<string>();
+  #state = 'starting';
+  #dueSeconds: number;
+
+  constructor(terminal: Terminal, { startMs = performance.now(), quiet, inPipe: pace }: Following = {}) {
+    this.#terminal = quiet ? { write: () => undefined } : terminal;
+    this.#line = progressLine(this.#terminal);
+    this.#startMs = startMs;
+    this.#everySeconds = (pace ?? inPipe).everySeconds;
+    this.#dueSeconds = pace?.firstSeconds ?? this.#everySeconds;
+  }
+
+  /** Since the command began. */
+  get elapsedMs(): number {
+    return performance.now() - this.#startMs;
+  }
+
+  /** The same, in whole seconds. */
+  get seconds(): number {
+    return Math.round(this.elapsedMs / 1000);
+  }
+
+  /** Keeps telling the state while the work goes on. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    const timer = setInterval(() => this.#tick(), 1_000);
+    try {
+      return await work();
+    } finally {
+      clearInterval(timer);
+      this.clear();
+    }
+  }
+
+  /** What is being done now. */
+  show(state: string): void {
+    this.#state = state;
+    this.#line.show(`${this.seconds} s: ${state}`);
+  }
+
+  clear(): void {
+    this.#line.clear();
+  }
+
+  /** Writes a line that stays, and its details below it, unless that line was written before. The texts may be untrusted. */
+  say(text: string, ...details: readonly string[]): void {
+    if (this.#said.has(text)) return;
+    this.#said.add(text);
+    this.clear();
+    this.#terminal.write(`${inert([text, ...details].map((line) => plain(line)).join('\n  '))}\n`);
+  }
+
+  /** For targets that print while they start. What two builds both say is written once. */
+  write(text: string): void {
+    this.say(text);
+  }
+
+  #tick(): void {
+    this.show(this.#state);
+    if (this.#terminal.isTTY === true || this.seconds < this.#dueSeconds) return;
+    this.#dueSeconds = this.seconds + this.#everySeconds;
+    this.say(`${this.seconds} s: ${this.#state}`);
+  }
 }
 
 /** Does a piece of work, and says that it goes on: on a terminal in the progress line, elsewhere in a line whenever it takes long. */

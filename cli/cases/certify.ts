@@ -1,4 +1,5 @@
 /** `certify` on a target with its own kind of case. */
+
 import type { Command } from 'commander';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
@@ -9,8 +10,10 @@ import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { expectOnly, UNLIMITED_RUNS } from '../options.ts';
+import { SearchProgress } from '../progress.ts';
 import { type ReportingOptions, reportingOptions } from '../reporting.ts';
 import { alignedTable } from '../table.ts';
+import { searchTime } from '../timeBudget.ts';
 import { lastViolations, searchAfter } from './history.ts';
 import { followSearch, publishRecord } from './publish.ts';
 import { type Session, withSession } from './session.ts';
@@ -39,9 +42,6 @@ interface Search extends Omit<Options, 'time'> {
 
 const searchOptions = 'target baseline seed runs shrink time shard bail list config history'.split(' ');
 
-/** This share of `--time` is for closing the target and writing the report. */
-const CLOSING_SHARE = 0.04;
-
 /** Searches, writes the report, and gives the exit code. */
 export async function certifyCases(entry: CaseTargetEntry, command: Command, context: Context): Promise<number> {
   const startMs = performance.now();
@@ -63,7 +63,7 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     const openedBaseline =
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
     const { runs, shrink, time } = limits(options, opened, isGiven);
-    const timeLimitMs = time && Math.max(0, time * (1 - CLOSING_SHARE) - (performance.now() - startMs));
+    const timeLimitMs = searchTime('cases', time, performance.now() - startMs);
     const record = await search(
       { ...options, kind, opened, openedBaseline, runs, shrink, timeLimitMs },
       session,
@@ -108,7 +108,8 @@ async function search(given: Search, session: Session, context: Context): Promis
   let latest: CaseResult = emptyResult();
   const warn = (line: string): void => void context.stderr.write(`${plain(line)}\n`);
   const earlier = given.history === false || shard ? [] : lastViolations(kind, given.target, given.out, warn);
-  const follower = followSearch(kind, recorded, given, context);
+  const progress = new SearchProgress(context.stderr, given);
+  const follower = followSearch(kind, recorded, given.out, progress);
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     onProgress: (soFar, phase) => {
@@ -117,8 +118,8 @@ async function search(given: Search, session: Session, context: Context): Promis
     },
   });
   const interrupted = { fault: 'unable', message: 'the run was interrupted' };
-  return session
-    .untilInterrupt(searching.then(recorded), () => recorded({ ...latest, interrupted }))
+  return progress
+    .during(() => session.untilInterrupt(searching.then(recorded), () => recorded({ ...latest, interrupted })))
     .finally(follower.end);
 }
 

@@ -11,7 +11,7 @@ import { inert } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';
 import type { Io } from '../context.ts';
 import { exitOf } from '../exits.ts';
-import { lastingProgress } from '../progress.ts';
+import type { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions } from '../reporting.ts';
 import { alignedTable } from '../table.ts';
 import { colorsOf } from '../terminal.ts';
@@ -23,42 +23,32 @@ const verdictColors = { conforms: 'green', violates: 'red', unknown: 'yellow' } 
 export function followSearch(
   kind: CaseKind,
   recorded: (result: CaseResult) => CaseRecord,
-  { out, quiet }: ReportingOptions,
-  { stderr }: Io,
+  out: string,
+  progress: SearchProgress,
 ) {
-  const startMs = performance.now();
-  const line = quiet ? undefined : lastingProgress(stderr, phaseWords.search);
+  progress.show(phaseWords.search);
   const named = new Set<string>();
   const save = throttled((soFar: CaseResult) =>
     writeCaseReport(caseReport(kind, recorded(soFar), { out, complete: false })),
   );
   let saved: readonly unknown[] | undefined;
-  const rerun = new Set<string>();
-  const sayOnce = (said: Set<string>, lead: string, key: string): void => {
-    if (quiet || said.has(key)) return;
-    said.add(key);
-    line?.clear();
-    stderr.write(`${lead}: ${inert(plain(key))}\n`);
-  };
   return {
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
       if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
       saved = state;
-      const found = `found after ${Math.ceil((performance.now() - startMs) / 1000)} s`;
-      for (const { status, failure } of soFar.findings)
-        if (status === 'violation') sayOnce(named, found, findingKey(failure));
-      for (const { status, failure } of soFar.findings)
-        if (status === 'untried')
-          sayOnce(rerun, 'running a case again, to decide whether this counts', findingKey(failure));
-      line?.show(
+      for (const { status, failure } of soFar.findings) {
+        const key = findingKey(failure);
+        if (status === 'untried') progress.say(`running a case again, to decide whether this counts: ${key}`);
+        if (status !== 'violation' || named.has(key)) continue;
+        named.add(key);
+        progress.say(`found after ${progress.seconds} s: ${key}`);
+      }
+      progress.show(
         `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
       );
     },
-    end: (): void => {
-      save.cancel();
-      line?.end();
-    },
+    end: save.cancel,
   };
 }
 

@@ -1,14 +1,14 @@
 import type { CampaignOptions, CampaignResult, FailureKind, Progress } from '../../engine/index.ts';
 import { isUnexcused } from '../../engine/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
-import { type ProgressLine, progressText } from '../progress.ts';
+import { progressText, type SearchProgress } from '../progress.ts';
 import { runCampaign } from '../runCampaign.ts';
-import type { Sightings } from './sightings.ts';
+import type { LiveFindings } from './liveFindings.ts';
 
 /** What happens while a campaign runs. */
 export interface Watching {
-  readonly progress: ProgressLine;
-  readonly sightings: Sightings;
+  readonly progress: SearchProgress;
+  readonly findings: LiveFindings;
   /** Called with what is known whenever a counterexample was found or became shorter, before the campaign goes on. */
   readonly onFinding: (result: CampaignResult) => void;
   /** Called when all scenarios were judged, before each failure that is tried again, and told which one. */
@@ -20,7 +20,7 @@ export interface Watching {
 /** Runs a campaign, shows its progress, and tells every finding at once, so that a killed run keeps it. */
 export async function watchCampaign(
   options: CampaignOptions,
-  { progress, sightings, onFinding, onShrinking, judge = runCampaign }: Watching,
+  { progress, findings, onFinding, onShrinking, judge = runCampaign }: Watching,
 ): Promise<CampaignResult> {
   let standing: Standing = { runs: 0, commands: 0, counterexamples: [] };
   const startMs = performance.now();
@@ -35,20 +35,18 @@ export async function watchCampaign(
       ),
     );
   };
-  try {
-    return await judge({
+  return progress.during(() =>
+    judge({
       ...options,
       onProgress: follow,
-      onFailure: sightings.onFailure,
+      onFailure: findings.onFailure,
       onCounterexample: (counterexample) => {
         standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };
         // What is known need not be saved from a run that is killed.
         if (!isUnexcused(options, counterexample)) return;
-        sightings.onUnexcused(counterexample);
+        findings.onUnexcused(counterexample);
         onFinding(interimResult(options, standing));
       },
-    });
-  } finally {
-    progress.clear();
-  }
+    }),
+  );
 }

@@ -11,19 +11,19 @@ import type { Context } from '../context.ts';
 import type { Custom } from '../customProperties.ts';
 import { onInterrupt } from '../interrupt.ts';
 import type { DrawOptions, OutputOptions, ProfileOptions } from '../options.ts';
-import { progressLine, silent } from '../progress.ts';
+import { SearchProgress } from '../progress.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { judgedIn, type Only } from '../selecting.ts';
 import type { Division } from '../sharding/division.ts';
 import type { OpenTarget } from '../targets/target.ts';
+import { timeBudget } from '../timeBudget.ts';
 import { type Watching, watchCampaign } from './campaign.ts';
 import type { Verbosity } from './certificate.ts';
 import { type DeviationOptions, dayOf, draftingFor, type Knowledge, knownToDraft, writeFound } from './deviations.ts';
+import { followFindings } from './liveFindings.ts';
 import { printSoFar } from './publish.ts';
 import type { Recorder } from './recorder.ts';
-import { sightingsOn } from './sightings.ts';
 import { throttled } from './throttle.ts';
-import { timeBudget } from './timeBudget.ts';
 
 /** The options of `certify` that decide what is drawn and where the report goes. */
 export type JudgeOptions = ProfileOptions &
@@ -61,14 +61,11 @@ export async function judge(
 ): Promise<CampaignResult> {
   const { stderr } = io;
   const target = recorder === undefined ? opened : recorded(opened, options, recorder);
-  const progress = options.quiet ? silent : progressLine(stderr);
-  const sightings = sightingsOn(target, startMs, (text) => {
-    progress.clear();
-    if (!options.quiet) stderr.write(`${text}\n`);
-  });
+  const progress = new SearchProgress(stderr, { startMs, quiet: options.quiet });
+  const findings = followFindings(target, progress);
   const untried: string[] = [];
   const showable = (result: CampaignResult): CampaignResult =>
-    sightings.withLog(
+    findings.withLog(
       withoutSecrets(
         withRemarks(result, [...remarks, ...(result.remarks ?? []), ...untried, ...(target.remarks?.() ?? [])]),
         target.redact,
@@ -96,7 +93,7 @@ export async function judge(
   try {
     const watching = {
       progress,
-      sightings,
+      findings,
       onFinding: saving.call,
       onShrinking: (finding: FailureKind | undefined) => recorder?.startShrinking(finding),
       judge: division.run,

@@ -24,7 +24,6 @@ import { forecastLines, printListing } from '../certifying/listing.ts';
 import { publish } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import { runsFor } from '../certifying/runs.ts';
-import { timeBudget } from '../certifying/timeBudget.ts';
 import type { Context } from '../context.ts';
 import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
@@ -52,6 +51,7 @@ import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 import type { OtherFrontends } from '../threads/otherFrontends.ts';
+import { timeBudget } from '../timeBudget.ts';
 
 type CertifyOptions = ReportingOptions &
   TargetOptions &

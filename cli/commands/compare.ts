@@ -3,8 +3,7 @@ import { type Command, Option } from 'commander';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { recordBase } from '../../extensions/compare/bases.ts';
 import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../../extensions/compare/cli/builds.ts';
-import { Progress } from '../../extensions/compare/cli/progress.ts';
-import { Session, timeLeft } from '../../extensions/compare/cli/session.ts';
+import { Session } from '../../extensions/compare/cli/session.ts';
 import { comparisonText } from '../../extensions/compare/cli/text.ts';
 import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
 import { bugScenarios } from '../../extensions/compare/files/bugScenarios.ts';
@@ -23,9 +22,11 @@ import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { type DrawOptions, type ProfileOptions, withDrawing, withFormat, withProfile, withTime } from '../options.ts';
+import { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions, withReporters } from '../reporting.ts';
 import type { TargetSpec } from '../targets/target.ts';
 import { colorsOf } from '../terminal.ts';
+import { searchTime } from '../timeBudget.ts';
 import { commandsValue, profileValue } from '../values.ts';
 
 interface CompareOptions extends ReportingOptions, ProfileOptions, Partial<DrawOptions> {
@@ -52,6 +53,9 @@ const ownHelp = new Map([
   ['length', 'maximum number of commands in a scenario (default: 150; mostly 60 for frontends)'],
   ['shrink', 'how many shorter scenarios may be tried for each change (default: 250; 70 for frontends)'],
 ]);
+
+/** Two builds take long to start, and would show nothing meanwhile. */
+const inPipe = { firstSeconds: 2, everySeconds: 15 };
 
 const exitCodes: Record<ComparisonResult['verdict'], number> = {
   unchanged: exits.conforms,
@@ -125,7 +129,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     throw new UsageError('--upgrade needs frontend:FOLDER for both --base and --target');
   const accepted = options.accept === undefined ? [] : readAcceptedChanges(options.accept);
   expectComparisonFolder(out);
-  const progress = new Progress(context.stderr);
+  const progress = new SearchProgress(context.stderr, { inPipe });
   const chosen =
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
   const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
@@ -160,11 +164,11 @@ async function publish(
 
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {
   const spec = deterministicTarget(options.base, context.env);
-  const progress = new Progress(context.stderr);
+  const progress = new SearchProgress(context.stderr, { inPipe });
   const builds = new Builds(options.profile, {
     without: options.without ?? [],
     hasSharedData: options.suite?.every(isSharedDataSuite) === true,
-    terminal: progress.ofBuilds,
+    terminal: progress,
   });
   const onProgress = (done: number): void => progress.show(`${counted(done, 'scenario')} run`);
   const recorded = async (): Promise<RecordedBase> =>
@@ -172,7 +176,7 @@ async function record(file: string, options: CompareOptions, context: Context): 
       ...options,
       suites: options.suite,
       fixedBugs: options.fixedBugs ? bugScenarios() : [],
-      timeLimitMs: timeLeft(options.time, progress),
+      timeLimitMs: searchTime('comparison', options.time, progress.elapsedMs),
       onProgress,
     });
   const base = await progress.during(() => builds.during(recorded));

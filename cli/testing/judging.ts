@@ -28,7 +28,8 @@ export async function tabletproof(
     env: { PATH: process.env.PATH, ...env },
     now,
   });
-  return { code, out, err };
+  // Only a slow machine prints progress.
+  return { code, out, err: err.replace(/^\d+ s: .*\n/gm, '') };
 }
 
 /** Joins the lines that were broken to fit a terminal. */

@@ -16,5 +16,6 @@ export { type CaseProperty, type CaseVerdict, caseVerdict } from './cases/verdic
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';
 export { isFirstShard, type Shard } from './jobs.ts';
+export { partOf, type TimeShare } from './pacing/timeLimit.ts';
 export { search } from './search.ts';
 export { ShrinkableCase, shrink, withoutContext } from './shrink.ts';

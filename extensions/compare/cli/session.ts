@@ -1,6 +1,8 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import type { Io } from '../../../cli/context.ts';
+import type { SearchProgress } from '../../../cli/progress.ts';
 import type { TargetSpec } from '../../../cli/targets/target.ts';
+import { searchTime } from '../../../cli/timeBudget.ts';
 import { isSharedDataSuite } from '../../../engine/index.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
@@ -14,6 +16,7 @@ import {
   type RecordedBase,
   verdictOf,
 } from '../index.ts';
+import { labels, titleOf } from '../reports/titles.ts';
 import { isAboutUpgrade } from '../results/acceptances.ts';
 import { mergedResults } from '../results/merge.ts';
 import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
@@ -21,16 +24,9 @@ import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
 import { OVERTIME_MS } from '../search/driver.ts';
 import { Builds, isFrontend } from './builds.ts';
 import { differingFiles } from './jars.ts';
-import type { Progress } from './progress.ts';
 
-/**
- * Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the
- * search gets its least. Where another kind of cluster follows, the first ends after its share.
- */
-const shares = { ending: 0.04, least: 0.3, first: 0.55 };
-
-/** The ending takes no longer after a long search. */
-const MOST_ENDING_MS = 4_000;
+/** Where another kind of cluster follows, the first gets its share of `--time`. After a finding, the second starts only if it gets the least. */
+const shares = { first: 0.55, least: 0.3 };
 
 /** What the command line asks for. */
 export interface Request
@@ -54,17 +50,12 @@ export interface Request
 
 type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
 
-/** How long a search may take that must end so long after the command began. */
-export function timeLeft(endMs: number | undefined, { elapsedMs }: Progress): number | undefined {
-  return endMs && Math.max(shares.least * endMs, endMs - Math.min(MOST_ENDING_MS, shares.ending * endMs) - elapsedMs);
-}
-
 /** One run of `compare`. It starts two frontends once for each kind of cluster that their change concerns. */
 export class Session {
   /** Within the folder of the report. */
   readonly logs: string[] = [];
   readonly #request: Request;
-  readonly #progress: Progress;
+  readonly #progress: SearchProgress;
   readonly #remarks: string[] = [];
   /** The result with the first kind of cluster, once the second is compared. */
   #earlier: ComparisonResult | undefined;
@@ -72,7 +63,7 @@ export class Session {
   #startMs = 0;
   #soFar: ((reason: string) => ComparisonResult) | undefined;
 
-  constructor(request: Request, progress: Progress) {
+  constructor(request: Request, progress: SearchProgress) {
     this.#request = request;
     this.#progress = progress;
   }
@@ -140,7 +131,7 @@ export class Session {
 
   async #with<T>(hasSharedData: boolean, work: (opened: Opened) => Promise<T>): Promise<T> {
     const { base: given, target: spec, profile, without, out, env } = this.#request;
-    const builds = new Builds(profile, { without, hasSharedData, terminal: this.#progress.ofBuilds }, out);
+    const builds = new Builds(profile, { without, hasSharedData, terminal: this.#progress }, out);
     this.#progress.show(
       `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,
     );
@@ -190,13 +181,16 @@ export class Session {
       accepted: accepted.filter(
         (each) => isAboutUpgrade(each.kind) || fits(each.example?.scenario.topology.sharedData !== undefined),
       ),
-      timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
+      timeLimitMs: searchTime('comparison', timeMs && share * timeMs, progress.elapsedMs),
       // A violation may use the time of the other kind of cluster.
       overtimeMs: OVERTIME_MS + (1 - share) * (timeMs ?? 0),
       onStart: (soFar) => {
         this.#soFar = soFar;
       },
-      onFinding: (finding) => progress.found(finding),
+      onFinding: ({ severity, symptoms: [symptom] }) => {
+        const place = symptom.run === 0 ? (symptom.source ?? 'a law') : `scenario ${symptom.run}`;
+        progress.say(`found after ${progress.seconds} s, in ${place}: ${labels[severity]}: ${titleOf(symptom)}`);
+      },
       onExtra: (doing) => progress.show(doing),
       onActivity: (activity) =>
         progress.show(

@@ -8,12 +8,13 @@ import { runCampaign } from '../../engine/index.ts';
 import { checkReportForm } from '../../fixtures/schemas.ts';
 import { profiles } from '../../model/profile.ts';
 import { planted } from '../../reports/testing/planted.ts';
+import { SearchProgress } from '../progress.ts';
 import { redactor } from '../secrets.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { knowledgeOf } from './deviations.ts';
 import { judge } from './judge.ts';
+import { followFindings } from './liveFindings.ts';
 import { publish } from './publish.ts';
-import { sightingsOn } from './sightings.ts';
 
 const redact = redactor(['hush']);
 const [found = expect.unreachable()] = (await planted('lagging-replica-read')).counterexamples;
@@ -22,20 +23,26 @@ test('a finding is told once, in two lines without secrets that steer nothing', 
   const told: string[] = [];
   const clock = vi.spyOn(performance, 'now').mockReturnValue(26_000);
   onTestFinished(() => clock.mockRestore());
-  const sightings = sightingsOn({ redact }, 1_000, (text) => told.push(text));
-  sightings.onUnexcused({ ...found, message: '::error::hush\n\u001b[2J' });
-  sightings.onUnexcused(found);
-  expect(told).toEqual(['found after 25 s: DU-1: acknowledged load is gone\n  : :error::*** [2J']);
+  const findings = followFindings(
+    { redact },
+    new SearchProgress({ write: (text) => told.push(text) }, { startMs: 1_000 }),
+  );
+  findings.onUnexcused({ ...found, message: '::error::hush\n\u001b[2J' });
+  findings.onUnexcused(found);
+  expect(told).toEqual(['found after 25 s: DU-1: acknowledged load is gone\n  : :error::*** [2J\n']);
 });
 
 test('the log is read for the step that failed, not for the end of its scenario', () => {
   const clock = vi.spyOn(Date, 'now').mockReturnValue(100_000);
   onTestFinished(() => clock.mockRestore());
   const exceptionsBetween = vi.fn(() => []);
-  const sightings = sightingsOn({ redact, log: { file: 'frontend.log', exceptionsBetween } }, 0, () => undefined);
-  sightings.onFailure(found);
+  const findings = followFindings(
+    { redact, log: { file: 'frontend.log', exceptionsBetween } },
+    new SearchProgress({ write: () => undefined }),
+  );
+  findings.onFailure(found);
   clock.mockReturnValue(160_000);
-  sightings.onUnexcused(found);
+  findings.onUnexcused(found);
   expect(exceptionsBetween.mock.calls).toEqual([[80_000, 101_000]]);
 });
 

@@ -1,6 +1,6 @@
 import { type CampaignResult, type Counterexample, type FailureKind, findingKey } from '../../engine/index.ts';
 import { plain, showable } from '../../reports/text.ts';
-import { inert } from '../../reports/wrapping.ts';
+import type { SearchProgress } from '../progress.ts';
 import type { OpenTarget } from '../targets/target.ts';
 
 /** Exceptions count from so long before a failure, until a little after it: a log may lag. */
@@ -14,7 +14,7 @@ const kept = { exceptions: 3, lines: 8, lineLength: 300 };
 const SEEN_LENGTH = 200;
 
 /** What is done at the moment of a finding, which the end of the run is too late for. */
-export interface Sightings {
+export interface LiveFindings {
   /** A step has shown a failure; its scenario may go on for long. */
   onFailure(finding: FailureKind): void;
   /** A finding counts against the target. Only the first of its property and kind has an effect. */
@@ -23,17 +23,11 @@ export interface Sightings {
   withLog(result: CampaignResult): CampaignResult;
 }
 
-/**
- * Follows the findings of one run.
- *
- * @param startMs when the command began, as `performance.now()` counts.
- * @param tell prints a text that holds no secret.
- */
-export function sightingsOn(
+/** Follows the findings of one run. */
+export function followFindings(
   { log, redact }: Pick<OpenTarget, 'log' | 'redact'>,
-  startMs: number,
-  tell: (text: string) => void,
-): Sightings {
+  progress: SearchProgress,
+): LiveFindings {
   const shownAtMs = new Map<string, number>();
   const logged = new Map<string, readonly string[]>();
   const exceptionsAt = (atMs: number): readonly string[] =>
@@ -51,8 +45,7 @@ export function sightingsOn(
       const key = findingKey(counterexample);
       if (logged.has(key)) return;
       logged.set(key, exceptionsAt(shownAtMs.get(key) ?? Date.now()));
-      const seconds = Math.round((performance.now() - startMs) / 1000);
-      tell(inert(`found after ${seconds} s: ${plain(key)}\n  ${plain(redact(counterexample.message), SEEN_LENGTH)}`));
+      progress.say(`found after ${progress.seconds} s: ${key}`, plain(redact(counterexample.message), SEEN_LENGTH));
     },
     withLog: (result) =>
       log === undefined
