@@ -1,9 +1,15 @@
 import type { Adapter } from '../../adapters/adapter.ts';
+import type { CampaignOptions } from '../../engine/index.ts';
 
-/** A stepped adapter that a user has written cannot name the simulation's sources, which are not exported. */
+/** A stepped or dense adapter that a user has written cannot name the simulation's sources, which are not exported. */
+export async function sourcesLackedBy({ stepping, isDense }: Adapter): Promise<CampaignOptions['targetSources']> {
+  if (stepping === undefined ? isDense !== true : 'sources' in stepping) return undefined;
+  return (await import('../../extensions/simulation/scenarios/sources.ts')).simulationSources;
+}
+
+/** A copy of a stepped adapter that has them itself, for threads that only do jobs. */
 export async function withScenarioSources(adapter: Adapter): Promise<Adapter> {
-  if (adapter.stepping === undefined || 'sources' in adapter.stepping) return adapter;
-  const { simulationSources } = await import('../../extensions/simulation/scenarios/sources.ts');
-  const stepping = { ...adapter.stepping, sources: simulationSources };
-  return { ...adapter, stepping };
+  const sources = await sourcesLackedBy(adapter);
+  const stepping = sources && adapter.stepping && { ...adapter.stepping, sources };
+  return stepping === undefined ? adapter : { ...adapter, stepping };
 }

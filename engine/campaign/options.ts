@@ -4,6 +4,7 @@ import type { OwnCommand, Scenario } from '../../model/scenario.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import type { Excusing } from '../running/laws.ts';
+import type { TargetSources } from '../scenarios/walking/plan.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { Position, Shard } from '../search/jobs.ts';
 import type { Campaign } from '../tolerating/terms.ts';
@@ -58,6 +59,8 @@ export interface CampaignOptions extends Campaign {
   readonly coverageFirst?: boolean;
   /** Commands of your own to mix into the scenarios, for a target with a virtual clock. Each comes as the field `own` of a wait. */
   readonly ownCommands?: fc.Arbitrary<OwnCommand> | undefined;
+  /** The scenario sources for a stepped or dense adapter that brings none. `runCampaign` adds them. */
+  readonly targetSources?: TargetSources | undefined;
   /** Who does the jobs; this thread when absent. The result is the same. */
   readonly pool?: Pool;
   /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */

@@ -11,7 +11,8 @@ export function walkOptionsOf({
   suites,
   length,
   baseline,
-}: Pick<CampaignOptions, 'adapter' | 'baseline' | 'profile' | 'suites' | 'length'>): WalkOptions {
+  targetSources,
+}: Pick<CampaignOptions, 'adapter' | 'baseline' | 'profile' | 'suites' | 'length' | 'targetSources'>): WalkOptions {
   const { capabilities, refusalOf, topology } = adapter;
   const target = {
     capabilities,
@@ -20,6 +21,7 @@ export function walkOptionsOf({
     ...(topology && { topology }),
     ...(adapter.takesSkew === true && (baseline ?? adapter).takesSkew === true && { takesSkew: true }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
+    ...(targetSources && { targetSources }),
     ...sourcesOf(adapter),
     ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };
