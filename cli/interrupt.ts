@@ -1,24 +1,31 @@
 import { exits } from './exits.ts';
 
+/** A supervisor may send `SIGTERM` twice at once, so a second one does not end the cleaning up. This time does. */
+const GRACE_MS = 30_000;
+
 /**
- * Ends the process cleanly when the keyboard interrupts it: what was found is on disk already, so that only the target
- * needs to be told. The handler waits for the first turn of the event loop: while work never lets go of the thread, it could
- * not run and would only keep the interrupt from ending the process.
+ * Ends the process cleanly on Ctrl-C, or when CI cancels it by `SIGTERM`. The handlers wait for the first turn of the event loop: while
+ * work never lets go of the thread, they could not run and would only keep the signal from ending the process.
  *
- * @param bye called once; the process ends with 130 when it has settled, or at the next interrupt.
- * @returns takes the handler away again.
+ * @param bye called once; the process ends with 130 when it has settled, or at the next Ctrl-C.
+ * @param target its name. A system behind `module:` may loop for ever in this thread, so `SIGTERM` must still kill that.
+ * @returns takes the handlers away again.
  */
-export function onInterrupt(bye: () => Promise<void>): () => void {
-  let asked = false;
-  const leave = (): void => {
-    if (asked) process.exit(exits.interrupted);
-    asked = true;
-    void bye().finally(() => process.exit(exits.interrupted));
+export function onInterrupt(bye: () => Promise<void>, target = ''): () => void {
+  const signals = target.startsWith('module:') ? (['SIGINT'] as const) : (['SIGINT', 'SIGTERM'] as const);
+  const exit = (): void => process.exit(exits.interrupted);
+  let leaving: Promise<void> | undefined;
+  const leave = (signal: NodeJS.Signals): void => {
+    if (signal === 'SIGTERM') setTimeout(exit, GRACE_MS).unref();
+    else if (leaving !== undefined) exit();
+    leaving ??= bye().finally(exit);
   };
-  const waiting = setImmediate(() => process.on('SIGINT', leave));
+  const waiting = setImmediate(() => {
+    for (const signal of signals) process.on(signal, leave);
+  });
   return () => {
     clearImmediate(waiting);
-    process.off('SIGINT', leave);
+    for (const signal of signals) process.off(signal, leave);
   };
 }
 
@@ -28,13 +35,14 @@ export function onInterrupt(bye: () => Promise<void>): () => void {
  */
 export async function closedOnInterrupt<Open extends { close(): Promise<void> }>(
   opening: Promise<Open>,
+  target?: string,
 ): Promise<Open> {
   let closing: Promise<void> | undefined;
   const close = (): Promise<void> => {
     closing ??= opening.then((opened) => opened.close());
     return closing;
   };
-  const calm = onInterrupt(close);
+  const calm = onInterrupt(close, target);
   opening.catch(calm);
   return { ...(await opening), close: () => close().finally(calm) };
 }

@@ -83,13 +83,13 @@ describe('over the wire', { tags: 'long' }, () => {
     expect(await server.ended).toBe(0);
   });
 
-  test('an interrupt ends a run with 130, and what was found stays', async () => {
+  test.each(['SIGINT', 'SIGTERM'] as const)('%s ends a run with 130, and what was found stays', async (signal) => {
     const server = start('serve', '--port', '0', '--mutant', 'quorums-swapped');
     const port = /:(\d+)\//.exec(await said(server, /listening on .*\n/))?.[1];
-    const out = join(folder, 'interrupted');
+    const out = join(folder, signal);
     const run = start(...certifying(`mysql://root@127.0.0.1:${port}/`), '--runs', '100000', '--out', out);
     await until(() => existsSync(join(out, 'report.json')));
-    run.child.kill('SIGINT');
+    run.child.kill(signal);
     expect(await run.ended).toBe(130);
     expect(run.text.err).toMatch(/interrupted; \d+ counterexamples? can be found in/);
     const report = JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'));

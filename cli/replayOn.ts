@@ -174,7 +174,9 @@ async function replayAsItIs(
   place: Place,
 ): Promise<Replayed> {
   const opening = openFor(replayable, profile, options, place);
-  const { adapter, redact, close } = await (place.terminal === undefined ? opening : closedOnInterrupt(opening));
+  const { adapter, redact, close } = await (place.terminal === undefined
+    ? opening
+    : closedOnInterrupt(opening, options.target));
   let evidence: Evidence | undefined;
   const follow = (seen: Evidence): void => {
     evidence = seen;

@@ -13,6 +13,8 @@ export interface Watching {
   readonly onFinding: (result: CampaignResult) => void;
   /** Called when all scenarios were judged, before each failure that is tried again, and told which one. */
   readonly onShrinking?: (finding: FailureKind | undefined) => void;
+  /** Once it is true, nothing more is told, and no result is given: the process is ending. */
+  readonly isInterrupted: () => boolean;
   /** What judges in place of a campaign. */
   readonly judge?: (options: CampaignOptions) => Promise<CampaignResult>;
 }
@@ -20,7 +22,7 @@ export interface Watching {
 /** Runs a campaign, shows its progress, and tells every finding at once, so that a killed run keeps it. */
 export async function watchCampaign(
   options: CampaignOptions,
-  { progress, findings, onFinding, onShrinking, judge = runCampaign }: Watching,
+  { progress, findings, onFinding, onShrinking, isInterrupted, judge = runCampaign }: Watching,
 ): Promise<CampaignResult> {
   let standing: Standing = { runs: 0, commands: 0, counterexamples: [] };
   const startMs = performance.now();
@@ -35,18 +37,20 @@ export async function watchCampaign(
       ),
     );
   };
-  return progress.during(() =>
-    judge({
-      ...options,
-      onProgress: follow,
-      onFailure: findings.onFailure,
-      onCounterexample: (counterexample) => {
-        standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };
-        // What is known need not be saved from a run that is killed.
-        if (!isUnexcused(options, counterexample)) return;
-        findings.onUnexcused(counterexample);
-        onFinding(interimResult(options, standing));
-      },
-    }),
-  );
+  return progress
+    .during(() =>
+      judge({
+        ...options,
+        onProgress: follow,
+        onFailure: findings.onFailure,
+        onCounterexample: (counterexample) => {
+          standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };
+          // What is known need not be saved from a run that is killed.
+          if (isInterrupted() || !isUnexcused(options, counterexample)) return;
+          findings.onUnexcused(counterexample);
+          onFinding(interimResult(options, standing));
+        },
+      }),
+    )
+    .finally(() => isInterrupted() && new Promise(() => undefined));
 }

@@ -81,7 +81,10 @@ export async function judge(
   };
   const tellSoFar = (): void => soFar && printSoFar({ result: soFar, named }, soFar === saved, options, io);
   const saving = throttled(save);
+  // An interrupt closes the target under the campaign, so what fails after it is no finding.
+  let isInterrupted = false;
   const calm = onInterrupt(async () => {
+    isInterrupted = true;
     saving.flush();
     stderr.write('\n');
     tellSoFar();
@@ -89,11 +92,12 @@ export async function judge(
     recorder?.flush();
     recorder?.close();
     await target.close();
-  });
+  }, named.target);
   try {
     const watching = {
       progress,
       findings,
+      isInterrupted: () => isInterrupted,
       onFinding: saving.call,
       onShrinking: (finding: FailureKind | undefined) => recorder?.startShrinking(finding),
       judge: division.run,

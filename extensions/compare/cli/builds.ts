@@ -113,8 +113,6 @@ export class Builds {
     const close = async (): Promise<void> =>
       void (await Promise.all((await this.#opened()).map((each) => each.close())));
     const release = onInterrupt(() => save().finally(close));
-    const interrupt = (): boolean => process.emit('SIGINT');
-    process.once('SIGTERM', interrupt);
     try {
       // The handler begins to listen in the next turn, and builds in memory can show a finding before that.
       await nextTurn();
@@ -124,7 +122,6 @@ export class Builds {
       throw error;
     } finally {
       await close().finally(release);
-      process.off('SIGTERM', interrupt);
       pinTo(this.#cores);
     }
   }
