@@ -106,6 +106,15 @@ describe.each(['f24a6a0', 'b0e3f2d'])('a base that the kit of %s has recorded', 
     expect((await compare(file, 'memory:clones-take-1-second')).code).toBe(3);
   });
 
+  test('gets past an incomparable scenario with --bail, although a law differs', async () => {
+    const base = readRecordedBase(file);
+    const broken = [{ property: 'WQ-1', kind: 'a former kind', message: '', index: 0 }];
+    const runs = base.runs.map((run, nth) => (nth === 0 ? { ...run, broken } : run));
+    writeRecordedBase(at('law.json.gz'), { ...base, brokenLaws: broken, runs });
+    const { out } = await compare(at('law.json.gz'), 'memory', '--bail', '--format', 'json');
+    expect(JSON.parse(out)).toMatchObject({ incomparable: 1, runs: 1 });
+  });
+
   test.each([
     [1, 'unchanged'],
     [5, 'unknown'],

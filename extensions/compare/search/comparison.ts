@@ -152,9 +152,10 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
     if (isLate) throw new OutOfTime();
   }
 
-  /** However late it is, one scenario runs, unless a fixture has shown a change. */
+  /** However late it is, one scenario runs, unless a fixture has shown a change. While there is time, an incomparable one does not count. */
   #needsScenario(): boolean {
-    if (this.options.upgrade === true || this.scenarios + (this.sides.otherKit?.incomparable ?? 0) > 0) return false;
+    if (this.options.upgrade === true || this.scenarios > 0) return false;
+    if (this.sides.otherKit?.incomparable) return !isOver(this.budget.plannedSearchEndMs);
     return this.replayed === 0 || this.#symptoms.length === 0;
   }
 
