@@ -64,6 +64,7 @@ export class SearchProgress implements ProgressLine, Terminal {
   readonly #said = new Set<string>();
   #state = 'starting';
   #dueSeconds: number;
+  #hasEnded = false;
 
   constructor(terminal: Terminal, { startMs = performance.now(), quiet, inPipe: pace }: Following = {}) {
     this.#terminal = quiet ? { write: () => undefined } : terminal;
@@ -97,16 +98,22 @@ export class SearchProgress implements ProgressLine, Terminal {
   /** What is being done now. */
   show(state: string): void {
     this.#state = state;
-    this.#line.show(`${this.seconds} s: ${state}`);
+    if (!this.#hasEnded) this.#line.show(`${this.seconds} s: ${state}`);
   }
 
   clear(): void {
     this.#line.clear();
   }
 
+  /** Shows nothing any more, although the work may go on. */
+  end(): void {
+    this.#hasEnded = true;
+    this.clear();
+  }
+
   /** Writes a line that stays, and its details below it, unless that line was written before. The texts may be untrusted. */
   say(text: string, ...details: readonly string[]): void {
-    if (this.#said.has(text)) return;
+    if (this.#hasEnded || this.#said.has(text)) return;
     this.#said.add(text);
     this.clear();
     this.#terminal.write(`${inert([text, ...details].map((line) => plain(line)).join('\n  '))}\n`);

@@ -4,12 +4,12 @@ import { partOf, type TimeShare } from '../engine/search/index.ts';
 
 /**
  * The `ending` is for starting the program, for the step that runs last, and for closing the target and a report without findings.
- * However long the target takes to open, that costs the search no more than the `openingShare`.
+ * However long the target takes to open, that costs the search no more than the `openingShare`, and leaves it the `leastShare`.
  */
 const overheads = {
-  campaign: { ending: { share: 0.15, mostMs: 10_000 }, openingShare: 0.4 },
-  cases: { ending: { share: 0.04, mostMs: Infinity }, openingShare: 1 },
-  comparison: { ending: { share: 0.04, mostMs: 4_000 }, openingShare: 0.66 },
+  campaign: { ending: { share: 0.15, mostMs: 10_000 }, openingShare: 0.4, leastShare: 0 },
+  cases: { ending: { share: 0.04, mostMs: Infinity }, openingShare: 1, leastShare: 0 },
+  comparison: { ending: { share: 0.04, mostMs: 4_000 }, openingShare: 1, leastShare: 0.3 },
 };
 /** For telling the findings on a running cluster, whose whole recording is read and judged again. */
 const forRecording: TimeShare = { share: 0.04, mostMs: 600_000 };
@@ -22,8 +22,11 @@ export function searchTime(
   timeMs: number | undefined,
   openingMs: number,
 ): number | undefined {
-  const { ending, openingShare } = overheads[search];
-  return timeMs && Math.max(0, timeMs - partOf(timeMs, ending) - Math.min(openingShare * timeMs, openingMs));
+  const { ending, openingShare, leastShare } = overheads[search];
+  return (
+    timeMs &&
+    Math.max(leastShare * timeMs, timeMs - partOf(timeMs, ending) - Math.min(openingShare * timeMs, openingMs))
+  );
 }
 
 /**

@@ -85,6 +85,7 @@ export async function judge(
   let isInterrupted = false;
   const calm = onInterrupt(async () => {
     isInterrupted = true;
+    progress.end();
     saving.flush();
     stderr.write('\n');
     tellSoFar();

@@ -28,8 +28,12 @@ export async function tabletproof(
     env: { PATH: process.env.PATH, ...env },
     now,
   });
-  // Only a slow machine prints progress.
-  return { code, out, err: err.replace(/^\d+ s: .*\n/gm, '') };
+  return { code, out, err: withoutProgress(err) };
+}
+
+/** Leaves out the lines that only a slow machine prints. */
+export function withoutProgress(text: string): string {
+  return text.replace(/^\d+ s: .*\n/gm, '');
 }
 
 /** Joins the lines that were broken to fit a terminal. */

@@ -11,6 +11,7 @@ import { argumentsOf, artifactOf, mistakesIn, parseInputs, reportOf } from './in
 const exits = { changed: 3, usage: 64, internal: 70 };
 /** So many of the last characters on standard error say why the kit gave no verdict. */
 const REASON_LENGTH = 2_000;
+const PROGRESS_LINES = /^\d+ s: .*\n/gm;
 const program = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 
 /** @returns {Promise<number>} the exit code of the step. */
@@ -42,7 +43,7 @@ async function runKit(words) {
   let reason = '';
   kit.stderr.setEncoding('utf8').on('data', (text) => {
     process.stderr.write(text);
-    reason = (reason + text).slice(-REASON_LENGTH);
+    reason = (reason + text).replace(PROGRESS_LINES, '').slice(-REASON_LENGTH);
   });
   const [code, signal] = await once(kit, 'close');
   return code === null ? { code: exits.internal, reason: `ended by ${signal}` } : { code, reason: reason.trim() };

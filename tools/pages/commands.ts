@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isWhole } from '../../adapters/testing/effort.ts';
+import { withoutProgress } from '../../cli/testing/judging.ts';
 import type { Fence } from './markdown.ts';
 import { firstDifference } from './output.ts';
 import { type Page, pages } from './pages.ts';
@@ -60,7 +61,7 @@ export function testCommands(isWanted: (path: string) => boolean): void {
       async ({ text, remark, output }) => {
         const { code, said } = remark === 'server' ? await sandbox.serve(text) : await sandbox.run(text);
         const wanted = remark === 'server' ? null : exitCodeOf(text);
-        expect([code, firstDifference(output, said)], said).toEqual([wanted, undefined]);
+        expect([code, firstDifference(output, withoutProgress(said))], said).toEqual([wanted, undefined]);
       },
       900_000,
     );

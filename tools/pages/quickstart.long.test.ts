@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
+import { withoutProgress } from '../../cli/testing/judging.ts';
 import { commandsOf, exitCodeOf } from './commands.ts';
 import { firstDifference } from './output.ts';
 import { pages, root } from './pages.ts';
@@ -40,7 +41,6 @@ test.runIf(hasValkey)('the quickstart works as printed (needs valkey-server)', {
     const shell = spawn('bash', ['-ec', `exec 2>&1\n${text}`], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
     const [said] = await Promise.all([readAll(shell.stdout), once(shell, 'close')]);
     expect(shell.exitCode, text + said).toBe(exitCodeOf(text));
-    const withoutProgress = said.replace(/^after \d+ s, .*$/gm, '');
-    expect(firstDifference(withoutTiming(output), withoutProgress), text + said).toBeUndefined();
+    expect(firstDifference(withoutTiming(output), withoutProgress(said)), text + said).toBeUndefined();
   }
 });
