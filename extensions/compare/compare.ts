@@ -1,8 +1,8 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import { search } from '../../engine/search/index.ts';
-import { resultOf } from './results/result.ts';
 import { Comparison } from './search/comparison.ts';
 import { comparisonDriver } from './search/driver.ts';
+import { resultOf } from './search/result.ts';
 import { comparisonWorkload } from './search/workload.ts';
 import type { ComparisonOptions, ComparisonResult } from './types.ts';
 

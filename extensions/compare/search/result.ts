@@ -1,7 +1,7 @@
 import { type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
-import type { Comparison } from '../search/comparison.ts';
+import { verdictOf, withoutRealTime } from '../results/verdict.ts';
 import type { ComparisonResult } from '../types.ts';
-import { verdictOf, withoutRealTime } from './verdict.ts';
+import type { Comparison } from './comparison.ts';
 
 /** @param error what has ended the search. Nothing counts that was found on a build which differs from itself. */
 export function resultOf(comparison: Comparison, error?: TargetError): ComparisonResult {
