@@ -159,11 +159,12 @@ export async function announced<T>(terminal: Terminal, text: string, work: () =>
  */
 export function progressText(progress: Progress, elapsedMs = 0, limitMs = Number.POSITIVE_INFINITY): string {
   const { phase, done, of, failures } = progress;
+  const total = Number.isFinite(of) ? `/${of}` : '';
   switch (phase) {
     case 'laws':
       return `laws ${done}/${of}, ${counted(failures, 'finding')}`;
     case 'scenarios':
-      return [`runs ${done}/${of}`, ...pace(progress, elapsedMs, limitMs), counted(failures, 'finding')].join(', ');
+      return [`runs ${done}${total}`, ...pace(progress, elapsedMs, limitMs), counted(failures, 'finding')].join(', ');
     case 'shrinking':
       return `shrinking finding ${done + 1}/${of}`;
     default:
@@ -175,5 +176,6 @@ function pace({ done, of, commands }: Progress, elapsedMs: number, limitMs: numb
   if (done === 0 || elapsedMs <= 0) return [];
   const rate = Number(((1000 * commands) / elapsedMs).toPrecision(2)).toLocaleString('en');
   const seconds = Math.max(0, Math.ceil(Math.min((elapsedMs * (of - done)) / done, limitMs - elapsedMs) / 1000));
+  if (!Number.isFinite(seconds)) return [`${rate} commands/s`];
   return [`${rate} commands/s`, seconds < 100 ? `${seconds} s left` : `${Math.round(seconds / 60)} min left`];
 }

@@ -1,6 +1,7 @@
 import type { CampaignOptions, CampaignResult, FailureKind, Progress } from '../../engine/index.ts';
-import { isUnexcused } from '../../engine/index.ts';
+import { findingKey, isUnexcused } from '../../engine/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
+import { UNLIMITED_RUNS } from '../options.ts';
 import { progressText, type SearchProgress } from '../progress.ts';
 import { runCampaign } from '../runCampaign.ts';
 import type { LiveFindings } from './liveFindings.ts';
@@ -25,16 +26,15 @@ export async function watchCampaign(
   { progress, findings, onFinding, onShrinking, isInterrupted, judge = runCampaign }: Watching,
 ): Promise<CampaignResult> {
   let standing: Standing = { runs: 0, commands: 0, counterexamples: [] };
+  // A real frontend shows dozens of known bugs, which must not look like failures in a log.
+  const violations = new Set<string>();
   const startMs = performance.now();
   const follow = (reached: Progress): void => {
     if (reached.phase === 'scenarios') standing = { ...standing, runs: reached.done, commands: reached.commands };
     if (reached.phase === 'shrinking') onShrinking?.(reached.finding);
+    const of = reached.phase === 'scenarios' && options.runs === UNLIMITED_RUNS ? Infinity : reached.of;
     progress.show(
-      progressText(
-        { ...reached, failures: Math.max(reached.failures, standing.counterexamples.length) },
-        performance.now() - startMs,
-        options.timeLimitMs,
-      ),
+      progressText({ ...reached, of, failures: violations.size }, performance.now() - startMs, options.timeLimitMs),
     );
   };
   return progress
@@ -47,6 +47,7 @@ export async function watchCampaign(
           standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };
           // What is known need not be saved from a run that is killed.
           if (isInterrupted() || !isUnexcused(options, counterexample)) return;
+          violations.add(findingKey(counterexample));
           findings.onUnexcused(counterexample);
           onFinding(interimResult(options, standing));
         },
