@@ -1,8 +1,8 @@
 /** Writes and reads through a driver. Every answer enters the history, also one that comes after the kit gave up. */
 import { inspect } from 'node:util';
 import type { Answer, Store } from './driver.ts';
-import { type Guarantees, History, someOf } from './history.ts';
 import { DriverError, type Run } from './run.ts';
+import { type Guarantees, History, someOf } from './writeHistory.ts';
 
 const answers: readonly Answer[] = ['ok', 'failed', 'unknown'];
 const WRITERS = 3;

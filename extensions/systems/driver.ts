@@ -6,6 +6,10 @@ export interface SystemDriver {
   readonly settleMs: number;
   /** Promises that the design does not make: the id of each property, with the reason. Reports show them as such. */
   readonly notPromised?: Readonly<Record<string, string>>;
+  /** The system's release, for the certificate. */
+  readonly serverVersion?: string;
+  /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
+  readonly jobs?: number;
   /** Ends all processes, also frozen ones, and removes their data. */
   close(): Promise<unknown>;
 }

@@ -1,6 +1,6 @@
 /** Scenarios of real systems as files. */
 import { fixtureFormat } from '../../fixtures/caseFixture.ts';
-import { listOf, optional, type SchemaOf, text, unionOf } from '../../model/util/schema.ts';
+import { between, listOf, optional, type SchemaOf, text, unionOf } from '../../model/util/schema.ts';
 import type { AnyKind, SystemScenario } from './kind.ts';
 import { kinds } from './kinds.ts';
 
@@ -8,6 +8,7 @@ function members({ stepSchema }: AnyKind) {
   return {
     name: optional('The name of a fixed scenario.', text(200)),
     only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
+    nodes: optional('The size of the cluster, one of the `clusterSizes` of the driver.', between(1, 99)),
     steps: listOf(stepSchema),
   };
 }

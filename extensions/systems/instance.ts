@@ -2,14 +2,16 @@
 import { messageOf } from '../../fixtures/errors.ts';
 import type { ProgramLog } from '../../reports/cases/kind.ts';
 import type { SystemDriver } from './driver.ts';
-import type { AnyKind, Session, Step } from './kind.ts';
+import type { Observations } from './history/checking.ts';
+import { checkingFor, headerOf } from './history/header.ts';
+import type { AnyKind, Session, Step, SystemScenario } from './kind.ts';
 import { logTails, startupHints } from './logs.ts';
-import { DriverError, type Observations, problemOf, Run, Stopped, within } from './run.ts';
+import { DriverError, problemOf, type Recorder, Run, Stopped, within } from './run.ts';
 import { Scope } from './support/scope.ts';
 import { validated } from './validate.ts';
 
 const OPEN_MS = 300_000;
-const CLOSE_MS = 30_000;
+const CLOSE_MS = 8000;
 const POLL_MS = 50;
 
 /** What one scenario has shown. */
@@ -24,12 +26,19 @@ export interface Played extends Observations {
   readonly logs?: readonly ProgramLog[];
 }
 
-/** How scenarios are played. The first scenario on a system sets `isChecked` and `slack` for all. */
+/** How scenarios are played. The first scenario on a system sets all but `isOver` for the others. */
 export interface PlayOptions {
-  isChecked(property: string): boolean;
+  /** The ids of the properties that were selected and are promised. */
+  readonly checked: readonly string[];
+  readonly onEvent?: Recorder['onEvent'];
   /** The factor on the driver's `settleMs`. */
   readonly slack: number;
   isOver(): boolean;
+}
+
+interface Attached {
+  readonly run: Run;
+  readonly session: Session<Step>;
 }
 
 /** The engine says that time is over only when asked. */
@@ -50,7 +59,10 @@ async function closeDriver(driver: unknown, scope: Scope, ms = CLOSE_MS): Promis
 
 /** Plays scenarios one after the other, for as long as they pass. */
 export class Instance {
-  #attached: { readonly run: Run; readonly session: Session<Step> } | undefined;
+  /** What the answers after the last scenario have shown. It is set by `close`. */
+  afterwards: Observations | undefined;
+  #attached: Attached | undefined;
+  #exited: readonly string[] = [];
   #isHealthy = true;
   #closing: Promise<string | undefined> | undefined;
 
@@ -89,52 +101,76 @@ export class Instance {
   }
 
   /** @throws DriverError unless the system broke a promise first. */
-  async play(steps: readonly Step[], options: PlayOptions): Promise<Played> {
-    const { isFresh } = this;
+  async play(scenario: SystemScenario, options: PlayOptions): Promise<Played> {
     this.#attached ??= this.#attach(options);
     const { run, session } = this.#attached;
-    let seen = run.begin();
-    const playAll = async (): Promise<undefined> => {
-      if (isFresh) {
-        run.step = -1;
-        await session.heal();
-        if (!run.isStopped) seen = run.begin();
-      }
-      for (const step of steps) {
-        await run.sleep(0);
-        await session.apply(step);
-        run.step += 1;
-      }
-      await session.heal();
-      await run.sleep(0);
+    const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
+    const isOver = (): boolean => {
+      this.#recordExits(run);
+      return options.isOver();
     };
-    const guarded = () => this.scope.run(playAll).catch((error: unknown) => this.#obstacle(error, run, seen));
-    const obstacle = await watching(options.isOver, () => run.stop(), guarded);
-    const begun = Math.min(steps.length, run.step + 1);
-    const played = { ...structuredClone(seen), steps: begun, obstacle, crashes: this.scope.crashes() };
-    return played.violations.length === 0 ? played : { ...played, logs: await logTails(this.scope) };
+    const error = await watching(isOver, () => run.stop(), playing).catch((thrown: unknown) => thrown);
+    const problem = error === undefined ? undefined : await this.#giveUp(error, run);
+    const seen = run.end(problem);
+    const played = { ...seen, steps: Math.min(scenario.steps.length, run.step + 1), crashes: this.scope.crashes() };
+    const [violation] = seen.violations;
+    if (violation === undefined) {
+      if (error === undefined || error instanceof Stopped) return { ...played, obstacle: problem };
+      throw error;
+    }
+    this.#isHealthy = false;
+    const obstacle = `${violation.property} failed before the scenario had ended`;
+    return { ...played, obstacle, logs: await logTails(this.scope) };
   }
 
   /** Gives the problem with the driver's `close`, if there was one. */
   close(): Promise<string | undefined> {
     this.#isHealthy = false;
-    this.#attached?.run.stop();
-    this.#closing ??= closeDriver(this.driver, this.scope, Math.max(1000, 2 * this.driver.settleMs));
+    this.afterwards ??= this.#attached?.run.close();
+    this.#closing ??= closeDriver(
+      this.driver,
+      this.scope,
+      Math.min(CLOSE_MS, Math.max(1000, 2 * this.driver.settleMs)),
+    );
     return this.#closing;
   }
 
-  #attach({ slack, isChecked }: PlayOptions) {
-    const run = new Run(slack * this.driver.settleMs, isChecked);
+  #attach({ slack, checked, onEvent }: PlayOptions): Attached {
+    const header = headerOf(this.kind, this.driver, { checked, settleMs: slack * this.driver.settleMs });
+    const run = new Run(checkingFor(header), { onEvent, redact: (text) => this.scope.redact(text) });
     return { run, session: this.scope.run(() => this.kind.attach(this.driver, run)) };
   }
 
-  async #obstacle(error: unknown, run: Run, { violations: [violation] }: Observations): Promise<string> {
+  async #playAll({ name, only, steps }: SystemScenario, { run, session }: Attached): Promise<undefined> {
+    if (run.step < 0) await session.heal();
+    run.record({ type: 'scenario', ...(name && { name }), ...(only && { only }), steps });
+    await session.begin?.();
+    for (const [nth, step] of steps.entries()) {
+      await run.sleep(0);
+      run.record({ type: 'step', step: nth, text: session.describe?.(step) ?? this.kind.describe(step) });
+      await session.apply(step);
+    }
+    run.record({ type: 'step', step: steps.length, text: 'end all faults, and check' });
+    await session.heal();
+    await run.sleep(0);
+  }
+
+  #recordExits(run: Run): void {
+    const exits = this.scope.exits();
+    for (const { node, text } of exits)
+      if (!this.#exited.includes(node)) run.record({ type: 'exited', node, text: run.redact(text) });
+    this.#exited = exits.map(({ node }) => node);
+  }
+
+  async #giveUp(error: unknown, run: Run): Promise<string> {
     this.#isHealthy = false;
     run.stop();
-    if (violation !== undefined) return `${violation.property} failed before the scenario had ended`;
-    if (error instanceof Stopped) return messageOf(error);
-    const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
-    if (error instanceof DriverError) error.message = [error.message, ...hints].join('; ');
-    throw error;
+    if (error instanceof DriverError) {
+      const { settleMs } = this.driver;
+      const unit = settleMs < 1000 ? [`settleMs is only ${settleMs}, and counts milliseconds`] : [];
+      const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
+      error.message = run.redact([error.message, ...unit, ...hints].join('; '));
+    }
+    return run.redact(messageOf(error));
   }
 }

@@ -3,6 +3,7 @@ import type * as fc from 'fast-check';
 import type { SchemaOf } from '../../model/util/schema.ts';
 import type { SubjectName } from '../../properties/questions/index.ts';
 import type { SystemDriver } from './driver.ts';
+import type { Checker } from './history/checker.ts';
 import type { Run } from './run.ts';
 
 /** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */
@@ -22,8 +23,12 @@ export interface Bug<Driver, S extends Step> {
   /** Completes "this run would have caught that ...". */
   readonly title: string;
   readonly properties: readonly string[];
-  /** What the session must pass to `Run.saw`. Completes "it was not seen that ...". */
+  /** What a checker must see. Completes "it was not seen that ...". */
   readonly situation: string;
+  /** Further situations, from any scenario. Without them the properties pass, but the run does not claim this bug. */
+  readonly proof?: readonly string[];
+  /** A sound system may be unable to show the situation. Its scenarios run once, and decide only the claim. */
+  readonly isOptional?: boolean;
   /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are unknown. */
   readonly needs?: readonly (keyof Driver & string)[];
   /** Alternatives of at most six steps, tried in order until one shows the situation. */
@@ -32,13 +37,17 @@ export interface Bug<Driver, S extends Step> {
 
 /** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
 export interface Session<S extends Step> {
+  /** Called before the first step of each scenario. */
+  begin?(): Promise<void>;
+  /** The step in words, with the names of its nodes. */
+  describe?(step: S): string;
   apply(step: S): Promise<void>;
   /** Ends all faults, waits for health and makes the final checks. Called after opening and after each scenario. */
   heal(): Promise<void>;
 }
 
 /** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
-export type MemberType = `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'object'}${'' | '?'}`;
+export type MemberType = `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'counts' | 'object'}${'' | '?'}`;
 
 /** Replicated stores, sharded stores or backup jobs. */
 export interface Kind<Driver extends SystemDriver, S extends Step> {
@@ -68,6 +77,10 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   steps(driver: Driver): fc.Arbitrary<S>;
   /** The step in words, such as "crash follower1". */
   describe(step: S): string;
+  /** All verdicts come from these. They get the driver's values, and may ask which methods it has, but call none. */
+  checkers?(promises: Driver): readonly Checker[];
+  /** What no scenario tries on this driver, each with its reason or remedy. */
+  notTried?(driver: Driver): readonly string[];
   attach(driver: Driver, run: Run): Session<S>;
 }
 
@@ -90,5 +103,7 @@ export interface SystemScenario {
   readonly name?: string;
   /** The properties that are checked; all when absent. */
   readonly only?: readonly string[];
+  /** The size of the cluster, if it is not the driver's usual one. */
+  readonly nodes?: number;
   readonly steps: readonly Step[];
 }

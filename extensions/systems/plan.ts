@@ -9,6 +9,8 @@ export interface Selection {
   readonly suites?: readonly string[] | undefined;
   /** Ids, such as `DU-1`. */
   readonly properties?: readonly string[] | undefined;
+  /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
+  readonly nemesis?: string | readonly string[] | undefined;
 }
 
 /** A property that a run leaves out, and says so. */
@@ -21,6 +23,8 @@ export interface Omission extends SystemProperty {
 export interface Plan {
   readonly properties: readonly SystemProperty[];
   readonly omitted: readonly Omission[];
+  /** What no scenario tries, each with its reason or remedy. */
+  readonly notTried: readonly string[];
   /** What a stored scenario keeps of the selection. */
   readonly scope: Pick<SystemScenario, 'only'>;
   readonly goals: readonly Goal<SystemScenario>[];
@@ -72,9 +76,17 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const goals = bugs.map((bug) => ({
     bug: bug.title,
     situation: bug.situation,
+    ...(bug.proof && { proof: bug.proof }),
+    ...(bug.isOptional && { isOptional: true }),
     decides: bug.properties.filter((id) => properties.some((each) => each.id === id)),
     cases: bug.scenarios.map(({ name, steps }) => ({ name, scenario: { system: kind.name, name, ...scope, steps } })),
     obstacle: adviceOn([bug], driver),
   }));
-  return { properties, omitted, scope, goals: goals.filter(({ decides }) => decides.length > 0) };
+  return {
+    properties,
+    omitted,
+    notTried: kind.notTried?.(driver) ?? [],
+    scope,
+    goals: goals.filter(({ decides }) => decides.length > 0),
+  };
 }

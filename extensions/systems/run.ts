@@ -1,38 +1,15 @@
-/** What a session uses to call its driver, to wait, and to record what it sees. */
+/** What a session uses to call its driver and to wait. All of that enters the history. */
 import { setMaxListeners } from 'node:events';
 import { messageOf } from '../../fixtures/errors.ts';
+import { isObject } from '../../model/util/json.ts';
+import { clip, type Redact } from '../../reports/text.ts';
+import type { CheckContext, View, Violation } from './history/checker.ts';
+import { type Checking, noObservations, type Observations, type TimelineEvent } from './history/checking.ts';
+import type { Call, HistoryEvent, Reply, Untimed } from './history/events.ts';
 
-/** A broken promise. */
-export interface Violation {
-  readonly property: string;
-  /** A few fixed words that tell it from other failures of the property. */
-  readonly kind: string;
-  readonly message: string;
-  /** A missed deadline. The machine may be at fault, so it counts only if it recurs on a fresh system. */
-  readonly isLate?: boolean;
-}
+export type { Violation };
 
-/** An entry of the timeline. */
-export interface TimelineEvent {
-  /** Since the scenario began. */
-  readonly atMs: number;
-  /** The index of its step. The final healing has the number of steps. */
-  readonly step: number;
-  /** A node, `client` or `store`. */
-  readonly lane: string;
-  readonly text: string;
-  /** Whether a fault of the lane begins or ends here. */
-  readonly fault?: 'begins' | 'ends';
-}
-
-/** What one scenario has shown so far. */
-export interface Observations {
-  readonly events: TimelineEvent[];
-  readonly violations: (Violation & { readonly step: number })[];
-  readonly situations: Set<string>;
-  /** How often each property was checked. */
-  readonly checks: Map<string, number>;
-}
+const LONGEST_ERROR = 1000;
 
 /** The driver threw, hung or answered nonsense. That is no finding about the system. */
 export class DriverError extends Error {
@@ -82,48 +59,104 @@ export function problemOf(outcome: Outcome<unknown>, ms: number): string {
   return outcome.is === 'rejected' ? `threw: ${withCauses(outcome.error)}` : `did not return within ${seconds(ms)}`;
 }
 
-/** Such as `1.5 s`. */
+/** Such as `1.5 s` or `20 ms`. */
 export function seconds(ms: number): string {
-  return `${Math.round(ms / 100) / 10} s`;
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
 }
 
-/** The record of a scenario that has not begun. */
-export const noObservations = (): Observations => ({
-  events: [],
-  violations: [],
-  situations: new Set(),
-  checks: new Map(),
-});
+/** A call as the history shows it. Of the result it has only what `kept` gives, since a driver may return anything. */
+export interface Request<T> extends Omit<Call, 'type'> {
+  kept?(result: T): Pick<Reply, 'value' | 'added' | 'removed'>;
+}
+
+/** Where a history goes, beside its checkers. */
+export interface Recorder {
+  readonly redact: Redact;
+  /** Gets each event, without secrets. */
+  readonly onEvent?: ((event: HistoryEvent, line: number) => void) | undefined;
+}
+
+type Work<T> = () => T | Promise<T>;
+
+const methodOf = <T>(request: string | Request<T>): string => (typeof request === 'string' ? request : request.method);
+
+function redacted(value: unknown, redact: Redact): unknown {
+  if (typeof value === 'string') return redact(value);
+  if (Array.isArray(value)) return value.map((each) => redacted(each, redact));
+  if (!isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, redacted(each, redact)]));
+}
 
 /** One for each open system. Every wait throws `Stopped` once a promise is broken or the system is being closed. */
 export class Run {
-  /** The index of the step under way. */
-  step = 0;
+  /** The driver's, or twice that where a failure is being confirmed. */
+  readonly settleMs: number;
   /** A session clears this if the system has not healed, though it broke no promise that is checked. */
   isReusable = true;
-  #observations = noObservations();
-  #beganMs = performance.now();
+  #isClosed = false;
+  readonly #beganMs = performance.now();
   readonly #over = new AbortController();
   readonly #problems = new Map<string, string>();
   readonly #answering = new Set<string>();
 
-  /**
-   * @param settleMs the driver's, or twice that where a missed deadline is being confirmed.
-   * @param isChecked whether the property was selected, and is promised.
-   */
   constructor(
-    readonly settleMs: number,
-    readonly isChecked: (property: string) => boolean,
+    private readonly checking: Checking,
+    private readonly recorder: Recorder,
   ) {
     setMaxListeners(0, this.#over.signal);
+    this.settleMs = checking.header.settleMs;
+    this.record(checking.header);
   }
 
-  /** Starts the record of a new scenario. A violation by an answer that came between two scenarios is kept. */
-  begin(): Observations {
-    this.step = 0;
-    this.#beganMs = performance.now();
-    this.#observations = { ...noObservations(), violations: this.#observations.violations };
-    return this.#observations;
+  /** The index of the step under way; -1 before the first scenario. */
+  get step(): number {
+    return this.checking.step;
+  }
+
+  /** That of the latest event. */
+  get line(): number {
+    return this.checking.line;
+  }
+
+  /** Whether the property was selected, and is promised. */
+  isChecked(property: string): boolean {
+    return this.checking.isChecked(property);
+  }
+
+  /** What the history shows so far, to steer by. */
+  view<V extends View>(type: new (context: CheckContext) => V): V {
+    return this.checking.view(type);
+  }
+
+  /** Text from the system, without secrets. */
+  redact(text: string): string {
+    return this.recorder.redact(text);
+  }
+
+  /** Adds an event and gives its line. A violation stops the run, and what a closing system answers is left out. */
+  record(event: Untimed): number {
+    if (!this.isStopped) this.#append(event);
+    return this.line;
+  }
+
+  /** Records what is no answer of one call. */
+  observe(what: string, value: unknown): void {
+    this.record({ type: 'observed', what, value: redacted(value, this.recorder.redact) });
+  }
+
+  /** Ends a scenario, and gives its results. */
+  end(obstacle?: string): Observations {
+    const [violation] = this.checking.violations;
+    const why = violation ? `${violation.property} failed before the scenario had ended` : obstacle;
+    return this.#append({ type: 'ended', ...(why && { obstacle: this.redact(why) }) }) ?? noObservations();
+  }
+
+  /** Ends the history, and gives what the answers after the last scenario have shown. */
+  close(): Observations {
+    const seen = this.#append({ type: 'closed' });
+    this.#isClosed = true;
+    this.stop();
+    return seen ?? noObservations();
   }
 
   /** Ends all waits, now and later, with this error. */
@@ -135,32 +168,49 @@ export class Run {
     return this.#over.signal.aborted;
   }
 
+  /** Calls a method without a time limit, and records the call and its answer. Rejects as the method does. */
+  async invoke<T>(request: string | Request<T>, work: Work<T>): Promise<T> {
+    const { kept, ...called }: Request<T> = typeof request === 'string' ? { method: request } : request;
+    const call = this.record({ type: 'call', ...called });
+    let result: T;
+    try {
+      result = await work();
+    } catch (error) {
+      this.record({ type: 'answer', call, error: clip(this.redact(withCauses(error)), LONGEST_ERROR) });
+      throw error;
+    }
+    const reply = kept?.(result);
+    const value = typeof reply?.value === 'object' && { value: redacted(reply.value, this.recorder.redact) };
+    this.record({ type: 'answer', call, ...reply, ...value });
+    return result;
+  }
+
   /**
    * Calls a method that must work, such as `stop`.
    * @throws DriverError if it throws or hangs.
    */
-  async call<T>(method: string, work: () => T | Promise<T>, ms = 2 * this.settleMs): Promise<T> {
-    const outcome = await this.#within(ms, work);
+  async call<T>(request: string | Request<T>, work: Work<T>, ms = 2 * this.settleMs): Promise<T> {
+    const outcome = await this.within(ms, () => this.invoke(request, work));
     if (outcome.is === 'answered') return outcome.value;
-    throw new DriverError(method, problemOf(outcome, ms));
+    throw new DriverError(methodOf(request), problemOf(outcome, ms));
   }
 
   /**
    * Calls a method that is safe to repeat, and that a system may refuse while it recovers, such as `throttle`.
    * @throws DriverError if it hangs, or still throws after `settleMs`.
    */
-  async retry<T>(method: string, work: () => T | Promise<T>): Promise<T> {
+  async retry<T>(request: string | Request<T>, work: Work<T>): Promise<T> {
     for (const endMs = performance.now() + this.settleMs; ; await this.sleep(Math.min(500, this.settleMs / 50))) {
-      const outcome = await this.#within(2 * this.settleMs, work);
+      const outcome = await this.within(2 * this.settleMs, () => this.invoke(request, work));
       if (outcome.is === 'answered') return outcome.value;
       if (outcome.is === 'rejected' && outcome.error instanceof DriverError) throw outcome.error;
-      if (performance.now() > endMs) throw new DriverError(method, problemOf(outcome, 2 * this.settleMs));
+      if (performance.now() > endMs) throw new DriverError(methodOf(request), problemOf(outcome, 2 * this.settleMs));
     }
   }
 
   /** Calls a method that may fail under a fault, such as `read`. Gives undefined if it throws or takes longer. */
-  async attempt<T>(method: string, work: () => T | Promise<T>, ms = this.settleMs): Promise<T | undefined> {
-    const outcome = await this.#within(ms, work);
+  async attempt<T>(request: string | Request<T>, work: Work<T>, ms = this.settleMs): Promise<T | undefined> {
+    const [method, outcome] = [methodOf(request), await this.within(ms, () => this.invoke(request, work))];
     if (outcome.is === 'answered') {
       this.#answering.add(method);
       this.#problems.delete(method);
@@ -177,11 +227,11 @@ export class Run {
   }
 
   async sleep(ms: number): Promise<void> {
-    await this.#within(ms, () => new Promise(() => {}));
+    await this.within(ms, () => new Promise(() => {}));
   }
 
   /** Polls until `holds`, and says whether it did in time. The last try begins after the deadline. */
-  async until(holds: () => boolean | Promise<boolean>, ms = this.settleMs): Promise<boolean> {
+  async until(holds: Work<boolean>, ms = this.settleMs): Promise<boolean> {
     const beganMs = performance.now();
     for (;;) {
       const spentMs = performance.now() - beganMs;
@@ -189,6 +239,25 @@ export class Run {
       if (spentMs > ms) return false;
       await this.sleep(Math.min(500, 20 + spentMs / 10));
     }
+  }
+
+  /**
+   * Polls for something that the system promises, and records the wait. After the deadline it goes on for `extraMs`,
+   * so that checkers can tell what is late from what is gone. Says whether it came at all.
+   */
+  async waitFor(what: string, holds: Work<boolean>, ms = this.settleMs, extraMs = 0): Promise<boolean> {
+    const [since, beganMs] = [this.line, performance.now()];
+    const isLate = !(await this.until(holds, ms));
+    const hasCome = !isLate || (extraMs > 0 && (await this.until(holds, extraMs)));
+    this.record({ type: 'waited', for: what, since, ms: Math.round(performance.now() - beganMs), isLate });
+    return hasCome;
+  }
+
+  /** Waits for work that is no call of the driver, or that records itself. */
+  async within<T>(ms: number, work: Work<T>): Promise<Outcome<T>> {
+    const outcome = this.isStopped ? undefined : await within(ms, work, this.#over.signal);
+    if (outcome === undefined || this.isStopped) throw this.#over.signal.reason;
+    return outcome;
   }
 
   /**
@@ -207,36 +276,37 @@ export class Run {
     throw new Stopped(message);
   }
 
-  /** Records violations of checked properties, and then ends the scenario at its next wait. Does not throw. */
+  /** For kinds without checkers, as are `eventually`, `checked`, `saw` and `log`. */
   fail(...violations: readonly Violation[]): void {
-    const counted = violations.filter(({ property }) => this.isChecked(property));
-    if (this.isStopped || counted.length === 0) return;
-    for (const { property, message } of counted) this.log('check', `${property} fails: ${message}`);
-    this.#observations.violations.push(...counted.map((each) => ({ ...each, step: this.step })));
-    this.stop();
+    if (!this.isStopped)
+      this.checking.fail(...violations.map((each) => ({ ...each, message: this.redact(each.message) })));
+    if (this.checking.violations.length > 0) this.stop();
   }
 
-  /** Counts one check of a property. */
   checked(property: string): void {
-    const { checks } = this.#observations;
-    checks.set(property, (checks.get(property) ?? 0) + 1);
+    this.checking.checked(property);
   }
 
-  /** Notes that the system's own answers have shown the situation of a bug. */
   saw(situation: string): void {
-    this.#observations.situations.add(situation);
+    this.checking.saw(situation);
   }
 
-  /** Adds an entry to the timeline. */
   log(lane: string, text: string, fault?: TimelineEvent['fault']): void {
-    if (this.isStopped) return;
-    const atMs = Math.round(performance.now() - this.#beganMs);
-    this.#observations.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
+    if (!this.isStopped) this.checking.note(lane, this.redact(text), fault);
   }
 
-  async #within<T>(ms: number, work: () => T | Promise<T>): Promise<Outcome<T>> {
-    const outcome = this.isStopped ? undefined : await within(ms, work, this.#over.signal);
-    if (outcome === undefined || this.isStopped) throw this.#over.signal.reason;
-    return outcome;
+  #append(untimed: Untimed): Observations | undefined {
+    if (this.#isClosed) return undefined;
+    const event = { atMs: Math.round(10 * (performance.now() - this.#beganMs)) / 10, ...untimed };
+    this.recorder.onEvent?.(event, this.line + 1);
+    try {
+      const seen = this.checking.take(event);
+      if ((seen ?? this.checking).violations.length > 0) this.stop();
+      return seen;
+    } catch (error) {
+      // Thrown to the caller, the error of a checker would pass for a refusal of the system.
+      this.stop(error);
+      return undefined;
+    }
   }
 }

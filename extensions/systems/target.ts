@@ -5,10 +5,11 @@ import type { CaseFailure, Checked, RunOptions } from '../../engine/search/index
 import type { OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
 import { SystemScenarios } from './arbitrary.ts';
 import { doctorChecks } from './doctor.ts';
+import { noObservations, type TimelineEvent } from './history/checking.ts';
 import { Instance, type Played } from './instance.ts';
 import type { SystemScenario } from './kind.ts';
 import { type Plan, planFor, type Selection } from './plan.ts';
-import { DriverError, noObservations, type TimelineEvent } from './run.ts';
+import { DriverError } from './run.ts';
 import { UncaughtErrors } from './uncaught.ts';
 import { InvalidDriver } from './validate.ts';
 
@@ -52,7 +53,6 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   #instance: Instance;
   #opening: Promise<Instance> | undefined;
   #slack = 1;
-  #only: readonly string[] | undefined;
   #isClosed = false;
 
   private constructor(
@@ -137,7 +137,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
     const sought = this.goals.filter(({ cases }) => cases.every((each) => each.name === name));
     const isInVain = sought.length > 0 && !sought.some(({ situation }) => played.situations.has(situation));
     const obstacle = played.obstacle ?? (isInVain ? `"${name}" ended without showing its situation` : undefined);
-    const situations = obstacle === undefined ? [...played.situations] : [];
+    const situations = obstacle === undefined ? [...played.situations.keys()] : [];
     return { failures, exercised: Object.fromEntries(played.checks), steps, situations, obstacle };
   }
 
@@ -170,10 +170,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
     }
     if (isOver()) return undefined;
     this.#slack = isConfirming ? 2 : 1;
-    this.#only = scenario.only;
-    const isChecked = (property: string): boolean =>
-      this.properties.some(({ id }) => id === property) && this.#only?.includes(property) !== false;
-    return this.#instance.play(scenario.steps, { isChecked, isOver, slack: this.#slack });
+    return this.#instance.play(scenario, { checked: this.properties.map(({ id }) => id), isOver, slack: this.#slack });
   }
 
   #expectPlayable({ system, steps, only = [] }: SystemScenario): void {

@@ -10,8 +10,15 @@ const LARGEST = 86_400_000;
 const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   settleMs: 'count',
   notPromised: 'object?',
+  serverVersion: 'string?',
+  jobs: 'count?',
   close: 'function',
 };
+
+/** All that a driver of this kind may have. */
+export function membersOf(kind: AnyKind): Readonly<Record<string, MemberType>> {
+  return { ...common, ...kind.members };
+}
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
@@ -42,7 +49,7 @@ function refuse(problems: readonly string[]): void {
 
 function expectMembers(value: object, kind: AnyKind): asserts value is SystemDriver {
   refuse(
-    Object.entries({ ...common, ...kind.members }).flatMap(([name, type]) => {
+    Object.entries(membersOf(kind)).flatMap(([name, type]) => {
       const expected = misfit(type, Reflect.get(value, name));
       return expected === undefined ? [] : [`${name} must be ${expected}`];
     }),

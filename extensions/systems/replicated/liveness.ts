@@ -2,8 +2,8 @@
 import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
 import type { Client } from '../client.ts';
 import type { Replicated } from '../driver.ts';
-import { notRead, someOf } from '../history.ts';
 import { DriverError, type Run, Stopped, seconds, type Violation } from '../run.ts';
+import { notRead, someOf } from '../writeHistory.ts';
 import type { Nodes } from './nodes.ts';
 
 /** A method that only throws or hangs accuses the system only if it works on another node, or without the fault. */

@@ -2,8 +2,8 @@
 import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
 import { expectIds, wrongAnswer } from '../client.ts';
 import type { Replicated } from '../driver.ts';
-import type { History, Outage } from '../history.ts';
 import { DriverError, type Run } from '../run.ts';
+import type { History, Outage } from '../writeHistory.ts';
 import { type NodeRef, rolesOf } from './steps.ts';
 
 /** How many nodes may be down while writes must succeed. An election needs a majority, whatever the write quorum is. */

@@ -1,9 +1,9 @@
 /** Plays steps on a replicated store, and notes the situations that its answers show. */
 import { Client } from '../client.ts';
 import type { Answer, Replicated } from '../driver.ts';
-import { someOf } from '../history.ts';
 import type { Session } from '../kind.ts';
 import { DriverError, type Run } from '../run.ts';
+import { someOf } from '../writeHistory.ts';
 import { situations } from './bugs.ts';
 import { Liveness } from './liveness.ts';
 import { Nodes } from './nodes.ts';

@@ -1,0 +1,48 @@
+/** A checker is a fold over a history. It has no clock and calls no driver, so a stored history gives the same results. */
+import type { Call, HistoryEvent, Opened } from './events.ts';
+
+/** A broken promise. */
+export interface Violation {
+  readonly property: string;
+  /** A few fixed words that tell it from other failures of the property. */
+  readonly kind: string;
+  readonly message: string;
+  /** A missed deadline. The machine may be at fault, so it counts only if it recurs on a fresh system. */
+  readonly isLate?: boolean;
+  /** The events that prove it, such as the acknowledgement of a write and the read that lacks it. */
+  readonly lines?: readonly number[];
+  /** All acknowledged writes that are gone. */
+  readonly lost?: readonly string[];
+  /** The step in which it first showed; the current one when absent. */
+  readonly step?: number;
+}
+
+/** Takes the next event. An answer comes with its call. Values from a file are untrusted: validate them, or throw. */
+export type Follower = (event: HistoryEvent, line: number, call?: Call & HistoryEvent) => void;
+
+/** State that several checkers derive from the events, and by which a session may steer. */
+export interface View {
+  readonly follow: Follower;
+}
+
+/** What a checker knows beside the events, and where its results go. */
+export interface CheckContext {
+  readonly header: Opened;
+  /** The index of the step under way; -1 before the first scenario. */
+  readonly step: number;
+  /** Whether the property was selected, and is promised. */
+  isChecked(property: string): boolean;
+  /** The one view of this class. Ask before the first event. It takes each event before those who have asked for it. */
+  view<V extends View>(type: new (context: CheckContext) => V): V;
+  /** Violations of properties that are not checked are dropped. */
+  fail(...violations: readonly Violation[]): void;
+  /** Counts one check of a property. */
+  checked(property: string): void;
+  /** These events, and the current one, show the situation of a bug. */
+  saw(situation: string, ...lines: readonly number[]): void;
+  /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
+  note(lane: string, text: string): void;
+}
+
+/** Makes the follower for one history. */
+export type Checker = (context: CheckContext) => Follower;

@@ -1,0 +1,132 @@
+/** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
+import type { CheckContext, Checker, Follower, View, Violation } from './checker.ts';
+import type { Call, HistoryEvent, Opened } from './events.ts';
+
+/** An entry of the timeline. */
+export interface TimelineEvent {
+  /** Since the scenario began. */
+  readonly atMs: number;
+  /** The index of its step. The final healing has the number of steps. */
+  readonly step: number;
+  /** A node, `client` or `store`. */
+  readonly lane: string;
+  readonly text: string;
+  /** Whether a fault of the lane begins or ends here. */
+  readonly fault?: 'begins' | 'ends';
+}
+
+/** What one scenario has shown. */
+export interface Observations {
+  readonly events: TimelineEvent[];
+  readonly violations: (Violation & { readonly step: number })[];
+  /** Each with the lines that show it. */
+  readonly situations: Map<string, readonly number[]>;
+  /** How often each property was checked. */
+  readonly checks: Map<string, number>;
+}
+
+/** The results of a scenario that has not begun. */
+export function noObservations(): Observations {
+  return { events: [], violations: [], situations: new Map(), checks: new Map() };
+}
+
+/** The check of one history. */
+export class Checking implements CheckContext {
+  step = -1;
+  /** That of the latest event. */
+  line = 0;
+  #seen = noObservations();
+  #only: readonly string[] | undefined;
+  #nowMs = 0;
+  #beganMs = 0;
+  readonly #views: View[] = [];
+  readonly #followers: readonly Follower[];
+  readonly #pending = new Map<number, Call & HistoryEvent>();
+
+  constructor(
+    readonly header: Opened,
+    checkers: readonly Checker[],
+  ) {
+    this.#followers = checkers.map((checker) => checker(this));
+  }
+
+  /** Those since the last scenario ended. */
+  get violations(): readonly Violation[] {
+    return this.#seen.violations;
+  }
+
+  /**
+   * Takes the next event, the header first.
+   *
+   * @returns for `ended` the results of the scenario, and for `closed` those of the answers that came after the last.
+   * @throws Error if the event does not fit the history.
+   */
+  take(event: HistoryEvent): Observations | undefined {
+    this.line += 1;
+    this.#nowMs = event.atMs;
+    const call = event.type === 'answer' ? this.#answered(event.call) : undefined;
+    this.#track(event);
+    for (const view of this.#views) view.follow(event, this.line, call);
+    for (const follow of this.#followers) follow(event, this.line, call);
+    if (event.type !== 'ended' && event.type !== 'closed') return undefined;
+    const seen = this.#seen;
+    this.#seen = noObservations();
+    return seen;
+  }
+
+  isChecked(property: string): boolean {
+    return this.header.checked.includes(property) && this.#only?.includes(property) !== false;
+  }
+
+  view<V extends View>(type: new (context: CheckContext) => V): V {
+    const known = this.#views.find((each): each is V => each instanceof type);
+    if (known !== undefined) return known;
+    const made = new type(this);
+    this.#views.push(made);
+    return made;
+  }
+
+  fail(...violations: readonly Violation[]): void {
+    for (const each of violations) {
+      const isKnown = this.violations.some(({ property, kind }) => property === each.property && kind === each.kind);
+      if (isKnown || !this.isChecked(each.property)) continue;
+      this.note('check', `${each.property} fails: ${each.message}`);
+      this.#seen.violations.push({ step: this.step, lines: [this.line], ...each });
+    }
+  }
+
+  checked(property: string): void {
+    const { checks } = this.#seen;
+    checks.set(property, (checks.get(property) ?? 0) + 1);
+  }
+
+  saw(situation: string, ...lines: readonly number[]): void {
+    if (this.#seen.situations.has(situation)) return;
+    const cited = [...new Set([...lines, this.line])].sort((one, other) => one - other);
+    this.#seen.situations.set(situation, cited);
+  }
+
+  note(lane: string, text: string, fault?: TimelineEvent['fault']): void {
+    const atMs = Math.round(this.#nowMs - this.#beganMs);
+    this.#seen.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
+  }
+
+  #track(event: HistoryEvent): void {
+    if (event.type === 'call') this.#pending.set(this.line, event);
+    else if (event.type === 'step') this.step = event.step;
+    else if (event.type === 'fault') for (const node of event.nodes) this.note(node, event.text, event.edge);
+    else if (event.type === 'exited') this.note(event.node, event.text);
+    else if (event.type === 'scenario') {
+      [this.step, this.#only, this.#beganMs] = [0, event.only, event.atMs];
+      // A violation by an answer that came between two scenarios is kept.
+      this.#seen = { ...noObservations(), violations: this.#seen.violations };
+    }
+  }
+
+  #answered(line: number): Call & HistoryEvent {
+    const call = this.#pending.get(line);
+    if (call === undefined) throw new RangeError(`line ${line} is no call that waits for an answer`);
+    this.#pending.delete(line);
+    return call;
+  }
+}

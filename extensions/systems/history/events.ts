@@ -1,0 +1,134 @@
+/** The history of one open system: all that the kit did and saw, in order. An event is known by its line, from 1. */
+
+/** The first event. */
+export interface Opened {
+  readonly type: 'opened';
+  readonly kind: 'tabletproof-history';
+  readonly version: 1;
+  /** The release of tabletproof. */
+  readonly kit: string;
+  readonly date: string;
+  /** The values of the driver, which say what the system promises. */
+  readonly driver: Readonly<Record<string, unknown>>;
+  readonly methods: readonly string[];
+  /** The ids of the properties that were selected and are promised. */
+  readonly checked: readonly string[];
+  /** The deadline of a wait: the driver's, or twice that where a failure is being confirmed. */
+  readonly settleMs: number;
+}
+
+/** A scenario begins. Before the first one, the kit waits for the new system. */
+export interface ScenarioBegins {
+  readonly type: 'scenario';
+  readonly name?: string;
+  readonly only?: readonly string[];
+  readonly steps: readonly { readonly do: string }[];
+}
+
+/** A step begins. The final healing has the number of steps. */
+export interface StepBegins {
+  readonly type: 'step';
+  readonly step: number;
+  /** The step in words, with the names of its nodes. */
+  readonly text: string;
+}
+
+/** The kit calls a method of the driver. */
+export interface Call {
+  readonly type: 'call';
+  readonly method: string;
+  readonly node?: string;
+  readonly args?: readonly unknown[];
+}
+
+/** A call returns or throws, however late. One that hangs has no answer. */
+export interface Reply {
+  readonly type: 'answer';
+  /** The line of the call. */
+  readonly call: number;
+  readonly error?: string;
+  readonly value?: unknown;
+  /** A read is stored as its difference from the last one that the same method has answered for the same node. */
+  readonly added?: readonly string[];
+  readonly removed?: readonly string[];
+}
+
+/** A direction in which two nodes talk. */
+export type Link = readonly [from: string, to: string];
+
+/**
+ * What a fault does to its nodes. Those that are `stopped` or `frozen` store nothing. An `impaired` one may or may not work.
+ * A `damaged` one may also hold anything.
+ */
+export const effects = ['stopped', 'frozen', 'impaired', 'damaged'] as const;
+
+/** One of {@link effects}. */
+export type Effect = (typeof effects)[number];
+
+/** A fault is recorded after it has begun and before it ends, so it was certainly in force between the two. */
+export interface FaultEvent {
+  readonly type: 'fault';
+  readonly fault: string;
+  readonly edge: 'begins' | 'ends';
+  /** The nodes that it hits, or `store`. */
+  readonly nodes: readonly string[];
+  /** What happens to each of them, such as `crashed`. */
+  readonly text: string;
+  readonly effect?: Effect;
+  /** The links that are cut, each as two nodes. */
+  readonly links?: readonly (readonly string[])[];
+}
+
+/** Something that is no answer of one call, such as the proof that a fault took effect, or a request to a store. */
+export interface Observed {
+  readonly type: 'observed';
+  readonly what: string;
+  readonly value: unknown;
+}
+
+/** The kit has stopped waiting for something. Checkers decide from the answers before it what became of that. */
+export interface Waited {
+  readonly type: 'waited';
+  readonly for: string;
+  /** The last line before the wait. */
+  readonly since: number;
+  readonly ms: number;
+  /** A try that began after the deadline was still in vain, and the wait was extended. */
+  readonly isLate: boolean;
+}
+
+/** A server has ended although nobody stopped it. */
+export interface Exited {
+  readonly type: 'exited';
+  readonly node: string;
+  readonly text: string;
+}
+
+/** A scenario is over, or the wait for a new system has failed. */
+export interface Ended {
+  readonly type: 'ended';
+  /** Why it did not come to its end. */
+  readonly obstacle?: string;
+}
+
+/** The last event. A history without it was cut off. */
+export interface Closed {
+  readonly type: 'closed';
+}
+
+/** An event before it has its time. */
+export type Untimed =
+  | Opened
+  | ScenarioBegins
+  | StepBegins
+  | Call
+  | Reply
+  | FaultEvent
+  | Observed
+  | Waited
+  | Exited
+  | Ended
+  | Closed;
+
+/** A line of a history. `atMs` counts from its first. */
+export type HistoryEvent = Untimed & { readonly atMs: number };

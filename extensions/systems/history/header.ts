@@ -1,0 +1,39 @@
+/** The first event of a history has all that checkers may know of the driver. */
+import { version as kit } from '../../../reports/version.ts';
+import type { SystemDriver } from '../driver.ts';
+import type { AnyKind } from '../kind.ts';
+import { membersOf, validated } from '../validate.ts';
+import { Checking } from './checking.ts';
+import type { Opened } from './events.ts';
+
+/** Only members that the kit knows are stored: others may be clients with their passwords. */
+export function headerOf(kind: AnyKind, driver: SystemDriver, run: Pick<Opened, 'checked' | 'settleMs'>): Opened {
+  const members = Object.keys(membersOf(kind)).map((name): [string, unknown] => [name, Reflect.get(driver, name)]);
+  return {
+    ...{ type: 'opened', kind: 'tabletproof-history', version: 1, kit, date: new Date().toISOString() },
+    driver: Object.fromEntries(members.filter(([, value]) => value !== undefined && typeof value !== 'function')),
+    methods: members.flatMap(([name, value]) => (typeof value === 'function' ? name : [])),
+    ...run,
+  };
+}
+
+function uncallable(): never {
+  throw new Error('a history is checked without its system');
+}
+
+/**
+ * The driver that a header describes, with its kind. It has the same methods, but they throw.
+ * @throws InvalidDriver
+ */
+export function promisesIn({ driver, methods }: Opened): ReturnType<typeof validated> {
+  return validated({ ...driver, ...Object.fromEntries(methods.map((name) => [name, uncallable])) });
+}
+
+/**
+ * The check of the history that begins with this header.
+ * @throws InvalidDriver
+ */
+export function checkingFor(header: Opened): Checking {
+  const { kind, driver } = promisesIn(header);
+  return new Checking(header, kind.checkers?.(driver) ?? []);
+}
