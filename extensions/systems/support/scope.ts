@@ -7,6 +7,10 @@ export interface Resource {
   close(): Promise<void>;
   /** A sentence for each program that has ended although nobody stopped it. */
   crashes?(): readonly string[];
+  /** The same programs by their nodes. */
+  exits?(): readonly { readonly node: string; readonly text: string }[];
+  /** Removes the secrets that it knows. */
+  redact?(text: string): string;
   /** What each of its programs has printed. */
   logs?(): Promise<readonly ProgramLog[]>;
 }
@@ -37,6 +41,14 @@ export class Scope implements Resource {
 
   crashes(): readonly string[] {
     return this.#resources.flatMap((resource) => resource.crashes?.() ?? []);
+  }
+
+  exits(): ReturnType<NonNullable<Resource['exits']>> {
+    return this.#resources.flatMap((resource) => resource.exits?.() ?? []);
+  }
+
+  redact(text: string): string {
+    return this.#resources.reduce((left, resource) => resource.redact?.(left) ?? left, text);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
