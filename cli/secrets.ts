@@ -12,36 +12,10 @@ import type {
 import type { Outcome } from '../model/scenario.ts';
 import type { Redact } from '../reports/text.ts';
 
+export { redactor } from '../reports/redactor.ts';
+
 /** The password of a MySQL target that is not in its URL. */
 export const PASSWORD_VARIABLE = 'TABLETPROOF_MYSQL_PASSWORD';
-
-const HIDDEN = '***';
-
-/**
- * A function that takes secrets out of texts, as they are, as they stand in a URL and in SQL.
- *
- * @param secrets what must never be shown; empty ones are ignored.
- */
-export function redactor(secrets: readonly string[]): Redact {
-  const forms = [...new Set(secrets.flatMap(formsOf))]
-    .filter((secret) => secret !== '')
-    // A form that holds another goes first, or its rest would stay.
-    .sort((left, right) => right.length - left.length);
-  return (text) => forms.reduce((shown, secret) => shown.replaceAll(secret, HIDDEN), text);
-}
-
-/** A secret as it may stand in a text, a URL, or between quotes of SQL. */
-function formsOf(secret: string): readonly string[] {
-  const escaped = secret.replaceAll('\\', '\\\\');
-  return [
-    secret,
-    encodeURIComponent(secret),
-    encodeURI(secret),
-    escaped.replaceAll("'", "''"),
-    escaped.replaceAll('"', '""'),
-    escaped.replace(/['"]/g, '\\$&'),
-  ];
-}
 
 /** A result in which nothing that the target said holds a secret: a system may repeat what it was told. */
 export function withoutSecrets(result: CampaignResult, redact: Redact): CampaignResult {

@@ -1,8 +1,8 @@
 import { type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
+import { redactor, secretsIn } from '../../reports/redactor.ts';
 import type { Redact } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
-import { redactor } from '../secrets.ts';
 import { integerValue } from '../values.ts';
 import { argvOf } from './commandLine.ts';
 import type { OpenTarget, TargetKind } from './target.ts';
@@ -59,15 +59,4 @@ async function connected(
 /** What the kit was told of other targets is none of the program's business. */
 export function withoutOurs(env: Io['env']): Io['env'] {
   return Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('TABLETPROOF_')));
-}
-
-const SECRET_NAME = /KEY|TOKEN|SECRET|PASS|CREDENTIAL|AUTH/i;
-/** What is shorter stands in many a text by chance. */
-const LEAST_SECRET = 6;
-
-/** A program that breaks may print its environment. */
-export function secretsIn(env: Io['env']): readonly string[] {
-  return Object.entries(env).flatMap(([name, value = '']) =>
-    SECRET_NAME.test(name) && value.length >= LEAST_SECRET ? [value] : [],
-  );
 }

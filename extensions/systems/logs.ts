@@ -11,7 +11,7 @@ const most = { lines: 200, characters: 50_000, quoted: 160 };
 export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
   const outcome = await within(READ_MS, () => scope.logs());
   return (outcome.is === 'answered' ? outcome.value : []).flatMap(({ name, text }) => {
-    const tail = text.slice(-most.characters).trimEnd().split('\n').slice(-most.lines).join('\n');
+    const tail = scope.redact(text).slice(-most.characters).trimEnd().split('\n').slice(-most.lines).join('\n');
     return tail === '' ? [] : { name, text: tail };
   });
 }

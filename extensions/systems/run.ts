@@ -6,6 +6,7 @@ import { clip, type Redact } from '../../reports/text.ts';
 import type { CheckContext, View, Violation } from './history/checker.ts';
 import { type Checking, noObservations, type Observations, type TimelineEvent } from './history/checking.ts';
 import type { Call, HistoryEvent, Reply, Untimed } from './history/events.ts';
+import { redact as redactSecrets } from './support/secrets.ts';
 
 export type { Violation };
 
@@ -14,7 +15,7 @@ const LONGEST_ERROR = 1000;
 /** The driver threw, hung or answered nonsense. That is no finding about the system. */
 export class DriverError extends Error {
   constructor(method: string, problem: string) {
-    super(`the driver's ${method}() ${problem}`);
+    super(redactSecrets(`the driver's ${method}() ${problem}`));
   }
 }
 
@@ -46,7 +47,7 @@ export function within<T>(ms: number, work: () => T | Promise<T>, signal?: Abort
 }
 
 /** The message of an error with those of its causes. `fetch` and `Promise.any` say nothing useful without them. */
-function withCauses(error: unknown, depth = 3): string {
+export function withCauses(error: unknown, depth = 3): string {
   if (!(error instanceof Error) || depth === 0) return messageOf(error);
   const causes: readonly unknown[] = error instanceof AggregateError ? error.errors : [error.cause];
   const told = new Set(causes.flatMap((cause) => (cause ? withCauses(cause, depth - 1) : [])));

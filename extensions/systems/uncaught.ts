@@ -1,5 +1,6 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import { messageOf } from '../../fixtures/errors.ts';
+import { redact } from './support/secrets.ts';
 
 /**
  * Catches what a driver throws outside its methods, such as the `error` event of a client whose server was killed.
@@ -10,7 +11,10 @@ export class UncaughtErrors {
 
   readonly #listener = (error: unknown): void => {
     const advice = "catch its promises, and listen to the 'error' events of its clients";
-    this.first ??= new TargetError('unable', `the driver left an error unhandled: ${messageOf(error)}; ${advice}`);
+    this.first ??= new TargetError(
+      'unable',
+      `the driver left an error unhandled: ${redact(messageOf(error))}; ${advice}`,
+    );
   };
 
   constructor() {

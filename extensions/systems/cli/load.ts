@@ -1,19 +1,23 @@
 import { UsageError } from '../../../cli/errors.ts';
-import { redactor } from '../../../cli/secrets.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
-import { secretsIn, withoutOurs } from '../../../cli/targets/stdio.ts';
+import { withoutOurs } from '../../../cli/targets/stdio.ts';
 import { stdioSystem } from '../stdio/open.ts';
+import { noteSecrets, redact } from '../support/secrets.ts';
 
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {
-  readonly open: () => unknown;
+  readonly open: (size?: number) => unknown;
   readonly source?: string;
 }
 
 function loadProgram(command: string): LoadedDriver {
-  const options = { env: withoutOurs(process.env), redact: redactor(secretsIn(process.env)) };
-  return { open: stdioSystem(argvOf(command), options) };
+  return { open: stdioSystem(argvOf(command), { env: withoutOurs(process.env) }) };
+}
+
+function throwRedacted(error: unknown): never {
+  noteSecrets();
+  throw error instanceof UsageError ? new UsageError(redact(error.message)) : error;
 }
 
 /**
@@ -25,8 +29,8 @@ function loadProgram(command: string): LoadedDriver {
 export async function loadDriver(name: string): Promise<LoadedDriver> {
   if (name.startsWith('stdio:')) return loadProgram(name.slice('stdio:'.length));
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
-  const open: unknown = Reflect.get(await loadModule(source), exported);
+  const open: unknown = Reflect.get(await loadModule(source).catch(throwRedacted), exported);
   if (typeof open !== 'function')
     throw new UsageError(`the ${exported} export of ${source} must be a function that opens a new system`);
-  return { open: () => open(), source };
+  return { open: (...size) => open(...size), source };
 }

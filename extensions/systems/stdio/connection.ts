@@ -4,11 +4,10 @@ import { strayLine } from '../../../adapters/stdio/program.ts';
 import { isObject } from '../../../model/util/json.ts';
 import type { Redact } from '../../../reports/text.ts';
 import { DriverError } from '../run.ts';
-import { endOf, lastLines } from '../support/processes.ts';
+import { endOf, LONGEST_TAIL, lastLines } from '../support/output.ts';
+import { redact } from '../support/secrets.ts';
 
 const LONGEST_LINE = 64 * 1024 * 1024;
-/** More than reports show, so that they never have a secret that the cut has halved. */
-const LONGEST_LOG = 100_000;
 
 interface Call {
   readonly method: string;
@@ -34,7 +33,7 @@ export class Connection {
       if (reader.pending > LONGEST_LINE) this.#fail(`the program wrote a line of more than ${LONGEST_LINE} characters`);
     });
     child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
-      this.#errorOutput = (this.#errorOutput + chunk).slice(-LONGEST_LOG);
+      this.#errorOutput = (this.#errorOutput + chunk).slice(-LONGEST_TAIL);
     });
     // A broken pipe means that the program has ended, which `close` tells better.
     child.stdin?.on('error', () => undefined);
@@ -61,7 +60,7 @@ export class Connection {
     const answer = parsed(line);
     const call = this.#calls.get(answer.id);
     this.#calls.delete(answer.id);
-    if (call === undefined) this.#fail(strayLine('answers no request', this.redact(line)));
+    if (call === undefined) this.#fail(strayLine('answers no request', redact(this.redact(line))));
     else if (answer.error === undefined) call.resolve(answer.result);
     else
       call.reject(

@@ -7,6 +7,7 @@ import { answerOf } from '../answers.ts';
 import type { OpenSystem } from '../driver.ts';
 import { Guard } from '../support/guard.ts';
 import { Scope } from '../support/scope.ts';
+import { noteSecrets } from '../support/secrets.ts';
 import { Connection } from './connection.ts';
 
 /** The answer to `open`: the values of the driver, and the names of its methods. */
@@ -18,7 +19,7 @@ interface Opened {
 /** How the program of a driver runs. */
 export interface StdioOptions {
   readonly env?: NodeJS.ProcessEnv;
-  /** Removes secrets from what the program says, before that enters a report. */
+  /** Removes further secrets from what the program says, before that enters a report. */
   readonly redact?: Redact;
 }
 
@@ -29,13 +30,16 @@ export function stdioSystem(
   [program = '', ...args]: readonly string[],
   { env = process.env, redact }: StdioOptions = {},
 ): OpenSystem {
-  return async () => {
+  return async (size?: number) => {
+    noteSecrets(env, args);
     const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
     const guard = new Guard(folder);
     Scope.adopt(guard);
     const connection = new Connection(guard.spawn(program, args, ['pipe', 'pipe', 'pipe'], { env }), redact);
     Scope.adopt({ close: () => guard.close(), logs: async () => [{ name: 'the driver', text: connection.log }] });
-    const { methods, ...values } = asOpened(await connection.call('open', [folder]));
+    const { methods, ...values } = asOpened(
+      await connection.call('open', size === undefined ? [folder] : [folder, size]),
+    );
     const remote =
       (method: string) =>
       (...params: unknown[]) =>

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Scope } from './scope.ts';
 
 const PAUSE_MS = 200;
 
@@ -18,13 +19,19 @@ export async function firstOf<Node, Answer>(
   throw failure;
 }
 
-/** Repeats a step of a driver's setup until it succeeds. After `timeoutMs` it rejects as the last attempt did. */
+/**
+ * Repeats a step of a driver's setup until it succeeds. It rejects as the last attempt did
+ * after `timeoutMs`, or once the servers that it waits for have exited.
+ */
 export async function retry<Result>(work: () => Promise<Result>, timeoutMs = 60_000): Promise<Result> {
+  const isInVain = Scope.watchServers();
   for (const deadline = performance.now() + timeoutMs; ; await sleep(PAUSE_MS)) {
+    // The work gets one chance to start them again.
+    const wasInVain = isInVain();
     try {
       return await work();
     } catch (error) {
-      if (performance.now() > deadline) throw error;
+      if (performance.now() > deadline || (wasInVain && isInVain())) throw error;
     }
   }
 }

@@ -6,7 +6,8 @@ export interface ContainerOptions {
 /** The container of a node. */
 export interface NodeContainer {
   state(): Promise<{ readonly Running: boolean; readonly Paused: boolean }>;
-  log(): Promise<string>;
+  /** All lines, or only so many of the last. */
+  log(tail?: number): Promise<string>;
   start(): Promise<unknown>;
   /** Resolves when it has ended. */
   kill(): Promise<unknown>;

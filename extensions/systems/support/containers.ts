@@ -2,6 +2,9 @@ import { codeOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { ContainerEngine, ContainerOptions, NodeContainer } from './containerEngine.ts';
 import { type Resource, Scope } from './scope.ts';
+import { noteSecrets } from './secrets.ts';
+
+const TAIL_LINES = 1000;
 
 /** testcontainers is an optional dependency, and takes seconds to load. */
 async function openTestcontainers(): Promise<ContainerEngine> {
@@ -38,6 +41,7 @@ export class Containers implements Resource {
     const [known, definition] = [this.#nodes.get(node), JSON.stringify([image, args, options])];
     if (known?.definition === definition) return void (await known.container.start());
     if (known !== undefined) throw new Error(`${node} can start with other arguments only after wipe()`);
+    noteSecrets({ ...options.env }, args);
     this.#engine ??= this.openEngine();
     const creation = this.#engine.then((engine) => engine.create(image, args, options));
     this.#creations.push(creation);
@@ -50,7 +54,9 @@ export class Containers implements Resource {
   }
 
   logs(): Promise<readonly ProgramLog[]> {
-    return Promise.all([...this.#nodes.keys()].map(async (name) => ({ name, text: await this.log(name) })));
+    return Promise.all(
+      [...this.#nodes].map(async ([name, { container }]) => ({ name, text: await container.log(TAIL_LINES) })),
+    );
   }
 
   /** Kills a node with SIGKILL, also a frozen one, and waits until it has ended. */

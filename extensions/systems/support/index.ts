@@ -6,3 +6,4 @@ export { ports } from './ports.ts';
 export { Processes, type ProgramOptions, type RunOptions } from './processes.ts';
 export { type S3Proxy, type S3ProxyOptions, s3Proxy } from './s3Proxy.ts';
 export { type Bucket, startSeaweed } from './seaweed.ts';
+export { secret } from './secrets.ts';

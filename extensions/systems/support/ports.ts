@@ -2,8 +2,8 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { listen } from '../../../adapters/loopback.ts';
 
-/** Below the ephemeral ports, of which any connection could take one while its node is down. */
-const [FIRST, COUNT] = [10_000, 22_000];
+/** Below the ephemeral ports, of which any connection could take one while its node is down, and above all that `fetch` refuses. */
+const [FIRST, COUNT] = [10_100, 21_900];
 
 /** Ports are given in turn, since that of a stopped node looks free. */
 let offset = randomInt(COUNT);

@@ -1,23 +1,64 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 
 interface ProcessEntry {
   readonly id: number;
   readonly state: string;
   readonly parent: number;
   readonly group: number;
+  readonly name: string;
+  readonly hasTerminal: boolean;
 }
+
+/** The signals that no process can catch or ignore. */
+export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT';
 
 /**
  * Signals a process group. On Linux this includes descendants that have made groups of their own, as the workers of some servers do.
  * @returns the ids of the processes; none outside Linux.
  */
-export function signalTree(leader: number, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): readonly number[] {
+export function signalTree(leader: number, signal: TreeSignal): readonly number[] {
   // A stopped process starts no child that the listing would miss, and does not see its children die.
   if (!signalGroup(leader, signal === 'SIGCONT' ? signal : 'SIGSTOP')) return [];
   const tree = treeOf(leader);
   for (const group of new Set([leader, ...tree.map((each) => each.group)])) signalGroup(group, signal);
   return tree.map(({ id }) => id);
+}
+
+/** `signalTree`, but all groups that are signalled in one turn of the event loop halt before the slow listing of any. */
+export async function signalTogether(leaders: readonly number[], signal: TreeSignal): Promise<readonly number[]> {
+  if (signal !== 'SIGCONT') for (const leader of leaders) signalGroup(leader, 'SIGSTOP');
+  await nextTurn();
+  return leaders.flatMap((leader) => signalTree(leader, signal));
+}
+
+/**
+ * Kills the orphans that have their working directory or `HOME` in a scratch folder, and those of a leader's group.
+ * Says whether there were any. A user's shell in that folder has a terminal, and is spared.
+ */
+export function killDaemons(folder: string, leader?: number): boolean {
+  const all = entriesIn('/proc');
+  const adopters = new Set([1, process.ppid]);
+  for (const each of adopters) adopters.add(all.find(({ id }) => id === each)?.parent || 1);
+  const ownGroups = all.filter(({ id }) => adopters.has(id) || id === process.pid).map(({ group }) => group);
+  const livesThere = (id: number): boolean =>
+    `${readlinkSync(`/proc/${id}/cwd`)}/`.startsWith(`${realpathSync(folder)}/`) ||
+    readFileSync(`/proc/${id}/environ`, 'utf8')
+      .split('\0')
+      .some((each) => `${each}/`.startsWith(`HOME=${folder}/`));
+  const daemons = all
+    .filter(
+      ({ parent, group, hasTerminal, state }) => adopters.has(parent) && group > 1 && !hasTerminal && state !== 'Z',
+    )
+    .filter(({ group }) => !ownGroups.includes(group))
+    .flatMap(({ id, group }) => unlessGone(() => (group === leader || livesThere(id) ? [id] : [])));
+  for (const id of daemons) {
+    // It may be about to leave its group.
+    unlessGone(() => [process.kill(id, 'SIGSTOP')]);
+    unlessGone(() => signalTree(entryOf('/proc', id).group, 'SIGKILL'));
+    unlessGone(() => [process.kill(id, 'SIGKILL')]);
+  }
+  return daemons.length > 0;
 }
 
 const threadStates = { ended: 'ZX', suspended: 'TtZX' };
@@ -54,8 +95,9 @@ function entriesIn(folder: string): readonly ProcessEntry[] {
 
 function entryOf(folder: string, id: number): ProcessEntry {
   const stat = readFileSync(`${folder}/${id}/stat`, 'utf8');
-  const [state = '', parent, group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return { id, state, parent: Number(parent), group: Number(group) };
+  const [state = '', parent, group, , terminal] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const name = stat.slice(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
+  return { id, name, state, parent: Number(parent), group: Number(group), hasTerminal: terminal !== '0' };
 }
 
 /** A process may end while it is being read, and only Linux has `/proc`. */

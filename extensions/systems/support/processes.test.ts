@@ -76,6 +76,30 @@ describe.runIf(process.platform === 'linux')('Processes', { tags: 'long' }, () =
     expect(() => processes.folder('a/b')).toThrow('cannot name the folder');
   });
 
+  test('nodes that are stopped together halt before the first is killed', async () => {
+    const processes = open();
+    for (const node of ['a', 'b', 'c']) processes.start(node, 'sleep', ['600']);
+    const kill = vi.spyOn(process, 'kill');
+    onTestFinished(() => kill.mockRestore());
+    await Promise.all(['a', 'b', 'c'].map(processes.stop));
+    expect(new Set(kill.mock.calls.slice(0, 3).map(([group]) => group)).size).toBe(3);
+  });
+
+  test('names a server that daemonizes, and ends it', async () => {
+    const processes = open();
+    processes.start('a', 'sh', ['-c', 'setsid sleep 600 & echo $!; sleep 0.2']);
+    await vi.waitFor(() => expect(processes.crashes()[0]).toContain('must not daemonize'), patience);
+    await vi.waitFor(() => expect(stateOf(processes.log('a').trim())).toBe('ended'), patience);
+  });
+
+  test('reads only the end of a huge log', async () => {
+    const processes = open();
+    processes.start('a', 'sh', ['-c', 'truncate -s 3G ../a.log; echo; echo last; exit 1']);
+    await vi.waitFor(() => expect(processes.crashes()).toEqual(['a ended with exit code 1: last']), patience);
+    expect(await processes.logs()).toEqual([{ name: 'a', text: 'last\n' }]);
+    expect(() => processes.log('a')).toThrow('lower the log level');
+  });
+
   test('a scope tells of crashes, and closes what a driver has left open', async () => {
     const scope = new Scope();
     const processes = await scope.run(() => ports(['a']).then(open));

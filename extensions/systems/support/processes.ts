@@ -1,24 +1,16 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  chmodSync,
-  closeSync,
-  existsSync,
-  lchownSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-} from 'node:fs';
+import { chmodSync, closeSync, existsSync, lchownSync, mkdirSync, mkdtempSync, openSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard } from './guard.ts';
-import { signalTree, untilAll } from './processTree.ts';
-import { type Resource, Scope } from './scope.ts';
+import { endOf, lastLines, tailOf, wholeLog } from './output.ts';
+import { killDaemons, signalTogether, untilAll } from './processTree.ts';
+import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
+import { noteSecrets } from './secrets.ts';
 
 /** How a program is started. */
 export interface ProgramOptions {
@@ -35,6 +27,7 @@ export interface RunOptions extends ProgramOptions {
 }
 
 const NOBODY = 65_534;
+const DAEMONIZED = 'went into the background and was killed (servers must not daemonize)';
 const removal = { recursive: true, force: true, maxRetries: 5 };
 
 /**
@@ -48,7 +41,8 @@ export class Processes implements Resource {
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
   readonly #servers = new Map<string, ChildProcess>();
-  readonly #started = new Set<string>();
+  readonly #launches = new Map<string, Launch>();
+  readonly #daemons = new WeakSet<ChildProcess>();
   readonly #crashes = new Map<string, string>();
   #closed: Promise<void> | undefined;
 
@@ -77,11 +71,10 @@ export class Processes implements Resource {
     const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
     try {
       const child = this.#spawn(node, program, args, log, options);
-      this.#servers.set(node, child);
-      this.#started.add(node);
-      this.#crashes.delete(node);
+      this.#noteLaunch(node, child);
       child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
-      child.on('exit', () => this.#noteEnd(node, child, endOf(child)));
+      // Before the guard kills the rest of the group, which shows that the server has daemonized.
+      child.prependListener('exit', () => this.#noteEnd(node, child, endOf(child)));
     } finally {
       closeSync(log);
     }
@@ -98,29 +91,39 @@ export class Processes implements Resource {
 
   /** All that the server of a node has printed, over all its starts. */
   log(node: string): string {
-    const file = `${this.#pathOf(node)}.log`;
-    return existsSync(file) ? readFileSync(file, 'utf8') : '';
+    return wholeLog(`${this.#pathOf(node)}.log`);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
-    return [...this.#started].map((name) => ({ name, text: this.log(name) }));
+    return [...this.#launches.keys()].map((name) => ({ name, text: tailOf(`${this.#pathOf(name)}.log`) }));
   }
 
   crashes(): readonly string[] {
     return [...this.#crashes.values()];
   }
 
+  exits(): readonly Exit[] {
+    return [...this.#crashes].map(([node, text]) => ({ node, text }));
+  }
+
+  commands(): readonly Command[] {
+    // The output of a server goes to its log, and not to a pipe.
+    return [...this.#running.keys()].flatMap((child) => (child.stdout ? { kill: () => kill([child]) } : []));
+  }
+
+  launches(): readonly Launch[] {
+    return [...this.#launches.values()];
+  }
+
   /** Kills a node with SIGKILL, also a frozen one, and waits until it has ended. */
   readonly stop = async (node: string): Promise<void> => {
     this.#servers.delete(node);
-    const exits = this.#childrenOf(node).map((child) => once(child, 'exit'));
-    // A worker that outlives its parent still holds the port or the lock that the next start needs.
-    await Promise.all([...exits, untilAll('ended', this.#signal(node, 'SIGKILL'))]);
+    await kill(this.#childrenOf(node));
   };
 
   /** Suspends a node or lets it continue. Its connections stay open. */
   readonly freeze = async (node: string, on: boolean): Promise<void> => {
-    const ids = this.#signal(node, on ? 'SIGSTOP' : 'SIGCONT');
+    const ids = await signalTogether(idsOf(this.#childrenOf(node)), on ? 'SIGSTOP' : 'SIGCONT');
     if (on) await untilAll('suspended', ids);
   };
 
@@ -151,6 +154,7 @@ export class Processes implements Resource {
     const cwd = this.folder(node);
     const { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG } = process.env;
     const env = { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG, HOME: cwd, TMPDIR: cwd, ...options.env };
+    noteSecrets(env, args);
     const user = options.unprivileged && process.getuid?.() === 0 ? this.#giveToNobody(cwd) : {};
     const child = this.#guard.spawn(program, args, ['ignore', output, output], { cwd, env, ...user });
     if (child.pid !== undefined) this.#running.set(child, node);
@@ -167,15 +171,35 @@ export class Processes implements Resource {
     return [...this.#running].filter(([, owner]) => owner === node).map(([child]) => child);
   }
 
-  #signal(node: string, signal: Parameters<typeof signalTree>[1]): readonly number[] {
-    return this.#childrenOf(node).flatMap(({ pid }) => (pid === undefined ? [] : signalTree(pid, signal)));
+  #noteLaunch(node: string, child: ChildProcess): void {
+    const isDown = (): boolean => this.#launches.get(node) === launch && this.#crashes.has(node);
+    const launch = { isNew: true, hasFailed: () => isDown() && (child.exitCode !== 0 || this.#daemons.has(child)) };
+    for (const earlier of this.#launches.values()) earlier.isNew = false;
+    this.#launches.set(node, launch);
+    this.#servers.set(node, child);
+    this.#crashes.delete(node);
+    setImmediate(() => {
+      launch.isNew = false;
+    });
   }
 
   #noteEnd(node: string, child: ChildProcess, how: string): void {
     if (this.#servers.get(node) !== child) return;
     this.#servers.delete(node);
-    this.#crashes.set(node, `${node} ${how}${lastLines(this.log(node))}`);
+    const folder = this.#pathOf(node);
+    if (child.exitCode === 0 && killDaemons(folder, child.pid)) this.#daemons.add(child);
+    const cause = this.#daemons.has(child) ? DAEMONIZED : how;
+    this.#crashes.set(node, `${node} ${cause}${lastLines(tailOf(`${folder}.log`))}`);
   }
+}
+
+const idsOf = (children: readonly ChildProcess[]): readonly number[] => children.flatMap(({ pid }) => pid ?? []);
+
+async function kill(children: readonly ChildProcess[]): Promise<void> {
+  const running = children.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
+  const exits = running.map((child) => once(child, 'exit'));
+  // A worker that outlives its parent still holds the port or the lock that the next start needs.
+  await Promise.all([...exits, untilAll('ended', await signalTogether(idsOf(running), 'SIGKILL'))]);
 }
 
 /** Follows no symbolic link: its target is not the node's. */
@@ -188,18 +212,4 @@ function chownTree(path: string, isFolder = true): void {
     // The node's server may be running, and remove files.
     if (existsSync(path)) throw error;
   }
-}
-
-/** How a process has ended, to follow its name in a sentence. */
-export function endOf({ exitCode, signalCode }: ChildProcess): string {
-  return signalCode === null ? `ended with exit code ${exitCode}` : `was ended by ${signalCode}`;
-}
-
-/** The end of a program's output, to be appended to a sentence. */
-export function lastLines(output: string): string {
-  const lines = output
-    .slice(-800)
-    .split('\n')
-    .filter((line) => line.trim() !== '');
-  return lines.length === 0 ? '' : `: ${lines.slice(-4).join(' | ')}`;
 }

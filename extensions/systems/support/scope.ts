@@ -1,17 +1,34 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import { noteSecrets, redact } from './secrets.ts';
+
+/** A server that has ended although nobody stopped it, and was not started again. */
+export interface Exit {
+  readonly node: string;
+  /** A sentence without secrets. */
+  readonly text: string;
+}
+
+/** The latest start of a server. */
+export interface Launch {
+  /** True until the next start or the next turn of the event loop. */
+  isNew: boolean;
+  hasFailed(): boolean;
+}
+
+/** A program of `Processes.run` that has not ended. */
+export interface Command {
+  kill(): Promise<void>;
+}
 
 /** Something that a driver has opened with the kit's help. */
 export interface Resource {
   /** May be called more than once. */
   close(): Promise<void>;
-  /** A sentence for each program that has ended although nobody stopped it. */
-  crashes?(): readonly string[];
-  /** The same programs by their nodes. */
-  exits?(): readonly { readonly node: string; readonly text: string }[];
-  /** Removes the secrets that it knows. */
-  redact?(text: string): string;
-  /** What each of its programs has printed. */
+  exits?(): readonly Exit[];
+  commands?(): readonly Command[];
+  launches?(): readonly Launch[];
+  /** The end of what each of its programs has printed. */
   logs?(): Promise<readonly ProgramLog[]>;
 }
 
@@ -34,21 +51,46 @@ export class Scope implements Resource {
     scope.#resources.push(resource);
   }
 
+  /** Gives a test of whether waiting is in vain: the server that the caller has just launched has failed, or else all have. */
+  static watchServers(): () => boolean {
+    const scope = current.getStore();
+    if (scope === undefined) return () => false;
+    const all = scope.launches();
+    const awaited = all.some(({ isNew }) => isNew) ? all.filter(({ isNew }) => isNew) : all;
+    return () => scope.#isClosed || (awaited.length > 0 && awaited.every((each) => each.hasFailed()));
+  }
+
+  /** Those of the scope in which the caller runs. */
+  static commands(): readonly Command[] {
+    return current.getStore()?.commands() ?? [];
+  }
+
   /** Calls a driver. What it opens, now or later, belongs to this scope. */
   run<Result>(work: () => Result): Result {
+    noteSecrets();
     return current.run(this, work);
   }
 
+  /** The sentences of `exits`. */
   crashes(): readonly string[] {
-    return this.#resources.flatMap((resource) => resource.crashes?.() ?? []);
+    return this.exits().map(({ text }) => text);
   }
 
-  exits(): ReturnType<NonNullable<Resource['exits']>> {
+  exits(): readonly Exit[] {
     return this.#resources.flatMap((resource) => resource.exits?.() ?? []);
   }
 
+  commands(): readonly Command[] {
+    return this.#resources.flatMap((resource) => resource.commands?.() ?? []);
+  }
+
+  launches(): readonly Launch[] {
+    return this.#resources.flatMap((resource) => resource.launches?.() ?? []);
+  }
+
+  /** Removes the secrets of the kit's environment, and those that were given to programs. */
   redact(text: string): string {
-    return this.#resources.reduce((left, resource) => resource.redact?.(left) ?? left, text);
+    return redact(text);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {

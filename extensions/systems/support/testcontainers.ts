@@ -30,7 +30,8 @@ function nodeContainer(client: ContainerRuntimeClient, id: string): NodeContaine
   const container = client.container.dockerode.getContainer(id);
   return {
     state: async () => (await container.inspect()).State,
-    log: async () => outputText(await container.logs({ stdout: true, stderr: true, follow: false })),
+    log: async (tail) =>
+      outputText(await container.logs({ stdout: true, stderr: true, follow: false, ...(tail && { tail }) })),
     start: () => container.start(),
     kill: () => container.kill({ signal: 'SIGKILL' }).then(() => container.wait()),
     pause: (on) => (on ? container.pause() : container.unpause()),

@@ -1,0 +1,43 @@
+/** What programs have printed, and how they have ended. */
+import type { ChildProcess } from 'node:child_process';
+import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { redact } from './secrets.ts';
+
+/** More than reports show, so that they never have a secret that the cut has halved. */
+export const LONGEST_TAIL = 100_000;
+/** About the longest string of Node.js. */
+const LONGEST_LOG_MB = 536;
+
+/** The end of a log of any size. */
+export function tailOf(file: string): string {
+  if (!existsSync(file)) return '';
+  const [handle, tail] = [openSync(file, 'r'), Buffer.alloc(LONGEST_TAIL)];
+  try {
+    const position = Math.max(0, statSync(file).size - tail.length);
+    const text = tail.toString('utf8', 0, readSync(handle, tail, { position }));
+    return position === 0 ? text : text.slice(text.trimEnd().indexOf('\n') + 1);
+  } finally {
+    closeSync(handle);
+  }
+}
+
+/** @throws Error if the log is too long for a string. */
+export function wholeLog(file: string): string {
+  if (!existsSync(file)) return '';
+  if (statSync(file).size <= LONGEST_LOG_MB * 1e6) return readFileSync(file, 'utf8');
+  throw new Error(`${file} has more than the ${LONGEST_LOG_MB} MB that log() can return; lower the log level`);
+}
+
+/** How a process has ended, to follow its name in a sentence. */
+export function endOf({ exitCode, signalCode }: ChildProcess): string {
+  return signalCode === null ? `ended with exit code ${exitCode}` : `was ended by ${signalCode}`;
+}
+
+/** The end of a program's output without secrets, to be appended to a sentence. */
+export function lastLines(output: string): string {
+  const lines = redact(output.slice(-LONGEST_TAIL))
+    .slice(-800)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
+  return lines.length === 0 ? '' : `: ${lines.slice(-4).join(' | ')}`;
+}

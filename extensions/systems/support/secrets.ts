@@ -1,0 +1,68 @@
+/** The secrets of all open systems together, since an uncaught error does not say to which it belongs. */
+import { unescape as decoded } from 'node:querystring';
+import { LEAST_SECRET, redactor, secretsIn } from '../../../reports/redactor.ts';
+import type { Redact } from '../../../reports/text.ts';
+
+/** A long search opens thousands of systems, each with a new password. Those that were used last are kept. */
+const MOST_SECRETS = 500;
+const NAME = '(?:pass(?:word|wd|phrase)?|pwd|secret|token|auth|key|credentials?)';
+const OPTION = new RegExp(`^-[\\w.-]*${NAME}$`, 'i');
+const SETTING = new RegExp(
+  `(?:${NAME}=|-\\w*${NAME} +|(?:identified by|password) (?='))('[^']*'|"[^"]*"|[^\\s;&]+)`,
+  'gi',
+);
+const IN_URL = /(:\/\/[^\s:/@]*:)([^\s/]+)(?=@)/g;
+
+const known = new Set<string>();
+let removeKnown: Redact | undefined;
+let listener: ((value: string) => void) | undefined;
+
+/** Keeps a value of six or more characters out of all reports and messages, and returns it. */
+export function secret(value: string): string {
+  if (value.length < LEAST_SECRET) return value;
+  if (!known.delete(value)) {
+    removeKnown = undefined;
+    listener?.(value);
+  }
+  const [oldest = ''] = known.add(value);
+  if (known.size > MOST_SECRETS) known.delete(oldest);
+  return value;
+}
+
+/** Tells another process each secret, the known ones first. */
+export function forwardSecrets(tell: (value: string) => void): void {
+  listener = tell;
+  for (const value of known) tell(value);
+}
+
+function secretsWithin(text: string): readonly string[] {
+  const settings = [...text.matchAll(SETTING)].map(([, value = '']) => value.replace(/^(['"])(.*)\1$/s, '$2'));
+  return [...settings, ...[...text.matchAll(IN_URL)].flatMap(([, , value = '']) => [value, decoded(value)])];
+}
+
+function secretsAmong(args: readonly string[]): readonly string[] {
+  return args.flatMap((arg, nth) => {
+    const [name = '', ...value] = arg.split('=');
+    if (OPTION.test(name)) return value.join('=');
+    return OPTION.test(args[nth - 1] ?? '') ? arg : secretsWithin(arg);
+  });
+}
+
+/** Finds secrets by the names of variables and options, and in URLs. By default those of the kit's own environment. */
+export function noteSecrets(env: NodeJS.ProcessEnv = process.env, args: readonly string[] = []): void {
+  // Drivers without types also pass numbers.
+  const found = [...secretsAmong(args.map(String)), ...Object.values(env).map(String).flatMap(secretsWithin)];
+  for (const value of secretsIn(env)) secret(value);
+  for (const value of found.filter((each) => !each.startsWith('--'))) {
+    const withoutUser = value.slice(value.indexOf(':') + 1);
+    [value, withoutUser].forEach(secret);
+  }
+}
+
+/** Removes the known secrets, and the password of any URL. */
+export function redact(text: string): string {
+  // Logs are often JSON, and messages quote single lines of them.
+  const formsOf = (value: string) => [value, JSON.stringify(value).slice(1, -1), ...value.split('\n')];
+  removeKnown ??= redactor([...known].flatMap(formsOf).filter(({ length }) => length >= LEAST_SECRET));
+  return removeKnown(text).replace(IN_URL, '$1***');
+}
