@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { compilerFlags, shortRunFlags } from './cli/compiling.ts';
 import { testOnBuild } from './tools/testOnBuild.ts';
+import { skipReporter } from './tools/testSkips.ts';
 
 function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
@@ -15,6 +16,8 @@ const tests = (name: string): string[] => [
 
 /** Whether this is `npm test`. Its workers seldom wait, and spend much of their time on loading and compiling the kit. */
 const isQuick = process.argv.some((word) => word.includes('!long'));
+/** Whether this is `npm run test:long`. It runs both projects in one pass, so that short files fill the gaps between long ones. */
+const isOnlyLong = process.env.TABLETPROOF_TEST_ONLY_LONG === '1';
 
 /** A long file that began last would leave the other cores idle until it ends. */
 class LongFirst extends BaseSequencer {
@@ -38,11 +41,20 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'everyday', include: tests('*.test.ts'), exclude: tests('*.long.test.ts') } },
+      {
+        extends: true,
+        test: {
+          name: 'everyday',
+          include: tests('*.test.ts'),
+          exclude: tests('*.long.test.ts'),
+          ...(isOnlyLong ? { tagsFilter: ['long'] } : {}),
+        },
+      },
       // Files in which every test takes long. Single tests have the tag `long`; `npm test` leaves out both.
       { extends: true, test: { name: 'long', include: tests('*.long.test.ts') } },
     ],
-    tags: [{ name: 'long', description: 'What `npm test` leaves out and `npm run test:all` runs.' }],
+    tags: [{ name: 'long', description: 'What `npm test` leaves out and `npm run test:long` runs.' }],
+    ...(isQuick || isOnlyLong ? { reporters: ['default', skipReporter(isQuick ? 'everyday' : 'long')] } : {}),
     // A machine that others use as well may be ten times as slow, which is no failure.
     testTimeout: 600_000,
     hookTimeout: 600_000,

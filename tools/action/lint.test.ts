@@ -39,6 +39,10 @@ describe.skipIf(spawnSync('actionlint', ['-version']).status !== 0)('actionlint,
     expect(complaints(workflow.replace('id: run', 'id: other'))).toContain('"run" is not defined');
   });
 
+  test('accepts the workflow of this repository', () => {
+    expect(complaints(readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8'))).toBe('');
+  });
+
   test('accepts each use of the action in the manual', () => {
     const uses = pages.flatMap(({ fences }) => fences).filter(({ text }) => text.includes(IN_THE_MANUAL));
     const workflow = workflowOf({ steps: uses.flatMap(({ text }) => parse(text.replaceAll(IN_THE_MANUAL, './'))) });

@@ -1,10 +1,8 @@
-# Time limits for the scripts in this folder, which source this file.
+# Time limits for installers and stages.
 
 # Runs an installer, and once more if it stalls. Only installers are repeated: a check that hangs has found a bug.
 download() {
   local seconds=${TABLETPROOF_CI_DOWNLOAD_SECONDS:-420} attempt code
-  # macOS has no timeout.
-  command -v timeout >/dev/null || { "$@"; return; }
   for attempt in 1 2; do
     code=0
     timeout --foreground --kill-after 10 "$seconds" "$@" || code=$?
@@ -22,9 +20,9 @@ descendants() {
   done
 }
 
-# Ends all that the script has started. Without pgrep, that is only its own jobs.
+# Ends all that the script has started.
 end_descendants() {
-  kill $(jobs -p) $(descendants $$ "$BASHPID") 2>/dev/null || true
+  kill $(descendants $$) 2>/dev/null || true
 }
 
 # After so many seconds, lists what the script is still running and ends it with 124. A CI service's own limit would not say what hung.
@@ -42,4 +40,6 @@ limit_script() {
     kill -USR1 $$
     kill -KILL $ids 2>/dev/null
   ) &
+  # A bare `wait` in the script must not wait for the limit.
+  disown
 }
