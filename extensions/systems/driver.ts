@@ -1,11 +1,14 @@
 /** What users implement. The kit does all waiting, retrying and timing out. */
+import type { Link } from './history/events.ts';
 
 /** What every driver has. */
 export interface SystemDriver {
   /** The longest that a start, an election or a catch-up may take. It costs time only where something is wrong. */
   readonly settleMs: number;
-  /** Promises that the design does not make: the id of each property, with the reason. Reports show them as such. */
+  /** Promises that the design does not make: the id of a property or the name of a fault, with the reason. */
   readonly notPromised?: Readonly<Record<string, string>>;
+  /** The faults that this machine does not allow, each with what to install or allow. */
+  readonly unavailable?: Readonly<Record<string, string>>;
   /** The system's release, for the certificate. */
   readonly serverVersion?: string;
   /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
@@ -20,8 +23,27 @@ export type OpenSystem<Driver extends SystemDriver = SystemDriver> = () => Drive
 /** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
 export type Answer = 'ok' | 'failed' | 'unknown';
 
+/**
+ * Faults of the machines. The kit supplies them to a driver that uses `Processes`. Each resolves with a sentence that
+ * proves its effect, such as "37 packets were dropped", or with nothing if it had none.
+ */
+export interface MachineFaults {
+  /** Drops the packets in exactly these directions. An empty list heals, and may give the proof of the cut that ends. */
+  cutLinks?(links: readonly Link[]): Promise<unknown>;
+  /** Kills nodes at one instant, and discards what they have not synced. `stop` is then called for each. */
+  cutPower?(nodes: readonly string[]): Promise<unknown>;
+  /** Syncs all files of nodes that are new and have joined. It needs no proof. */
+  syncDisks?(nodes: readonly string[]): Promise<unknown>;
+  /** Uses up the room on the disk of a node, or frees it. */
+  fillDisk?(node: string, on: boolean): Promise<unknown>;
+  /** Damages a data file of a stopped node. `pick`, from 0 to 9999, chooses the file and the place. */
+  damageFile?(node: string, how: 'flip' | 'truncate', pick: number): Promise<unknown>;
+  /** Asks a node to shut down, and waits until it has. `stop` is then called. */
+  stopGracefully?(node: string): Promise<unknown>;
+}
+
 /** A cluster that stores a set of ids. */
-export interface Store extends SystemDriver {
+export interface Store extends SystemDriver, MachineFaults {
   readonly nodes: readonly string[];
   /** Adds an id. It is called while other writes are under way, and never twice with one id. */
   write(id: string): Promise<Answer>;
@@ -31,12 +53,29 @@ export interface Store extends SystemDriver {
   stop(node: string): Promise<unknown>;
   /** Launches a stopped node on its old data. It need not have joined. */
   start(node: string): Promise<unknown>;
+  /** The copy of this very node, however stale. Rejects if it cannot be read. */
+  readNode?(node: string): Promise<readonly string[]>;
+  /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */
+  freeze?(node: string, on: boolean): Promise<unknown>;
+  /** Starts a stopped follower with an empty disk, as an operator would. */
+  replace?(node: string): Promise<unknown>;
+  /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
+  readonly monotonicReads?: boolean;
+  /** Sets a key, apart from the ids. No two calls for one key overlap. */
+  putKey?(key: string, value: string): Promise<Answer>;
+  deleteKey?(key: string): Promise<Answer>;
+  /** All keys with their values: as the application reads them, or with a node as its own copy has them. */
+  readKeys?(node?: string): Promise<Readonly<Record<string, string>>>;
 }
 
 /** A cluster in which each node holds all ids. */
 export interface Replicated extends Store {
   /** How many nodes, the leader included, hold a write when it is answered `ok`. */
   readonly quorum: number;
+  /** Whether writes need a majority of the last membership, and not of all nodes. By default true only without any leader. */
+  readonly dynamicQuorum?: boolean;
+  /** The numbers of nodes with which `open` may be called, such as `[3, 5]`. Random scenarios use them all. */
+  readonly clusterSizes?: readonly number[];
   /** Without failover: the node without which no write need succeed. */
   readonly fixedLeader?: string;
   /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
@@ -45,12 +84,8 @@ export interface Replicated extends Store {
   readonly writeTimeoutMs?: number;
   /** With failover: the node that leads now, so that faults can aim at it. */
   leader?(): Promise<string | undefined>;
-  /** The copy of this very node, however stale. Rejects if it cannot be read. */
-  readNode?(node: string): Promise<readonly string[]>;
-  /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */
-  freeze?(node: string, on: boolean): Promise<unknown>;
-  /** Starts a stopped follower with an empty disk, as an operator would. */
-  replace?(node: string): Promise<unknown>;
+  /** What an operator does if all nodes were started and still no write succeeds, such as bootstrapping the newest. */
+  restoreQuorum?(): Promise<unknown>;
   /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. */
   compact?(): Promise<unknown>;
   /** How many full copies this node has received since the system was opened. */

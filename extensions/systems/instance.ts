@@ -147,6 +147,7 @@ export class Instance {
     await session.begin?.();
     for (const [nth, step] of steps.entries()) {
       await run.sleep(0);
+      if (run.isFailing) break;
       run.record({ type: 'step', step: nth, text: session.describe?.(step) ?? this.kind.describe(step) });
       await session.apply(step);
     }

@@ -3,12 +3,19 @@ import type * as fc from 'fast-check';
 import type { SchemaOf } from '../../model/util/schema.ts';
 import type { SubjectName } from '../../properties/questions/index.ts';
 import type { SystemDriver } from './driver.ts';
+import type { Fault } from './faults/fault.ts';
 import type { Checker } from './history/checker.ts';
 import type { Run } from './run.ts';
 
 /** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */
 export interface Step {
   readonly do: string;
+}
+
+/** A random scenario, with the size of its cluster if that is not the usual one. */
+export interface DrawnScenario<S extends Step = Step> {
+  readonly nodes?: number;
+  readonly steps: readonly S[];
 }
 
 /** A property of the kit, in words that fit any system of a kind. */
@@ -65,16 +72,16 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly runs?: number;
   /** The most random steps in one of them; 10 when absent. */
   readonly maxSteps?: number;
-  /** Random steps without those that would do nothing. */
-  effective?(steps: readonly S[]): readonly S[];
   /** What shrinking tries in the place of a step that it cannot drop. */
   simpler?(step: S): readonly S[];
-  /** The steps with which every random scenario begins. */
-  readonly prelude?: readonly S[];
+  /** The shared faults that its steps use. */
+  readonly faults?: readonly Fault[];
   /** The members or nodes that a driver lacks to take a step of a fixture. */
   lacking?(step: S, driver: Driver): readonly string[];
   /** One random step that this driver can take. */
-  steps(driver: Driver): fc.Arbitrary<S>;
+  steps?(driver: Driver): fc.Arbitrary<S>;
+  /** In place of `steps`: whole random scenarios of about this length. */
+  swarm?(driver: Driver, length: number): fc.Arbitrary<DrawnScenario<S>>;
   /** The step in words, such as "crash follower1". */
   describe(step: S): string;
   /** All verdicts come from these. They get the driver's values, and may ask which methods it has, but call none. */

@@ -1,7 +1,10 @@
 /** Which properties a driver is checked for, and by which fixed scenarios. */
+import { TargetError } from '../../adapters/adapter.ts';
 import type { Goal } from '../../engine/search/index.ts';
 import type { SystemDriver } from './driver.ts';
+import { namesIn, strayName, unusedFaults } from './faults/selection.ts';
 import type { AnyBug, AnyKind, SystemProperty, SystemScenario } from './kind.ts';
+import { membersOf, nearMisses, validated } from './validate.ts';
 
 /** What the user asks for. Without either, everything that the driver's methods allow. */
 export interface Selection {
@@ -21,6 +24,8 @@ export interface Omission extends SystemProperty {
 
 /** What a run sets out to show. */
 export interface Plan {
+  /** What scenarios are made for: the driver without the methods of the faults that are left out. */
+  readonly offered: SystemDriver;
   readonly properties: readonly SystemProperty[];
   readonly omitted: readonly Omission[];
   /** What no scenario tries, each with its reason or remedy. */
@@ -52,14 +57,36 @@ function adviceOn(bugs: readonly AnyBug[], driver: SystemDriver): string | undef
   return lacking.length === 0 ? undefined : `add ${[...new Set(lacking)].join(' and ')} to the driver`;
 }
 
+function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection): Pick<Plan, 'offered' | 'notTried'> {
+  const [names, { faults = [] }] = [namesIn(nemesis), kind];
+  const [stray, unused] = [strayName(names, faults), unusedFaults(faults, driver, names)];
+  if (stray !== undefined) throw new SelectionError(`a ${kind.name} driver has ${stray}`);
+  const refused = unused.find(({ isNamed }) => isNamed);
+  if (refused) throw new TargetError('unable', `the fault ${refused.fault.name} cannot be had: ${refused.reason}`);
+  const kept = Object.keys(membersOf(kind)).filter((name) => !unused.some(({ fault }) => fault.needs[0] === name));
+  const members = Object.fromEntries(kept.map((name) => [name, Reflect.get(driver, name)]));
+  return {
+    offered: unused.length === 0 ? driver : validated(members).driver,
+    notTried: [
+      ...nearMisses(kind, driver).map(
+        ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,
+      ),
+      ...unused.map(({ fault, reason }) => `${fault.title} (${reason})`),
+      ...(kind.notTried?.(driver) ?? []),
+    ],
+  };
+}
+
 /**
  * A property for which the driver lacks a method is unknown if it was asked for, or belongs to the first subject of its
  * kind. Otherwise it is shown as not checked.
  *
  * @throws SelectionError
+ * @throws TargetError if a fault was named that the driver or the machine lacks.
  */
 export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selection): Plan {
-  const bugs = kind.bugs(driver);
+  const { offered, notTried } = faultsFor(kind, driver, selection);
+  const bugs = kind.bugs(offered);
   const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
   const chosen = selected(kind, selection);
   const omitted = chosen.flatMap((property): Omission[] => {
@@ -85,7 +112,8 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   return {
     properties,
     omitted,
-    notTried: kind.notTried?.(driver) ?? [],
+    offered,
+    notTried,
     scope,
     goals: goals.filter(({ decides }) => decides.length > 0),
   };

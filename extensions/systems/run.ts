@@ -147,7 +147,7 @@ export class Run {
 
   /** Ends a scenario, and gives its results. */
   end(obstacle?: string): Observations {
-    const [violation] = this.checking.violations;
+    const violation = this.checking.failure;
     const why = violation ? `${violation.property} failed before the scenario had ended` : obstacle;
     return this.#append({ type: 'ended', ...(why && { obstacle: this.redact(why) }) }) ?? noObservations();
   }
@@ -163,6 +163,11 @@ export class Run {
   /** Ends all waits, now and later, with this error. */
   stop(error: unknown = new Stopped('the scenario was cut short')): void {
     this.#over.abort(error);
+  }
+
+  /** Whether the scenario will fail, so that only the final healing is left to do. */
+  get isFailing(): boolean {
+    return this.checking.failure !== undefined;
   }
 
   get isStopped(): boolean {
@@ -243,14 +248,16 @@ export class Run {
   }
 
   /**
-   * Polls for something that the system promises, and records the wait. After the deadline it goes on for `extraMs`,
-   * so that checkers can tell what is late from what is gone. Says whether it came at all.
+   * Polls for something that the system promises, and records the wait. After the deadline it records `WHAT overdue`
+   * and goes on for `extraMs`, so that checkers can tell what is late from what is gone. Says whether it came at all.
    */
   async waitFor(what: string, holds: Work<boolean>, ms = this.settleMs, extraMs = 0): Promise<boolean> {
     const [since, beganMs] = [this.line, performance.now()];
     const isLate = !(await this.until(holds, ms));
+    const waited = () => ({ type: 'waited', since, ms: Math.round(performance.now() - beganMs), isLate }) as const;
+    if (isLate && extraMs > 0) this.record({ ...waited(), for: `${what} overdue` });
     const hasCome = !isLate || (extraMs > 0 && (await this.until(holds, extraMs)));
-    this.record({ type: 'waited', for: what, since, ms: Math.round(performance.now() - beganMs), isLate });
+    this.record({ ...waited(), for: what });
     return hasCome;
   }
 

@@ -63,7 +63,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
   ) {
     this.#instance = first;
     this.plan = planFor(first.kind, first.driver, options);
-    this.arbitrary = new SystemScenarios(first.kind, first.driver, options.length);
+    this.arbitrary = new SystemScenarios(first.kind, this.plan.offered, options.length);
     this.usualRuns = first.kind.runs ?? 5;
     if (options.source !== undefined) this.source = options.source;
   }

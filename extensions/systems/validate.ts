@@ -1,5 +1,5 @@
 /** Checks what a driver's file has opened, which may have been written without types. */
-import { didYouMean } from '../../model/util/closest.ts';
+import { closest, didYouMean } from '../../model/util/closest.ts';
 import type { SystemDriver } from './driver.ts';
 import type { AnyKind, MemberType } from './kind.ts';
 import { kinds } from './kinds.ts';
@@ -10,6 +10,7 @@ const LARGEST = 86_400_000;
 const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   settleMs: 'count',
   notPromised: 'object?',
+  unavailable: 'object?',
   serverVersion: 'string?',
   jobs: 'count?',
   close: 'function',
@@ -31,6 +32,10 @@ function misfit(type: MemberType, value: unknown): string | undefined {
     const isCount = typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= LARGEST;
     return isCount ? undefined : `a whole number from 1 to ${LARGEST}`;
   }
+  if (required === 'counts')
+    return Array.isArray(value) && value.every((each) => !misfit('count', each) && each < 100)
+      ? undefined
+      : 'a list of whole numbers from 1 to 99';
   if (required !== 'names') return typeof value === required ? undefined : `a ${required}`;
   const areNames = Array.isArray(value) && value.length > 0 && value.every(isName);
   return areNames && new Set(value).size === value.length ? undefined : 'a list of distinct names';
@@ -57,11 +62,38 @@ function expectMembers(value: object, kind: AnyKind): asserts value is SystemDri
 }
 
 function declarationProblems({ notPromised = {} }: SystemDriver, kind: AnyKind): readonly string[] {
-  const ids = kind.properties.map(({ id }) => id);
+  const ids = [
+    ...kind.properties.map(({ id }) => id),
+    ...(kind.faults ?? []).flatMap(({ name, title }) => (title ? name : [])),
+  ];
   return Object.entries(notPromised).flatMap(([id, reason]) => {
     if (!ids.includes(id)) return [`notPromised names ${id}${didYouMean(id, ids)}; there are: ${ids.join(', ')}`];
     return isName(reason) ? [] : [`notPromised must give a reason for ${id}`];
   });
+}
+
+/** The members that the kit does not know, each with an absent one that it resembles. */
+export function nearMisses(kind: AnyKind, driver: object): readonly (readonly [given: string, meant: string])[] {
+  const members = membersOf(kind);
+  const given = [...Object.keys(driver), ...Object.getOwnPropertyNames(Object.getPrototypeOf(driver) ?? {})];
+  return given
+    .filter((name) => !(name in members))
+    .flatMap((name) => {
+      const value: unknown = Object.getOwnPropertyDescriptor(driver, name)?.value ?? (() => {});
+      const absent = Object.entries(members).flatMap(([known, type]) =>
+        Reflect.get(driver, known) === undefined && !misfit(type, value) ? known : [],
+      );
+      const meant = closest(name, absent) ?? absent.find((known) => name.startsWith(known));
+      return meant === undefined ? [] : [[name, meant] as const];
+    });
+}
+
+/** A misspelt method only leaves something untried, but a misspelt promise would get a sound system accused. */
+function misspeltPromises(driver: SystemDriver, kind: AnyKind): readonly string[] {
+  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'notPromised', 'keepAtMost'];
+  return nearMisses(kind, driver).flatMap(([given, meant]) =>
+    promises.includes(meant) ? `the kit knows no ${given} (did you mean ${meant}?)` : [],
+  );
 }
 
 /**
@@ -76,6 +108,6 @@ export function validated(value: unknown): { readonly driver: SystemDriver; read
     throw new InvalidDriver(`it must have one of ${markers}`);
   }
   expectMembers(value, kind);
-  refuse([...declarationProblems(value, kind), ...(kind.problems?.(value) ?? [])]);
+  refuse([...misspeltPromises(value, kind), ...declarationProblems(value, kind), ...(kind.problems?.(value) ?? [])]);
   return { driver: value, kind };
 }

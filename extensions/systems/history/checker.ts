@@ -36,6 +36,11 @@ export interface CheckContext {
   view<V extends View>(type: new (context: CheckContext) => V): V;
   /** Violations of properties that are not checked are dropped. */
   fail(...violations: readonly Violation[]): void;
+  /**
+   * The same, but the session first ends all faults and checks the data. That may show what is really wrong: a late one
+   * is dropped for any other violation, and the others for one of their property.
+   */
+  suspect(...violations: readonly Violation[]): void;
   /** Counts one check of a property. */
   checked(property: string): void;
   /** These events, and the current one, show the situation of a bug. */

@@ -36,6 +36,7 @@ export class Checking implements CheckContext {
   /** That of the latest event. */
   line = 0;
   #seen = noObservations();
+  readonly #suspected: Violation[] = [];
   #only: readonly string[] | undefined;
   #nowMs = 0;
   #beganMs = 0;
@@ -55,6 +56,11 @@ export class Checking implements CheckContext {
     return this.#seen.violations;
   }
 
+  /** The first violation since then, also one that is only suspected. */
+  get failure(): Violation | undefined {
+    return this.violations[0] ?? this.#suspected[0];
+  }
+
   /**
    * Takes the next event, the header first.
    *
@@ -68,8 +74,13 @@ export class Checking implements CheckContext {
     this.#track(event);
     for (const view of this.#views) view.follow(event, this.line, call);
     for (const follow of this.#followers) follow(event, this.line, call);
+    // What followers sum up at a step belongs to the one before.
+    if (event.type === 'step') this.step = event.step;
     if (event.type !== 'ended' && event.type !== 'closed') return undefined;
     const seen = this.#seen;
+    const isExplained = ({ isLate, property }: Violation): boolean =>
+      seen.violations.some((each) => !each.isLate && (isLate || each.property === property));
+    this.fail(...this.#suspected.splice(0).filter((each) => !isExplained(each)));
     this.#seen = noObservations();
     return seen;
   }
@@ -95,6 +106,11 @@ export class Checking implements CheckContext {
     }
   }
 
+  suspect(...violations: readonly Violation[]): void {
+    for (const each of violations)
+      if (this.isChecked(each.property)) this.#suspected.push({ step: this.step, lines: [this.line], ...each });
+  }
+
   checked(property: string): void {
     const { checks } = this.#seen;
     checks.set(property, (checks.get(property) ?? 0) + 1);
@@ -113,7 +129,6 @@ export class Checking implements CheckContext {
 
   #track(event: HistoryEvent): void {
     if (event.type === 'call') this.#pending.set(this.line, event);
-    else if (event.type === 'step') this.step = event.step;
     else if (event.type === 'fault') for (const node of event.nodes) this.note(node, event.text, event.edge);
     else if (event.type === 'exited') this.note(event.node, event.text);
     else if (event.type === 'scenario') {

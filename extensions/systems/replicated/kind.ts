@@ -1,41 +1,34 @@
 import type { Replicated } from '../driver.ts';
+import { faults } from '../faults/index.ts';
 import type { Kind } from '../kind.ts';
+import { notTriedOn, storeMembers } from '../store/kind.ts';
 import { bugsOf } from './bugs.ts';
+import { checkersOf } from './checkers/index.ts';
+import { isDynamic } from './quorum.ts';
 import { ReplicatedSession } from './session.ts';
-import {
-  describeStep,
-  effectiveSteps,
-  lackingFor,
-  type ReplicatedStep,
-  randomStep,
-  simplerSteps,
-  stepSchema,
-} from './steps.ts';
+import { describeStep, lacking, type ReplicatedStep, simplerSteps, stepSchema } from './steps.ts';
+import { swarm } from './swarm.ts';
 
 /** Stores in which each node holds everything: write quorum and clones. */
 export const replicated: Kind<Replicated, ReplicatedStep> = {
   name: 'replicated',
   marker: 'quorum',
   members: {
-    nodes: 'names',
+    ...storeMembers,
     quorum: 'count',
-    write: 'function',
-    read: 'function',
-    stop: 'function',
-    start: 'function',
+    dynamicQuorum: 'boolean?',
+    clusterSizes: 'counts?',
     fixedLeader: 'string?',
     staleReads: 'boolean?',
     writeTimeoutMs: 'count?',
     leader: 'function?',
-    readNode: 'function?',
-    freeze: 'function?',
-    replace: 'function?',
+    restoreQuorum: 'function?',
     compact: 'function?',
     fullCopies: 'function?',
   },
   properties: [
     { id: 'WQ-3', subjects: ['quorum'], title: 'an acknowledged write is on a quorum of nodes' },
-    { id: 'WQ-6', subjects: ['quorum'], title: 'a failed write is never read' },
+    { id: 'WQ-6', subjects: ['quorum'], title: 'a read returns no failed write, and nothing that nobody wrote' },
     { id: 'WQ-12', subjects: ['quorum'], title: 'writes succeed while a quorum of nodes runs' },
     { id: 'WQ-13', subjects: ['quorum'], title: 'no write is acknowledged while fewer nodes than the quorum run' },
     { id: 'DU-1', subjects: ['quorum', 'clones'], title: 'a read returns every write acknowledged before it' },
@@ -51,12 +44,19 @@ export const replicated: Kind<Replicated, ReplicatedStep> = {
     ...(fixedLeader !== undefined && leader !== undefined ? ['give fixedLeader or leader(), not both'] : []),
   ],
   bugs: bugsOf,
-  prelude: [{ do: 'startWriters' }],
-  steps: randomStep,
-  maxSteps: 16,
-  effective: effectiveSteps,
+  faults,
+  checkers: checkersOf,
+  notTried: (driver) => [
+    ...(driver.compact ? [] : ['catching up after the log was discarded (add compact to the driver)']),
+    ...(driver.dynamicQuorum === undefined && isDynamic(driver)
+      ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
+      : []),
+    ...notTriedOn(driver),
+  ],
+  swarm,
+  maxSteps: 10,
   simpler: simplerSteps,
-  lacking: lackingFor,
-  describe: describeStep,
+  lacking,
+  describe: (step) => describeStep(step),
   attach: (driver, run) => new ReplicatedSession(driver, run),
 };

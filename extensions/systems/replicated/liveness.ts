@@ -1,189 +1,183 @@
-/** What a replicated store must do within `settleMs`: take a write, answer a read, and bring its copies level. */
-import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
-import type { Client } from '../client.ts';
+/** Waits for what a replicated store must do: take a write, answer a read, and bring its copies level. Checkers judge the waits. */
 import type { Replicated } from '../driver.ts';
-import { DriverError, type Run, Stopped, seconds, type Violation } from '../run.ts';
-import { notRead, someOf } from '../writeHistory.ts';
-import type { Nodes } from './nodes.ts';
+import { DriverError, type Run, Stopped, seconds } from '../run.ts';
+import type { Client } from '../store/client.ts';
+import type { Copy, Dataset } from '../store/dataset.ts';
+import { lostIn } from '../store/durability.ts';
+import { Outages } from '../store/outages.ts';
+import { outlook, toleratedOutages } from './quorum.ts';
+import type { Roles } from './roles.ts';
 
-/** A method that only throws or hangs accuses the system only if it works on another node, or without the fault. */
+/** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
+const GIVE_UP = { contents: 2, service: 3 };
+
+/** The waits on one open system. */
 export class Liveness {
   #healthyWriteMs = 0;
+  readonly #outages: Outages;
 
   constructor(
     private readonly driver: Replicated,
     private readonly run: Run,
     private readonly client: Client,
-    private readonly nodes: Nodes,
-  ) {}
+    private readonly roles: Roles,
+  ) {
+    this.#outages = run.view(Outages);
+  }
 
   /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
   get patienceMs(): number {
     return Math.max(Math.min(500, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
   }
 
-  /** Waits for a new system. Its first start may take longer than a restart. */
+  /**
+   * Waits for a new system, whose first start may take longer than a restart.
+   * @throws DriverError for a method that does not work before any fault. Later, the system is to blame.
+   */
   async ready(): Promise<void> {
-    const ms = 3 * this.run.settleMs;
-    if ((await this.#tryWrites(ms)).acknowledged === undefined) {
-      const problem = this.run.problemWith('write') ?? `never answered 'ok' within ${seconds(ms)}`;
-      throw new DriverError('write', `${problem}, before any fault`);
+    const { client, run } = this;
+    for (const set of client.data.sets) {
+      for (const method of set.workload.writeMethods)
+        await this.#expect(method, (ms) => client.write(ms, set).then(() => client.data.working.has(method)));
     }
-    for (const node of this.driver.readNode ? this.driver.nodes : []) {
-      const answers = async (): Promise<boolean> => {
-        const ids = await this.nodes.read(node);
-        if (ids) this.client.expectOwn('readNode', ids);
-        return ids !== undefined;
-      };
-      if (!(await this.run.until(answers, ms))) throw this.#silent('readNode');
-    }
-    this.#healthyWriteMs = Math.min(await this.#timeWrite(), await this.#timeWrite());
+    for (const copy of [...this.#nodeCopies(), ...this.#ownCopies()])
+      await this.#expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
+    const timeWrite = async (beganMs = performance.now()) =>
+      client.write(run.settleMs).then(() => performance.now() - beganMs);
+    this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
   }
 
-  /** WQ-12. Gives the id of a new, acknowledged write, unless a frozen node excuses the system. */
-  async write(): Promise<string | undefined> {
-    const { acknowledged, isAnswering } = await this.#tryWrites();
-    this.run.checked('WQ-12');
-    if (acknowledged !== undefined) return acknowledged;
-    const problem = this.run.problemWith('write');
-    const message = `no write is acknowledged although ${this.nodes.condition}${problem ? `; write() ${problem}` : ''}`;
-    this.run.log('client', message);
-    if (await this.#mayWaitForFrozenNode()) return undefined;
-    if (!isAnswering && !(await this.#writesWithoutFaults())) {
-      const error = this.#silent('write');
-      await this.caughtUp();
-      throw error;
+  /** Writes until one write is acknowledged, for as long as the faults in force give reason to. Says whether one was. */
+  async write(): Promise<boolean> {
+    const [{ driver, run }, outages, writes] = [this, this.#outages, this.#writing()];
+    if (outages.isFaultless) return this.serve().then(() => true);
+    if (outlook(driver, outages) === 'may' || driver.notPromised?.['WQ-12'] !== undefined) {
+      const isImpaired = outages.nodes('impaired', 'damaged').length > 0;
+      const tries = async (ms: number) => (await writes(ms)) || this.#isBeyondHope;
+      return (await run.until(this.#patient(tries), run.settleMs / (isImpaired ? 4 : 2))) && !this.#isBeyondHope;
     }
-    const isLeaderless = (this.driver.fixedLeader ?? this.driver.leader) === undefined;
-    const advice = isLeaderless ? '; if the system has no failover, declare its fixedLeader' : '';
-    this.#late({ property: 'WQ-12', kind: 'no write with a quorum', message: message + advice });
-    throw new Stopped(message);
-  }
-
-  /** Waits for a read. Where reads may be stale, this is the check of DU-1. */
-  async read(): Promise<void> {
-    const due = this.client.acknowledged.length;
-    let missing: readonly string[] | undefined;
-    await this.#retry(async (ms) => {
-      const ids = await this.client.read(ms);
-      if (ids) missing = this.client.history.missingIn(ids, due);
-      return ids !== undefined && (missing?.length === 0 || !this.driver.staleReads);
-    });
-    if (missing === undefined) throw this.#silent('read');
-    if (missing.length > 0) this.#late(notRead(missing));
-    else this.run.log('client', `read all ${due} acknowledged writes`);
-  }
-
-  /** Waits until each node has what is acknowledged now, and says whether they do. */
-  async caughtUp(property: 'SC-24' | 'SC-11' = 'SC-24'): Promise<boolean> {
-    if (this.driver.readNode === undefined) return false;
-    const due = this.client.acknowledged.length;
-    const behind = new Map<string, readonly string[] | undefined>(this.driver.nodes.map((node) => [node, undefined]));
-    const look = async (node: string, ms: number): Promise<void> => {
-      const ids = await this.nodes.read(node, ms);
-      if (ids) behind.set(node, this.client.history.missingIn(ids, due));
-      if (behind.get(node)?.length === 0) behind.delete(node);
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      if (spentMs > run.settleMs / 2 && outages.nodes('frozen').length > 0)
+        await this.roles.leader(4 * this.patienceMs);
+      return writes(ms);
     };
-    await this.#retry((ms) => Promise.all([...behind.keys()].map((node) => look(node, ms))).then(() => !behind.size));
-    this.run.checked(property);
-    if (behind.size === 0) return true;
-    if (this.driver.nodes.every((node) => behind.has(node) && !behind.get(node))) throw this.#silent('readNode');
-    const silence = `does not answer: readNode() ${this.run.problemWith('readNode') ?? 'fails'}`;
-    const latest = this.client.acknowledged[due - 1];
-    const lack = (ids: readonly string[]): string =>
-      `lacks acknowledged ${someOf(ids)}${ids.at(-1) === latest ? '' : `, although it has the later ${latest}`}`;
-    const states = [...behind].map(([node, ids]) => `${node} ${ids ? lack(ids) : silence}`);
-    this.#late({
-      property,
-      kind: 'node does not catch up',
-      message: `all nodes were started, but ${states.join('; ')}`,
+    return run.waitFor('write', this.#patient(tries), this.#deadlineMs);
+  }
+
+  /**
+   * Waits for a write after all faults have ended.
+   * @throws Stopped if there is none.
+   */
+  async serve(): Promise<void> {
+    const { driver, run, client } = this;
+    if (driver.restoreQuorum && !(await run.until(this.#patient(this.#writing()), run.settleMs / 3)))
+      await run.call('restoreQuorum', () => driver.restoreQuorum?.(), 5 * run.settleMs);
+    const [since, writes] = [run.line, this.#writing()];
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      if (await writes(ms)) return true;
+      const isOver = this.#isBeyondHope && spentMs > run.settleMs / 10;
+      // What a store that takes no write still holds tells a loss from an outage.
+      if (isOver || spentMs > run.settleMs) await client.readAll([...this.#nodeCopies(), ...this.#ownCopies()], ms);
+      return isOver;
+    };
+    await this.#waitFor('service', tries);
+    if (!client.data.hasWrittenSince(since))
+      throw new Stopped('no write is acknowledged although all nodes were started');
+  }
+
+  /** Gives nodes some time to get the ids that are acknowledged now, beside the load. Nothing is demanded. */
+  async catchUp(nodes: readonly string[], ms: number): Promise<void> {
+    const [{ client }, { newest, ids }] = [this, this.client.data];
+    if (this.driver.readNode === undefined || newest === undefined) return;
+    const behind = () => this.#alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
+    const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
+    await this.run.until(this.#patient(tries), ms);
+  }
+
+  /** Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is. */
+  async contents(): Promise<boolean> {
+    const { driver, run, client } = this;
+    const [since, { sets }] = [run.line, client.data];
+    // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
+    const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
+    await this.#waitFor('contents', async (ms, spentMs) => {
+      await client.readAll(this.#nodeCopies(), ms);
+      // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
+      await client.readAll(this.#ownCopies(), ms);
+      return sets.every((set) => this.#isLevel(set, since, canSeeLoss && spentMs > driver.settleMs / 10));
     });
-    return false;
+    return (
+      sets.every((set) => this.#isLevel(set, since, false)) && this.#alive(driver.nodes).length === driver.nodes.length
+    );
   }
 
-  /** WQ-3, while nothing can be replicated. A node may apply late what it has, and a silent one may have anything. */
-  async onQuorum(id: string): Promise<void> {
-    const { nodes, quorum } = this.driver;
-    const running = this.nodes.that('running');
-    let lacking: readonly string[] = [];
-    const mayBe = await this.run.until(async () => {
-      const copies = await Promise.all(running.map((node) => this.nodes.read(node)));
-      lacking = running.filter((_, nth) => copies[nth]?.has(id) === false);
-      return referenceWriteRules.loadSucceeds([{ acknowledged: nodes.length - lacking.length, quorum }]);
-    });
-    const message = `${id} was acknowledged with a quorum of ${quorum}, but is not on ${lacking.join(' or ')}`;
-    if (!mayBe) this.#late({ property: 'WQ-3', kind: 'copies missing', message });
+  #isLevel(set: Dataset, since: number, excusesLoss: boolean): boolean {
+    const { nodes, readNode } = this.driver;
+    const [alive, { newest }] = [readNode ? this.#alive(nodes) : [], this.client.data];
+    const lost = new Set(excusesLoss ? lostIn(set, since, nodes.length).filter((write) => write !== newest) : []);
+    const isComplete = (copy: Copy): boolean =>
+      copy.called > since &&
+      (excusesLoss || copy.invented.size === 0) &&
+      copy.lacks(since).every((write) => lost.has(write));
+    const mustAgree = this.run.isChecked('CL-4') && alive.length === nodes.length;
+    return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(nodes));
   }
 
-  /** CL-4. A write with an unknown outcome may end up on all nodes or on none. */
-  async agreed(): Promise<void> {
-    if (!this.run.isChecked('CL-4')) return;
-    let message: string | undefined;
-    const agree = await this.#retry(async (ms) => {
-      const copies = await Promise.all(this.driver.nodes.map((node) => this.nodes.read(node, ms)));
-      if (!copies.every((ids) => ids !== undefined)) return false;
-      const odd = copies.flatMap((ids) => [...ids]).find((id) => !copies.every((ids) => ids.has(id)));
-      if (odd === undefined) return true;
-      const holders = this.driver.nodes.filter((_, nth) => copies[nth]?.has(odd));
-      message = `all nodes have caught up, but ${odd} is only on ${holders.join(', ')}`;
-      return false;
-    });
-    this.run.checked('CL-4');
-    if (agree) return;
-    if (message === undefined) throw this.#silent('readNode');
-    this.#late({ property: 'CL-4', kind: 'copies differ', message });
+  /** TCP backs off for about as long as a link was cut. */
+  get #deadlineMs(): number {
+    return this.run.settleMs + this.#outages.cutMs;
   }
 
-  async #timeWrite(): Promise<number> {
-    const beganMs = performance.now();
-    await this.client.write();
-    return performance.now() - beganMs;
+  #waitFor(what: keyof typeof GIVE_UP, tries: (ms: number, spentMs: number) => Promise<boolean>): Promise<boolean> {
+    const extraMs = GIVE_UP[what] * this.driver.settleMs - this.run.settleMs;
+    return this.run.waitFor(what, this.#patient(tries), this.#deadlineMs, extraMs);
   }
 
-  async #tryWrites(deadlineMs?: number): Promise<{ acknowledged: string | undefined; isAnswering: boolean }> {
-    let acknowledged: string | undefined;
-    let isAnswering = false;
-    await this.#retry(async (ms) => {
-      await this.client.write(ms, (id, answer) => {
-        isAnswering = true;
-        if (answer === 'ok') acknowledged = id;
-      });
-      return acknowledged !== undefined;
-    }, deadlineMs);
-    if (acknowledged !== undefined) this.run.log('client', `write ${acknowledged}: ok`);
-    return { acknowledged, isAnswering };
+  /** Nobody starts a server that has ended by itself. */
+  get #isBeyondHope(): boolean {
+    const [{ nodes, fixedLeader }, { exited }] = [this.driver, this.#outages];
+    return exited.has(fixedLeader ?? '') || nodes.length - this.#alive(nodes).length > toleratedOutages(this.driver);
   }
 
-  /** A driver that looks for the leader may be stuck on a frozen node, which says nothing about the system. */
-  async #mayWaitForFrozenNode(): Promise<boolean> {
-    if (this.nodes.that('frozen').length === 0) return false;
-    const leader = await this.nodes.leader(4 * this.patienceMs);
-    return leader === undefined || this.client.history.outages.has(leader);
+  #alive(nodes: readonly string[]): readonly string[] {
+    return nodes.filter((node) => !this.#outages.exited.has(node));
   }
 
-  async #writesWithoutFaults(): Promise<boolean> {
-    if (this.client.history.outages.size === 0) return false;
-    await this.nodes.endFaults();
-    return (await this.#tryWrites()).isAnswering;
+  #ownCopies(): readonly Copy[] {
+    return this.client.data.sets.map((set) => set.copy());
+  }
+
+  #nodeCopies(): readonly Copy[] {
+    const { nodes, readNode } = this.driver;
+    return readNode ? this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node))) : [];
+  }
+
+  /** One try to have a write acknowledged that is sent from now on. */
+  #writing(): (ms: number) => Promise<boolean> {
+    const [{ client }, since] = [this, this.run.line];
+    return async (ms) =>
+      client.data.hasWrittenSince(since) || client.write(ms).then(() => client.data.hasWrittenSince(since));
+  }
+
+  async #expect(method: string, works: (ms: number) => Promise<boolean>): Promise<void> {
+    const [{ driver, run }, ms] = [this, 3 * this.run.settleMs];
+    const tries = (allowedMs: number): Promise<boolean> => {
+      if (this.#alive(driver.nodes).length === driver.nodes.length) return works(allowedMs);
+      throw new DriverError('open', 'started a server that has ended, before any fault');
+    };
+    if (!(await run.until(this.#patient(tries), ms)))
+      throw new DriverError(
+        method,
+        `${run.problemWith(method) ?? `never answered 'ok' within ${seconds(ms)}`}, before any fault`,
+      );
   }
 
   /** Later tries get more time: one hung call does not use up the deadline, and a slow one still gets through. */
-  #retry(holds: (ms: number) => Promise<boolean>, deadlineMs?: number): Promise<boolean> {
+  #patient(tries: (ms: number, spentMs: number) => Promise<boolean>): () => Promise<boolean> {
     const beganMs = performance.now();
-    const allowedMs = () => Math.min(this.run.settleMs / 4, performance.now() - beganMs) + 2 * this.patienceMs;
-    return this.run.until(() => holds(allowedMs()), deadlineMs);
-  }
-
-  #late(violation: Violation): void {
-    this.run.isReusable = false;
-    const message = `${violation.message} (waited ${seconds(this.run.settleMs)})`;
-    this.run.fail({ ...violation, message, isLate: true });
-  }
-
-  #silent(method: string): DriverError {
-    return new DriverError(
-      method,
-      `${this.run.problemWith(method) ?? 'gave no answer'}, although all nodes were started`,
-    );
+    return () => {
+      const spentMs = performance.now() - beganMs;
+      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * this.patienceMs, spentMs);
+    };
   }
 }

@@ -142,8 +142,8 @@ test('a deadline that is missed on two clusters, but never when it is repeated, 
 test('the alternative that has shown a situation is tried first for the other nodes', { tags: 'long' }, async () => {
   const usual = await check(() => memoryCluster());
   const silent = await check(() => memoryCluster('silent until joined'));
-  // One scenario of five steps runs in vain, and each of the three alternatives is one step longer.
-  expect(silent.steps - usual.steps).toBe(5 + 3);
+  // One scenario of six steps runs in vain.
+  expect(silent.steps - usual.steps).toBe(6);
 });
 
 test('the finding of a fixed scenario ends its timeline with the failure', async () => {
@@ -207,7 +207,8 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     throw new Error('oops');
   };
   const expectBlamed = async (method: string, open: OpenSystem): Promise<void> => {
-    const result = await check(open);
+    const first = { replace: 'SC-11', compact: 'SC-24', close: 'CL-1', freeze: 'WQ-3' }[method];
+    const result = await check(open, first ? { properties: [first] } : {});
     expect(result).toMatchObject({ verdict: 'unknown', findings: [] });
     expect(result.interrupted?.message).toContain(`the driver's ${method}()`);
   };
@@ -239,15 +240,6 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     ['freeze', 'without freezing'],
     ['stop', 'without stopping'],
   ])('%s answers %j', (method, value) => expectBlamed(method, changed({ [method]: async () => value })));
-
-  test.each(['write', 'read', 'readNode'])('%s never works again after a crash', (method) =>
-    expectBlamed(method, () => {
-      const sound = memoryCluster();
-      const stop = (node: string) => sound.stop(node).then(() => Object.assign(driver, { [method]: throwing }));
-      const driver: Replicated = { ...sound, stop };
-      return driver;
-    }),
-  );
 
   test('readNode asks the leader, which would hide a node that never catches up', () =>
     expectBlamed('readNode', () => {

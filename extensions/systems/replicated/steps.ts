@@ -1,76 +1,78 @@
 /** The steps of a scenario on a replicated store. */
-import * as fc from 'fast-check';
-import { between, flag, listOf, matching, optional, tagged } from '../../../model/util/schema.ts';
+import {
+  between,
+  type Cases,
+  flag,
+  listOf,
+  matching,
+  optional,
+  type SchemaOf,
+  unionOf,
+} from '../../../model/util/schema.ts';
 import type { Replicated } from '../driver.ts';
+import type { FaultStep } from '../faults/fault.ts';
+import { faults } from '../faults/index.ts';
+import { actionOf, faultCases, lackingFor } from '../faults/steps.ts';
 
 /**
- * A node by its role when the scenario began (`leader`, `follower1`), or by its place in the driver's list (`node1`).
- * So a scenario means the same after an election, and on another system.
+ * A node by its role when the scenario began (`leader`, `follower1`), by its place in the driver's list (`node1`), or by
+ * its role at the step (`newLeader`, `lastStarted`). So a scenario means the same after an election, and on another system.
  */
 export type NodeRef = string;
 
-/** `stepSchema` says what each does. */
-export type ReplicatedStep =
-  | { readonly do: 'write'; readonly patient?: boolean }
-  | { readonly do: 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' }
+type OwnStep =
+  | { readonly do: 'write' | 'read'; readonly patient?: boolean }
+  | { readonly do: 'startWriters' | 'heal' | 'countCopies' | 'compact' }
   | { readonly do: 'wait'; readonly ms: number }
-  | { readonly do: 'stop' | 'start' | 'restart' | 'freeze' | 'resume'; readonly nodes: readonly NodeRef[] }
-  | { readonly do: 'replace'; readonly node: NodeRef }
-  | { readonly do: 'countCopies' }
-  | { readonly do: 'compact' };
+  | { readonly do: 'replace'; readonly node: NodeRef };
 
-const node = matching('^(leader|(follower|node)[1-9][0-9]?)$');
-const nodes = listOf(node, 100, 1);
+/** `stepSchema` says what each does. */
+export type ReplicatedStep = OwnStep | FaultStep;
 
-/** The schema of a step in a fixture. */
-export const stepSchema = tagged<ReplicatedStep, 'do'>('do', {
+const movingRoles = new Map([
+  ['newLeader', 'the node that leads next'],
+  ['lastStarted', 'the node that was started last'],
+]);
+const node = matching(`^(leader|(follower|node)[1-9][0-9]?|${[...movingRoles.keys()].join('|')})$`);
+
+const ownCases: Cases<OwnStep, 'do'> = {
   write: [
     'Writes until one write is acknowledged. Without a quorum it tries once.',
     { patient: optional('Without a quorum, keeps writing and waits for the answers.', flag) },
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
-  startWriters: ['Starts three writers and a reader, which go on until the scenario ends.', {}],
+  startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
   wait: ['Lets time pass.', { ms: between(0, 600_000) }],
-  stop: ['Crashes nodes.', { nodes }],
-  start: ['Starts those of the nodes that are stopped.', { nodes }],
-  restart: ['Crashes nodes and starts them again.', { nodes }],
-  freeze: ['Suspends those of the nodes that run.', { nodes }],
-  resume: ['Resumes those of the nodes that are frozen.', { nodes }],
+  heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
   countCopies: ['Looks for the last acknowledged write but one on the running nodes.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
-});
+};
+
+/** The schema of a step in a fixture. */
+export const stepSchema: SchemaOf<ReplicatedStep> = unionOf('do', [
+  ...Object.entries(ownCases),
+  ...faultCases(faults, listOf(node, 100, 1)),
+]);
 
 /** The followers, then the leader. */
-export function rolesOf({ nodes }: Pick<Replicated, 'nodes'>): readonly NodeRef[] {
-  return [...nodes.slice(1).map((_, nth) => `follower${nth + 1}`), 'leader'];
+export function rolesOf({ nodes }: { readonly nodes: { readonly length: number } }): readonly NodeRef[] {
+  return [...Array.from({ length: nodes.length - 1 }, (_, nth) => `follower${nth + 1}`), 'leader'];
 }
 
-/** One random step that the driver can take. */
-export function randomStep(driver: Replicated): fc.Arbitrary<ReplicatedStep> {
-  const roles = [...rolesOf(driver)];
-  const any = fc.subarray(roles, { minLength: 1 });
-  const few = fc.oneof(fc.subarray(roles, { minLength: 1, maxLength: 1 }), any);
-  const on = (action: Extract<ReplicatedStep, { nodes: unknown }>['do'], chosen: fc.Arbitrary<string[]>) =>
-    chosen.map((nodes) => ({ do: action, nodes }));
-  const weighted: readonly (readonly [number, fc.Arbitrary<ReplicatedStep>])[] = [
-    [4, fc.constant({ do: 'write' })],
-    [2, fc.constant({ do: 'read' })],
-    [3, fc.nat(Math.ceil(Math.min(1000, driver.settleMs / 20))).map((ms) => ({ do: 'wait', ms }))],
-    [4, on('stop', few)],
-    [6, on('start', any)],
-    [2, on('restart', few)],
-    [driver.freeze ? 2 : 0, on('freeze', few)],
-    [driver.freeze ? 4 : 0, on('resume', any)],
-    [driver.compact ? 1 : 0, fc.constant({ do: 'compact' })],
-    [driver.replace && driver.readNode && roles.length > 1 ? 1 : 0, fc.constant({ do: 'replace', node: 'follower1' })],
-  ];
-  return fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitrary })));
+/** The nodes by their places. */
+export function placesOf({ nodes }: Replicated): readonly NodeRef[] {
+  return nodes.map((_, nth) => `node${nth + 1}`);
+}
+
+/** A role in words. */
+export function wordsFor(ref: NodeRef): string {
+  return movingRoles.get(ref) ?? ref;
 }
 
 /** The step in words. */
-export function describeStep(step: ReplicatedStep): string {
+export function describeStep(step: ReplicatedStep, nameOf = wordsFor): string {
+  if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step.how);
   switch (step.do) {
     case 'write':
       return step.patient ? 'write, and wait for the answer' : 'write';
@@ -80,26 +82,23 @@ export function describeStep(step: ReplicatedStep): string {
       return 'start concurrent writers';
     case 'wait':
       return `wait ${step.ms} ms`;
+    case 'heal':
+      return 'end all faults, and check';
     case 'replace':
-      return `give ${step.node} an empty disk`;
+      return `give ${nameOf(step.node)} an empty disk`;
     case 'countCopies':
       return 'count the copies of the last write but one';
     case 'compact':
       return 'discard the old log';
-    case 'stop':
-      return `crash ${step.nodes.join(', ')}`;
-    case 'restart':
-      return `crash and start ${step.nodes.join(', ')}`;
-    default:
-      return `${step.do} ${step.nodes.join(', ')}`;
   }
 }
 
 /** What a driver lacks to take a step of a fixture. */
-export function lackingFor(step: ReplicatedStep, driver: Replicated): readonly string[] {
-  const known = [...rolesOf(driver), ...driver.nodes.map((_, nth) => `node${nth + 1}`)];
+export function lacking(step: ReplicatedStep, driver: Replicated): readonly string[] {
+  const known = [...rolesOf(driver), ...placesOf(driver), ...movingRoles.keys()];
   const named = 'nodes' in step ? step.nodes : 'node' in step ? [step.node] : [];
-  const methods = (['freeze', 'replace', 'compact'] as const).filter((each) => each === step.do && !driver[each]);
+  const own = (['replace', 'compact'] as const).filter((each) => each === step.do && !driver[each]);
+  const methods = 'nodes' in step && actionOf(step).weight > 0 ? lackingFor(actionOf(step).fault, driver) : own;
   return [...named.filter((each) => !known.includes(each)), ...methods];
 }
 
@@ -107,18 +106,4 @@ export function lackingFor(step: ReplicatedStep, driver: Replicated): readonly s
 export function simplerSteps(step: ReplicatedStep): readonly ReplicatedStep[] {
   if (!('nodes' in step) || step.nodes.length === 1) return [];
   return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
-}
-
-/** The steps without the faults, and the ends of faults, that would change nothing. */
-export function effectiveSteps(steps: readonly ReplicatedStep[]): readonly ReplicatedStep[] {
-  const faults = new Map<NodeRef, string>();
-  const after = { stop: 'stopped', freeze: 'frozen', start: 'running', resume: 'running', restart: 'running' };
-  const before = { stop: 'running', freeze: 'running', start: 'stopped', resume: 'frozen', restart: 'running' };
-  return steps.flatMap((step): ReplicatedStep[] => {
-    if (step.do === 'replace') faults.clear();
-    if (!('nodes' in step)) return [step];
-    const nodes = step.nodes.filter((node) => (faults.get(node) ?? 'running') === before[step.do]);
-    for (const node of nodes) faults.set(node, after[step.do]);
-    return nodes.length === 0 ? [] : [{ ...step, nodes }];
-  });
 }

@@ -1,4 +1,5 @@
 import type { Kind } from '../kind.ts';
+import { storeMembers } from '../store/kind.ts';
 import { bugsOf } from './bugs.ts';
 import type { Sharded } from './driver.ts';
 import { ShardSession } from './session.ts';
@@ -9,20 +10,14 @@ export const sharded: Kind<Sharded, ShardStep> = {
   name: 'sharded',
   marker: 'placement',
   members: {
-    nodes: 'names',
+    ...storeMembers,
     replicas: 'count',
     limits: 'object?',
     spread: 'count?',
-    write: 'function',
-    read: 'function',
-    stop: 'function',
-    start: 'function',
     placement: 'function',
     copies: 'function?',
-    readNode: 'function?',
     throttle: 'function?',
     forget: 'function?',
-    replace: 'function?',
     addNode: 'function?',
   },
   properties: [

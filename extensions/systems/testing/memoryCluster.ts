@@ -39,7 +39,7 @@ export type Freedom =
 interface Member {
   readonly name: string;
   state: 'running' | 'frozen' | 'stopped';
-  ids: Set<string>;
+  ids: readonly string[];
   /** The term of the latest write that it has. */
   term: number;
   hasJoined: boolean;
@@ -64,7 +64,7 @@ class MemoryCluster {
 
   constructor(readonly has: (trait: Flaw | Freedom) => boolean) {
     this.members = [...(has('five nodes') ? 'abcde' : 'abc')].map((name) => ({
-      ...{ name, state: 'running', ids: new Set(), term: 0, fullCopies: 0 },
+      ...{ name, state: 'running', ids: [], term: 0, fullCopies: 0 },
       ...{ hasJoined: false, needsFullCopy: false, isStuck: false, believesToLead: false },
     }));
     this.quorum = has('quorum of all') ? this.members.length : Math.ceil(this.members.length / 2);
@@ -88,7 +88,7 @@ class MemoryCluster {
   leader(): Member | undefined {
     if (this.has('fixed leader') || this.has('no failover')) this.#leader = this.member('a');
     else if (this.#leader?.state !== 'running' && this.hasMajority) {
-      const byProgress = this.that('running').toSorted((a, b) => b.term - a.term || b.ids.size - a.ids.size);
+      const byProgress = this.that('running').toSorted((a, b) => b.term - a.term || b.ids.length - a.ids.length);
       this.#leader = byProgress.at(this.has('elects a stale node') ? -1 : 0);
       this.#term += 1;
     }
@@ -99,12 +99,12 @@ class MemoryCluster {
   }
 
   async write(id: string): Promise<Answer> {
-    await pause(100);
+    await pause(400);
     const leader = this.leader();
     const stopped = this.that('stopped').length;
     if (leader === undefined || (this.has('needs all nodes') && stopped > 0)) return 'failed';
     if (this.has('hangs without all nodes') && stopped > 0) return never();
-    leader.ids.add(id);
+    leader.ids = [...leader.ids, id];
     leader.term = this.#term;
     if (this.has('replicates later') && this.hasMajority) {
       this.#replicatesFromMs = performance.now() + 1000;
@@ -136,12 +136,12 @@ class MemoryCluster {
     if (member.state === 'frozen') return never();
     if (member.state === 'stopped' || (this.has('silent until joined') && !member.hasJoined))
       throw new Error('refused');
-    return [...member.ids].slice(0, this.has('hides its last write') && !this.leader() ? -1 : undefined);
+    return member.ids.slice(0, this.has('hides its last write') && !this.leader() ? -1 : undefined);
   }
 
   stop(member: Member): void {
     if (this.has('memory only') || (this.has('followers keep nothing on disk') && !member.believesToLead))
-      member.ids = new Set();
+      member.ids = [];
     if (member === this.#leader) this.#leader = undefined;
     Object.assign(member, { state: 'stopped', hasJoined: false, believesToLead: false });
     member.needsFullCopy ||= this.has('always copies in full');
@@ -149,18 +149,18 @@ class MemoryCluster {
 
   #isStored(id: string, tries: number): boolean {
     const frozen = this.that('frozen').length;
-    const holders = this.that('running').filter(({ ids }) => ids.has(id)).length;
+    const holders = this.that('running').filter(({ ids }) => ids.lastIndexOf(id) >= 0).length;
     if (this.has('waits for frozen nodes') && frozen > 0) return false;
     if (this.has('lowers its quorum') && tries > 2) return holders + this.that('stopped').length >= this.quorum;
     return holders + (this.has('counts connections') ? frozen : 0) >= this.quorum;
   }
 
   #copy(leader: Member, to: Member): void {
-    to.isStuck ||= this.has('never catches up') && !to.hasJoined && to.ids.size < leader.ids.size;
+    to.isStuck ||= this.has('never catches up') && !to.hasJoined && to.ids.length < leader.ids.length;
     Object.assign(to, { hasJoined: true, believesToLead: to === leader });
     if (to === leader || to.isStuck) return;
     to.fullCopies += Number(to.needsFullCopy);
-    const ids = new Set([...(this.has('keeps its own tail') ? to.ids : []), ...leader.ids]);
+    const ids = this.has('keeps its own tail') ? [...new Set([...to.ids, ...leader.ids])] : leader.ids;
     Object.assign(to, { ids, term: leader.term, needsFullCopy: false });
   }
 }
@@ -181,7 +181,7 @@ export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicate
     settleMs: 20_000,
     ...(cluster.has('fixed leader') ? { fixedLeader: 'a' } : { leader: async () => cluster.leader()?.name }),
     write: (id) => cluster.write(id),
-    read: () => cluster.read(),
+    read: () => pause(400).then(() => cluster.read()),
     async readNode(node) {
       const ids = await cluster.readNode(cluster.member(node));
       setTimeout(() => applied.set(node, ids), 3000);
@@ -197,7 +197,7 @@ export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicate
       set(node, { state: on ? 'frozen' : 'running' });
     },
     replace(node) {
-      set(node, { ids: new Set(), term: 0, needsFullCopy: true, isStuck: cluster.has('empty node stays empty') });
+      set(node, { ids: [], term: 0, needsFullCopy: true, isStuck: cluster.has('empty node stays empty') });
       return start(node);
     },
     async compact() {

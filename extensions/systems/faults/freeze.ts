@@ -1,0 +1,34 @@
+import type { Nodes } from '../store/nodes.ts';
+import type { Fault } from './fault.ts';
+
+async function suspend(nodes: Nodes, node: string): Promise<void> {
+  await nodes.run.call({ method: 'freeze', node, args: [true] }, () => nodes.driver.freeze?.(node, true));
+  nodes.begins({ fault: freeze.name, nodes: [node], text: 'frozen', effect: 'frozen' });
+}
+
+/** Nodes are suspended, and their connections stay open. */
+export const freeze: Fault = {
+  name: 'freeze',
+  needs: ['freeze'],
+  actions: [
+    {
+      ...{
+        name: 'freeze',
+        description: 'Suspends those of the nodes that run.',
+        weight: 3,
+        hits: 'any',
+        endedBy: 'resume',
+      },
+      describe: (nodes) => `freeze ${nodes}`,
+      async apply(step, { nodes }) {
+        await Promise.all(nodes.running(step.nodes).map((node) => suspend(nodes, node)));
+      },
+    },
+    {
+      ...{ name: 'resume', description: 'Resumes those of the nodes that are frozen.', weight: 0, hits: 'any' },
+      describe: (nodes) => `resume ${nodes}`,
+      apply: (step, { nodes }) => nodes.resume(step.nodes),
+    },
+  ],
+  end: (nodes) => nodes.resume(nodes.outages.nodes('frozen')),
+};

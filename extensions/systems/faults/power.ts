@@ -1,0 +1,26 @@
+import type { Cluster, Fault, FaultStep } from './fault.ts';
+
+const name = 'power';
+
+async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
+  const hit = nodes.without(['stopped', 'impaired'], step.nodes);
+  if (hit.length === 0) return;
+  await nodes.resume(hit);
+  const proof = await nodes.run.call({ method: 'cutPower', args: [hit] }, () => nodes.driver.cutPower?.(hit));
+  await nodes.stop(hit, name, 'lost power');
+  nodes.proves(name, hit, proof);
+}
+
+/** Nodes die at one instant, and what they have not synced is gone. */
+export const power: Fault = {
+  name,
+  title: 'power loss, which alone shows a missing fsync',
+  needs: ['cutPower'],
+  actions: [
+    {
+      ...{ name, weight: 5, hits: 'any', endedBy: 'start', apply },
+      description: 'Cuts the power of nodes at one instant. They stay stopped.',
+      describe: (nodes) => `cut the power of ${nodes}`,
+    },
+  ],
+};

@@ -1,0 +1,51 @@
+/** Which faults a run uses. */
+import { didYouMean } from '../../../model/util/closest.ts';
+import type { SystemDriver } from '../driver.ts';
+import type { Fault } from './fault.ts';
+
+/** A fault that a run leaves out. */
+export interface UnusedFault {
+  readonly fault: Fault;
+  readonly reason: string;
+  /** The user has asked for it by name. */
+  readonly isNamed: boolean;
+}
+
+/** The words of `--nemesis`. */
+export function namesIn(nemesis: string | readonly string[] = []): readonly string[] {
+  return [nemesis].flat().flatMap((each) => each.split(',').map((name) => name.trim()));
+}
+
+/** What is wrong with the first name that is none of these faults. */
+export function strayName(names: readonly string[], faults: readonly Fault[]): string | undefined {
+  const known = [...faults.map(({ name }) => name), 'all', 'none'];
+  const stray = names.find((name) => !known.includes(name));
+  return stray === undefined
+    ? undefined
+    : `no fault ${stray}${didYouMean(stray, known)}; there are: ${known.join(', ')}`;
+}
+
+function reasonAgainst({ name, needs }: Fault, driver: SystemDriver, names: readonly string[]): string | undefined {
+  const declared = driver.notPromised?.[name];
+  // A user who names a fault wants to see what it does, whatever the design promises.
+  if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
+  if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;
+  const lacking = needs.filter((method) => Reflect.get(driver, method) === undefined);
+  if (lacking.length === 0) return undefined;
+  const isUnasked = names.length === 0 && lacking[0] === needs[0];
+  return (
+    driver.unavailable?.[name] ?? (isUnasked ? `see --nemesis ${name}` : `add ${lacking.join(' and ')} to the driver`)
+  );
+}
+
+/** Those of the optional faults that the driver lacks or does not promise, or that the user has left out. */
+export function unusedFaults(
+  faults: readonly Fault[],
+  driver: SystemDriver,
+  names: readonly string[],
+): readonly UnusedFault[] {
+  return faults.flatMap((fault) => {
+    const reason = fault.title === undefined ? undefined : reasonAgainst(fault, driver, names);
+    return reason === undefined ? [] : { fault, reason, isNamed: names.includes(fault.name) };
+  });
+}

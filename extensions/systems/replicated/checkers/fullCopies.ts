@@ -1,0 +1,37 @@
+/** CL-1: a short outage needs no full copy. */
+import type { Checker } from '../../history/checker.ts';
+import { situations } from '../situations.ts';
+import { Leadership } from './leadership.ts';
+
+/** Judges the counter of a follower after a scenario that has only crashed it and written. */
+export const fullCopies: Checker = (context) => {
+  const leadership = context.view(Leadership);
+  const counts = new Map<string, { readonly count: number; readonly line: number }>();
+  let [isShort, compactedAt] = [false, 0];
+  let crashed: readonly string[] = [];
+  const take = (node: string, count: number, line: number): void => {
+    const before = counts.get(node);
+    counts.set(node, { count, line });
+    if (before === undefined) return;
+    const isFull = count > before.count;
+    if (isFull) context.saw(situations.counterRose, before.line);
+    if (isFull && compactedAt > before.line && crashed.includes(node)) context.saw(situations.outranLog, compactedAt);
+    if (!isShort || crashed.length !== 1 || crashed[0] !== node || node === leadership.leader) return;
+    context.note(node, isFull ? 'caught up by a full copy' : 'caught up without a full copy');
+    context.checked('CL-1');
+    context.saw(situations.copiesCounted, before.line);
+    const message = `${node} kept its disk through a short outage, but received a full copy`;
+    // The system's own compaction may fall into any outage, so a full copy must recur like a missed deadline.
+    if (isFull)
+      context.fail({ property: 'CL-1', kind: 'needless full copy', message, isLate: true, lines: [before.line, line] });
+  };
+  return (event, line, call) => {
+    if (event.type === 'scenario') {
+      isShort = event.steps.every((step, nth) => step.do === (nth === 0 ? 'stop' : 'write'));
+      crashed = [];
+    } else if (event.type === 'fault' && event.edge === 'begins') crashed = [...crashed, ...event.nodes];
+    if (event.type !== 'answer' || event.error !== undefined) return;
+    if (call?.method === 'compact') compactedAt = line;
+    if (call?.method === 'fullCopies' && call.node !== undefined) take(call.node, Number(event.value), line);
+  };
+};

@@ -1,0 +1,26 @@
+/** What the history of a replicated store can show. Each completes "it was not seen that ...". */
+export const situations = {
+  crashedAfterWrite: 'all nodes crashed after an acknowledged write',
+  leaderCrashed: 'the leader crashed after an acknowledged write',
+  unacknowledged: 'a write without a quorum went unacknowledged',
+  gaveUp: 'a write without a quorum got an answer',
+  refused: 'a write was answered as failed',
+  writtenInOutage: 'a write was acknowledged while a node was down or cut off',
+  deletedInOutage: 'a node missed the deletion of one key that it had, and the overwriting of another',
+  failedOver: 'a write was acknowledged while the former leader was down or cut off',
+  writtenAlone: 'a node held a write that no quorum could have',
+  staleNode: 'the application read while a running node lacked an acknowledged write',
+  copiesCounted: 'a follower caught up after a short outage',
+  counterRose: 'the count of fullCopies() rose',
+  compacted: 'the log was discarded while a follower was behind',
+  outranLog: 'a follower needed a full copy after the log was discarded',
+  refilled: 'a node with an empty disk caught up',
+} as const;
+
+/** Stands for the node that led when the scenario began. */
+export const FORMER_LEADER = 'the former leader';
+
+/** A refused read shows nothing about stale reads, so a claim about them needs this situation. */
+export function answeredBeside(node: string): string {
+  return `a read was answered while ${node} ran and lacked an acknowledged write`;
+}

@@ -1,0 +1,121 @@
+/** DU-1: reads return what was acknowledged. A write that one lacks is lost, or the read was stale, or only late. */
+import { counted } from '../../../model/util/words.ts';
+import type { Checker, Violation } from '../history/checker.ts';
+import type { Waited } from '../history/events.ts';
+import { seconds } from '../run.ts';
+import { Data, type Gap } from './data.ts';
+import { type Dataset, nameOf, someOf, type Write } from './dataset.ts';
+import { Outages } from './outages.ts';
+
+const property = 'DU-1';
+
+/** The events of the first of some writes. */
+export function linesOf([write]: readonly Write[]): readonly number[] {
+  return write === undefined ? [] : [write.called, write.due];
+}
+
+/**
+ * The writes that neither the application nor any node shows in the reads since a line. Where the application gets no
+ * answer, all nodes must have given one.
+ */
+export function lostIn(set: Dataset, since: number, nodes: number): readonly Write[] {
+  const [own, copies] = [set.copy(), set.nodeCopies(since)];
+  const witness = own.called > since ? own : copies.length >= nodes ? copies[0] : undefined;
+  // A node that never had a key seems to show its deletion.
+  const isKept = (write: Write): boolean =>
+    (write.item !== undefined || witness !== own) && copies.some((copy) => copy.shows(write));
+  return (witness?.lacks(since) ?? []).filter((write) => !isKept(write));
+}
+
+function lossOf(writes: readonly Write[], read: number, step: number): Violation {
+  const acknowledged = writes.filter(({ answer }) => answer === 'ok');
+  const shown = acknowledged.length > 0 ? acknowledged : writes;
+  const names = someOf(shown.map(nameOf));
+  const proof = { property, step, lines: [...linesOf(shown), read], lost: acknowledged.map(nameOf) };
+  if (acknowledged.length === 0)
+    return { ...proof, kind: 'write lost after it was read', message: `a read had shown ${names}, now gone for good` };
+  if (shown.every(({ item }) => item === undefined)) {
+    const message = `reads keep returning ${someOf(shown.map(({ key }) => key))} after an acknowledged deletion`;
+    return { ...proof, kind: 'deleted key is back', message };
+  }
+  const message = `${counted(shown.length, 'acknowledged write')} ${shown.length === 1 ? 'is' : 'are'} lost: ${names}`;
+  return { ...proof, kind: 'acknowledged write lost', message };
+}
+
+function gapAs(kind: string, { writes, line, step }: Gap, outcome: string): Violation {
+  const how = writes[0]?.answer === 'ok' ? 'acknowledged' : 'seen';
+  const message = `a read lacks ${someOf(writes.map(nameOf))}, ${how} before the read began; ${outcome}`;
+  return { property, kind, message, step, lines: [...linesOf(writes), line] };
+}
+
+/** The loss that the reads since a line show, if there is one. */
+function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number): Violation | undefined {
+  const losses = sets
+    .map((set) => ({ set, writes: lostIn(set, since, nodes) }))
+    .filter(({ writes }) => writes.length > 0);
+  const [first] = losses;
+  if (first === undefined) return undefined;
+  const last = [first.set.copy(), ...first.set.nodeCopies(since)].find(({ called }) => called > since);
+  const read = gap?.writes.some((each) => each === first.writes[0]) ? gap.line : (last?.answered ?? since);
+  return lossOf(
+    losses.flatMap(({ writes }) => writes),
+    read,
+    gap?.step ?? step,
+  );
+}
+
+/**
+ * What is wrong with the application's reads after a wait without faults, if no write is lost.
+ * @param isFinal whether the system has had all the time and help that it can ask for.
+ */
+function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: boolean): readonly Violation[] {
+  const [copy, method] = [set.copy(), set.workload.readMethod(undefined)];
+  if (copy.called <= since) {
+    const message = `all faults are over, but ${method}() has not answered in ${seconds(ms)}${data.thrownBy(method)}`;
+    return [{ property, kind: 'nothing can be read', message, isLate: !isFinal }];
+  }
+  const writes = copy.lacks(since);
+  if (data.gap !== undefined) {
+    const outcome = writes.length > 0 ? 'a node still has that' : 'a later read has that';
+    return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome)] : [];
+  }
+  if (writes.length === 0) return [];
+  const message = `reads still lack ${someOf(writes.map(nameOf))} after ${seconds(ms)}`;
+  const isLate = !isFinal || data.newest === undefined || !data.ids.copy().shows(data.newest);
+  return [
+    {
+      property,
+      kind: isLate ? 'late read' : 'stale read',
+      message,
+      isLate,
+      lines: [...linesOf(writes), copy.answered],
+    },
+  ];
+}
+
+/**
+ * Judges the application's reads: each at once, and finally at each wait for `contents`, or for `service` in vain.
+ * @param mayNeedOperator whether a system that does not serve may be waiting for one, so that this must recur.
+ */
+export function durability(nodes: number, mayNeedOperator?: (outages: Outages) => boolean): Checker {
+  return (context) => {
+    const [data, outages] = [context.view(Data), context.view(Outages)];
+    const judge = (wait: Waited, isOver: boolean, isFinal: boolean): void => {
+      const loss = isOver ? lossIn(data, wait.since, nodes, context.step) : undefined;
+      const found = loss ? [loss] : data.sets.flatMap((set) => unserved(data, set, wait, isFinal));
+      context.fail(...found.filter(({ isLate }) => !isLate));
+      context.suspect(...found.filter(({ isLate }) => isLate));
+    };
+    return (event, line) => {
+      const { read, gap } = data;
+      if (read !== undefined && read.copy.node === undefined && data.acknowledged > 0) context.checked(property);
+      if (gap?.line === line)
+        context.suspect(gapAs('acknowledged write not read', gap, 'no later read tells whether that is lost'));
+      if (event.type !== 'waited') return;
+      if (event.for === 'contents overdue') judge(event, false, false);
+      else if (event.for === 'contents') judge(event, true, true);
+      else if (event.for === 'service' && !data.hasWrittenSince(event.since))
+        judge(event, true, !mayNeedOperator?.(outages));
+    };
+  };
+}

@@ -1,0 +1,95 @@
+/** Writers and readers that go on beside the steps of a scenario. */
+import type { Run } from '../run.ts';
+import type { Client } from './client.ts';
+import type { Data } from './data.ts';
+import type { Dataset } from './dataset.ts';
+
+/** Every read returns all data. So a system with more writes serves no further scenario, and with far more it gets few. */
+const WRITES = { perSystem: 30_000, atFullSpeed: 300_000 };
+/** A reader rests a millisecond for so many items, so that whole reads leave the machine to the writers. */
+const ITEMS_PER_MS = 25;
+/** Rests after a call that has failed, and after one that a driver in this process has answered at once. */
+const REST_MS = { failed: 50, instant: 100 };
+
+/** Whether a system has so much data that the next scenario is quicker on a new one. */
+export function isWornOut({ acknowledged }: Data): boolean {
+  return acknowledged > WRITES.perSystem;
+}
+
+/** The load on one open store. */
+export class Load {
+  #running: { isOver: boolean } | undefined;
+  #writing = 0;
+
+  constructor(
+    private readonly client: Client,
+    private readonly run: Run,
+  ) {}
+
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
+  /** Starts the writers and a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
+  start(ms: number): void {
+    if (this.isRunning) return;
+    const running = { isOver: false };
+    this.#running = running;
+    const calls = this.client.data.sets.flatMap((set) => [
+      ...Array.from({ length: set.workload.writers }, () => () => this.#write(set, ms)),
+      () => this.#read(set, ms),
+    ]);
+    Promise.all(calls.map((call) => this.#repeat(call, running))).catch((error: unknown) => this.run.stop(error));
+  }
+
+  /** Waits up to `ms` for the writes under way. Says whether the load was running. */
+  async stop(ms: number): Promise<boolean> {
+    if (this.#running === undefined) return false;
+    this.#running.isOver = true;
+    this.#running = undefined;
+    await this.run.until(() => this.#writing === 0, ms);
+    return true;
+  }
+
+  /** Lets the writers make so many further writes, for at most `ms`. */
+  async advance(writes: number, ms: number): Promise<void> {
+    const { data } = this.client;
+    const wanted = data.acknowledged + writes;
+    await this.run.until(() => !this.isRunning || data.gap !== undefined || data.acknowledged >= wanted, ms);
+  }
+
+  /**
+   * Ends when a read has lacked a write, since the next write of its key would hide whether it is lost.
+   * @param call gives the time to rest after it.
+   */
+  async #repeat(call: () => Promise<number>, running: { readonly isOver: boolean }): Promise<void> {
+    const { run, client } = this;
+    let hasYielded = false;
+    const noteYield = (): void => {
+      hasYielded = true;
+    };
+    while (!running.isOver && client.data.gap === undefined) {
+      hasYielded = false;
+      process.nextTick(noteYield);
+      // A driver that answers without any input or timer would keep the steps from ever running.
+      const restMs = Math.max(await call(), hasYielded ? 0 : Math.min(REST_MS.instant, run.settleMs / 100));
+      if (restMs >= 1) await run.sleep(restMs);
+    }
+  }
+
+  async #write(set: Dataset, ms: number): Promise<number> {
+    this.#writing += 1;
+    const answer = await this.client.write(ms, set);
+    this.#writing -= 1;
+    return answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed ? 0 : this.#restMs;
+  }
+
+  async #read(set: Dataset, ms: number): Promise<number> {
+    const hasAnswered = await this.client.read(Math.max(ms, this.run.settleMs / 4), set.copy());
+    return hasAnswered ? set.copy().held.size / ITEMS_PER_MS : this.#restMs;
+  }
+
+  get #restMs(): number {
+    return Math.min(REST_MS.failed, 1 + this.run.settleMs / 50);
+  }
+}

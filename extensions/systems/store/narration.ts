@@ -1,0 +1,32 @@
+import { counted } from '../../../model/util/words.ts';
+import type { Checker } from '../history/checker.ts';
+import { Data } from './data.ts';
+import { nameOf, someOf } from './dataset.ts';
+
+/** Sums up the calls of each step for the timeline, which has no room for thousands. */
+export const narration: Checker = (context) => {
+  const data = context.view(Data);
+  const none = () => ({ sent: 0, acknowledged: 0, reads: 0, first: '', last: '' });
+  let sum = none();
+  const tell = (): void => {
+    const { sent, acknowledged, reads, first, last } = sum;
+    const range = first === last ? first : `${first} to ${last}`;
+    const writes = `${counted(acknowledged, 'write')} acknowledged${range && ` (${range})`}`;
+    const parts = [sent + acknowledged > 0 && writes, reads > 0 && `${counted(reads, 'read')} answered`].filter(
+      Boolean,
+    );
+    if (parts.length > 0) context.note('client', parts.join(', '));
+    sum = none();
+  };
+  return (event, line, call) => {
+    const { written, read, gap } = data;
+    if (event.type === 'call' && event.method === 'write') sum.sent += 1;
+    else if (written?.answer === 'ok') {
+      sum.acknowledged += 1;
+      if (call?.method === 'write') [sum.first, sum.last] = [sum.first || written.key, written.key];
+    } else if (gap?.line === line) context.note('client', `a read lacks ${someOf(gap.writes.map(nameOf))}`);
+    else if (read && read.copy.node === undefined) sum.reads += 1;
+    else if (event.type === 'scenario') sum = none();
+    else if (event.type === 'step' || (event.type === 'waited' && event.for === 'contents')) tell();
+  };
+};

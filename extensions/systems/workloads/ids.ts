@@ -1,0 +1,27 @@
+import { wrongAnswer } from '../answers.ts';
+import type { Workload } from './workload.ts';
+
+const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
+
+/** A set of ids that only grows. Every store has it. */
+export const ids: Workload = {
+  title: 'writes of new ids',
+  needs: [],
+  writeMethods: ['write'],
+  writers: 4,
+  writes(store) {
+    let count = 0;
+    return () => {
+      const id = `w${++count}`;
+      return { method: 'write', args: [id], send: () => store.write(id) };
+    };
+  },
+  readMethod,
+  async read(store, node) {
+    const answer: unknown = await (node === undefined ? store.read() : store.readNode?.(node));
+    if (Array.isArray(answer) && answer.every((id) => typeof id === 'string')) return answer;
+    throw wrongAnswer(readMethod(node), answer, 'an array of strings');
+  },
+  changeOf: ({ method, args: [id] = [] }) => (method === 'write' ? { key: String(id), item: String(id) } : undefined),
+  keyOf: (id) => id,
+};

@@ -1,0 +1,6 @@
+import { ids } from './ids.ts';
+import { keys } from './keys.ts';
+import type { Workload } from './workload.ts';
+
+/** Every workload. A store gets those for which its driver has the methods. */
+export const workloads: readonly Workload[] = [ids, keys];
