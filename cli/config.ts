@@ -21,6 +21,8 @@ export interface Config {
   readonly profile?: ProfileName;
   readonly allowDestructive?: boolean;
   readonly faults?: string;
+  /** For `system:`: names of faults, `all` or `none`. */
+  readonly nemesis?: string | readonly string[];
   readonly tune?: boolean;
   readonly without?: readonly CommandKind[];
   readonly runs?: number;

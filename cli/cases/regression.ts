@@ -43,7 +43,11 @@ export async function replayCaseOn(entry: CaseTargetEntry, path: string, target:
   const { kind } = await entry.load();
   const stored = readAs({ parse: parseJson, check: kind.fixture.check }, path);
   const { signal } = new AbortController();
-  const opened = await kind.open(nameAfterScheme(target, entry), { purpose: 'replay', signal });
+  const opened = await kind.open(nameAfterScheme(target, entry), {
+    purpose: 'replay',
+    cases: [stored.scenario],
+    signal,
+  });
   const replayed = await replayCase(kind, opened, stored).finally(() => opened.close?.());
   const { verdict, failures, reason = failures[0]?.message } = replayed;
   return {

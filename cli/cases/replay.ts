@@ -25,7 +25,8 @@ export async function replayCases(entry: CaseTargetEntry, command: Command, io: 
   const form = { parse: parseJson, check: kind.fixture.check };
   const inputs = command.args.map((path) => ({ path, fixture: readAs(form, path) }));
   return withSession(kind, async ({ open, signal, untilInterrupt }) => {
-    const opened = await open(nameAfterScheme(target, entry), { purpose: 'replay' });
+    const cases = inputs.map(({ fixture }) => fixture.scenario);
+    const opened = await open(nameAfterScheme(target, entry), { purpose: 'replay', cases });
     const fixtures: ReplayedFile[] = [];
     for (const { path, fixture } of inputs) {
       const replayed = await untilInterrupt(replayCase(kind, opened, fixture, signal), () => undefined);

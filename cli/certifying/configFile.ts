@@ -24,6 +24,7 @@ const plurals: ReadonlyMap<string, string> = new Map([
 export const ofItsTarget: ReadonlySet<string> = new Set([
   'allowDestructive',
   'faults',
+  'nemesis',
   'tune',
   'without',
   'deviations',

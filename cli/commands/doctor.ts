@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check, Finding } from '../../adapters/check.ts';
+import type { TargetChoices } from '../../reports/cases/kind.ts';
+import { withNemesis } from '../cases/nemesis.ts';
 import { withSession } from '../cases/session.ts';
 import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
@@ -16,14 +18,15 @@ import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
-type DoctorOptions = OutputOptions & ProfileOptions & TargetOptions;
+type DoctorOptions = OutputOptions & ProfileOptions & TargetOptions & Pick<TargetChoices, 'nemesis'>;
 
 /** What was looked at and found; holds no secret. */
 type Line = Finding & { readonly check: string };
 
 /** `doctor`: looks at a target before it is judged, and tries what its adapter says that it can do. */
 export function defineDoctor(command: Command, context: Context): void {
-  withFormat(withProfile(withConfiguredTarget(withTarget(command)))).action(async (options: DoctorOptions) => {
+  withNemesis(withConfiguredTarget(withTarget(command)));
+  withFormat(withProfile(command)).action(async (options: DoctorOptions) => {
     const isProfileGiven = command.getOptionValueSource('profile') !== 'default';
     const entry = caseTargetFor(options.target);
     const lines = await (entry ? examineCases(entry, options, context) : examine(options, isProfileGiven, context));
@@ -62,12 +65,12 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
 /** A target with its own kind of case brings its own checks. */
 async function examineCases(
   entry: CaseTargetEntry,
-  { target }: DoctorOptions,
+  { target, nemesis }: DoctorOptions,
   context: Context,
 ): Promise<readonly Line[]> {
   try {
     return await withSession((await entry.load()).kind, async ({ open, untilInterrupt }): Promise<readonly Line[]> => {
-      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'doctor' });
+      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'doctor', nemesis });
       const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
       const lines = await untilInterrupt(runAll(checks, { redact: (text) => text }, context), () => []);
       return [{ check: CONNECTION, level: 'ok', found }, ...lines];

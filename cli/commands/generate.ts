@@ -15,6 +15,7 @@ import { lawExercises } from '../../reports/expectations/exercises/laws.ts';
 import { indexFile, indexText } from '../../reports/expectations/pack.ts';
 import { caseText } from '../../reports/expectations/text.ts';
 import { counted } from '../../reports/text.ts';
+import { withNemesis } from '../cases/nemesis.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -56,7 +57,7 @@ export function defineGenerate(command: Command, context: Context): void {
       'only the cases that this system can run; it is asked what it can do, and nothing else',
     )
     .option('--without <commands>', 'only the cases without these commands, separated by commas', commandsValue);
-  withFormat(withProfile(withJobs(withSelection(withDrawing(command))))).action(
+  withFormat(withProfile(withJobs(withSelection(withDrawing(withNemesis(command)))))).action(
     async (names: readonly string[], options: GenerateOptions) => {
       const entry = caseTargetFor(options.target ?? '');
       if (entry !== undefined) return (await import('../cases/generate.ts')).generateCases(entry, command, context);

@@ -1,12 +1,15 @@
 import { type CaseResult, type CaseVerdict, caseVerdict, searchCases } from '../../engine/search/index.ts';
 import type { OpenSystem } from './driver.ts';
 import type { SystemScenario } from './kind.ts';
+import { withNemesis } from './nemesis/open.ts';
 import type { Omission, Selection } from './plan.ts';
 import { type SystemFailure, SystemTarget } from './target.ts';
 import { type SearchedSystem, unopened } from './unopened.ts';
 
 /** How thoroughly a system is checked. */
 export interface SystemOptions extends Selection {
+  /** The same driver as a target, such as `system:valkey.ts`. Faults of network and disks load it in another process. */
+  readonly replayTarget?: string;
   /** 1 when absent. */
   readonly seed?: number;
   /** How many random scenarios follow the fixed ones. */
@@ -27,7 +30,9 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
 }
 
 /** Opens, searches and closes a system. */
-export async function searchSystem(open: OpenSystem, options: SystemOptions) {
+export async function searchSystem(system: OpenSystem, options: SystemOptions) {
+  const file = options.replayTarget?.replace(/^system:/, '');
+  const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
   const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
   const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
   const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions });

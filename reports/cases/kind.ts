@@ -28,6 +28,8 @@ export interface TargetChoices {
   readonly suite?: readonly Suite[];
   readonly property?: readonly string[];
   readonly length?: number;
+  /** Names of faults, `all` or `none`. */
+  readonly nemesis?: readonly string[] | undefined;
   readonly deviations?: string;
 }
 
@@ -35,6 +37,8 @@ export interface TargetChoices {
 export interface OpenOptions extends TargetChoices {
   /** For `list`, only its properties are read. */
   readonly purpose: 'search' | 'baseline' | 'replay' | 'doctor' | 'list';
+  /** The cases that will be replayed, for which a target may have to prepare. */
+  readonly cases?: readonly unknown[];
   /** Aborted when the user interrupts the command. */
   readonly signal: AbortSignal;
   /** When `--time` is over, as `performance.now()` counts. */

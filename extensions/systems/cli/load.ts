@@ -9,6 +9,7 @@ import { noteSecrets, redact } from '../support/secrets.ts';
 export interface LoadedDriver {
   readonly open: (size?: number) => unknown;
   readonly source?: string;
+  readonly functionName?: string;
 }
 
 function loadProgram(command: string): LoadedDriver {
@@ -32,5 +33,5 @@ export async function loadDriver(name: string): Promise<LoadedDriver> {
   const open: unknown = Reflect.get(await loadModule(source).catch(throwRedacted), exported);
   if (typeof open !== 'function')
     throw new UsageError(`the ${exported} export of ${source} must be a function that opens a new system`);
-  return { open: (...size) => open(...size), source };
+  return { open: (...size) => open(...size), source, functionName: open.name };
 }

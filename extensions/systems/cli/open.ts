@@ -1,10 +1,19 @@
 import { UsageError } from '../../../cli/errors.ts';
 import { expectStrayHandles } from '../../../cli/strayHandles.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
+import { withNemesis } from '../nemesis/open.ts';
+import { supplies } from '../nemesis/supply.ts';
 import { SelectionError } from '../plan.ts';
 import { SystemTarget } from '../target.ts';
 import { type SearchedSystem, unopened } from '../unopened.ts';
 import { loadDriver } from './load.ts';
+
+/** The faults that steps name, wherever in the scenarios they stand. */
+function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined {
+  const text = JSON.stringify(cases);
+  const named = [...supplies.keys()].filter((fault) => text.includes(`"do":"${fault}"`));
+  return named.length > 0 ? named : undefined;
+}
 
 /**
  * Loads a driver and opens its first system.
@@ -13,12 +22,16 @@ import { loadDriver } from './load.ts';
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, length, signal, endMs = Number.POSITIVE_INFINITY } = options;
   expectStrayHandles();
-  const { open, source } = await loadDriver(name);
+  const { open: plain, source } = await loadDriver(name);
+  const nemesis = options.nemesis ?? faultsOf(options.cases);
+  const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
-  return SystemTarget.open(open, { suites: suite, properties, length, source, isOver }).catch((error: unknown) => {
-    if (error instanceof SelectionError) throw new UsageError(error.message);
-    if (purpose === 'search' || purpose === 'replay') return unopened(error);
-    throw error;
-  });
+  return SystemTarget.open(open, { suites: suite, properties, nemesis, length, source, isOver }).catch(
+    (error: unknown) => {
+      if (error instanceof SelectionError) throw new UsageError(error.message);
+      if (purpose === 'search' || purpose === 'replay') return unopened(error);
+      throw error;
+    },
+  );
 }

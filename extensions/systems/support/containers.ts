@@ -27,6 +27,7 @@ export class Containers implements Resource {
   #closed: Promise<void> | undefined;
 
   constructor(private readonly openEngine = openTestcontainers) {
+    Scope.host()?.leave('containers');
     Scope.adopt(this);
   }
 

@@ -10,6 +10,12 @@ const REGISTER = 'echo "started $$" >&3 && exec "$@" 3>&-';
 
 type Stream = 'pipe' | 'ignore' | number;
 
+/** The arguments with which Node.js runs a module of the kit, built or not. Its path has no extension. */
+export function nodeArguments(path: string, base: string): readonly string[] {
+  const extension = extname(fileURLToPath(base));
+  return [...(extension === '.ts' ? ['--import', 'tsx'] : []), fileURLToPath(new URL(path + extension, base))];
+}
+
 /** Starts programs that do not outlive this process. A process of its own sees its input close, also after a kill -9, and ends them. */
 export class Guard {
   readonly #process: ChildProcessByStdio<Writable, null, null>;
@@ -17,11 +23,8 @@ export class Guard {
 
   /** @param folder is removed with the programs. */
   constructor(folder: string) {
-    const extension = extname(fileURLToPath(import.meta.url));
-    const loader = extension === '.ts' ? ['--import', 'tsx'] : [];
-    const program = fileURLToPath(new URL(`./guardProcess${extension}`, import.meta.url));
     // Detached, since Ctrl-C goes to all processes of the terminal's group.
-    this.#process = spawn(process.execPath, [...loader, program, folder], {
+    this.#process = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), folder], {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],
     });
@@ -39,12 +42,16 @@ export class Guard {
   spawn(
     program: string,
     args: readonly string[],
-    streams: readonly [Stream, Stream, Stream],
+    [input, output, errors, ...channel]: readonly [Stream, Stream, Stream, ...'ipc'[]],
     options: SpawnOptions,
   ): ChildProcess {
     const { stdin } = this.#process;
     const argv = ['-c', REGISTER, 'sh', locate(program, options.env?.PATH), ...args];
-    const child = spawn('/bin/sh', argv, { ...options, detached: true, stdio: [...streams, stdin] });
+    const child = spawn('/bin/sh', argv, {
+      ...options,
+      detached: true,
+      stdio: [input, output, errors, stdin, ...channel],
+    });
     return child.on('exit', () => {
       if (child.pid !== undefined) signalTree(child.pid, 'SIGKILL');
       stdin.write(`ended ${child.pid}\n`);

@@ -41,3 +41,8 @@ export function lastLines(output: string): string {
     .filter((line) => line.trim() !== '');
   return lines.length === 0 ? '' : `: ${lines.slice(-4).join(' | ')}`;
 }
+
+/** Whether there is a process, and it has not ended. */
+export function isRunning(child: ChildProcess | undefined): boolean {
+  return child?.exitCode === null && child.signalCode === null;
+}

@@ -6,7 +6,6 @@ interface ProcessEntry {
   readonly state: string;
   readonly parent: number;
   readonly group: number;
-  readonly name: string;
   readonly hasTerminal: boolean;
 }
 
@@ -63,12 +62,27 @@ export function killDaemons(folder: string, leader?: number): boolean {
 
 const threadStates = { ended: 'ZX', suspended: 'TtZX' };
 
-/** Waits until all threads of these processes are in a state: a signal takes effect some time after it is sent. */
-export async function untilAll(state: keyof typeof threadStates, ids: readonly number[]): Promise<void> {
+/**
+ * Waits until all threads of these processes are in a state: a signal takes effect some time after it is sent.
+ * Says whether they are, since a parent inside vfork never shows as stopped.
+ */
+export async function untilAll(state: keyof typeof threadStates, ids: readonly number[], ms = 5000): Promise<boolean> {
   const isPending = (id: number): boolean =>
     entriesIn(`/proc/${id}/task`).some((thread) => !threadStates[state].includes(thread.state));
-  // A parent inside vfork never shows as stopped, so the wait has a limit.
-  for (let polls = 0; polls < 500 && ids.some(isPending); polls += 1) await sleep(10);
+  for (const endMs = performance.now() + ms; ids.some(isPending); await sleep(10))
+    if (performance.now() > endMs) return false;
+  return true;
+}
+
+/**
+ * Sends SIGTERM to a server alone, which ends its workers in its own order, and gives its id. A shell around it would
+ * not pass the signal on, so its children get it.
+ */
+export function askToEnd(id: number, tree = treeOf(id)): readonly number[] {
+  const isShell = /\/(ba|da|z)?sh$/.test(unlessGone(() => [readlinkSync(`/proc/${id}/exe`)]).join());
+  const children = isShell ? tree.filter(({ parent }) => parent === id) : [];
+  if (children.length > 0) return children.flatMap((child) => askToEnd(child.id, tree));
+  return unlessGone(() => (process.kill(id, 'SIGTERM') ? [id] : []));
 }
 
 /** False if the group has ended. */
@@ -80,7 +94,8 @@ function signalGroup(group: number, signal: NodeJS.Signals): boolean {
   }
 }
 
-function treeOf(leader: number): readonly ProcessEntry[] {
+/** The processes of a group with their descendants; none outside Linux. */
+export function treeOf(leader: number): readonly ProcessEntry[] {
   // To `kill`, the groups 0 and 1 mean the caller's own and all processes.
   const all = entriesIn('/proc').filter(({ group }) => group > 1);
   const tree = new Set(all.filter(({ group }) => group === leader));
@@ -96,12 +111,11 @@ function entriesIn(folder: string): readonly ProcessEntry[] {
 function entryOf(folder: string, id: number): ProcessEntry {
   const stat = readFileSync(`${folder}/${id}/stat`, 'utf8');
   const [state = '', parent, group, , terminal] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const name = stat.slice(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-  return { id, name, state, parent: Number(parent), group: Number(group), hasTerminal: terminal !== '0' };
+  return { id, state, parent: Number(parent), group: Number(group), hasTerminal: terminal !== '0' };
 }
 
 /** A process may end while it is being read, and only Linux has `/proc`. */
-function unlessGone<Item>(read: () => readonly Item[]): readonly Item[] {
+export function unlessGone<Item>(read: () => readonly Item[]): readonly Item[] {
   try {
     return read();
   } catch {

@@ -7,10 +7,20 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard } from './guard.ts';
-import { endOf, lastLines, tailOf, wholeLog } from './output.ts';
-import { killDaemons, signalTogether, untilAll } from './processTree.ts';
+import type { Nemesis } from './host.ts';
+import { endOf, isRunning, lastLines, tailOf, wholeLog } from './output.ts';
+import { askToEnd, killDaemons, signalTogether, untilAll } from './processTree.ts';
 import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
 import { noteSecrets } from './secrets.ts';
+
+/** What a driver says of all its processes. */
+export interface ProcessesOptions {
+  /**
+   * The faults to inject without `--nemesis`; `all` means those that the machine allows. The first `open` is broken
+   * off at this constructor, and called again in namespaces.
+   */
+  readonly nemesis?: Nemesis;
+}
 
 /** How a program is started. */
 export interface ProgramOptions {
@@ -37,6 +47,7 @@ const removal = { recursive: true, force: true, maxRetries: 5 };
 export class Processes implements Resource {
   /** The scratch folder, which holds the folder and the log of each node. */
   readonly root: string;
+  readonly #host = Scope.host();
   readonly #guard: Guard;
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
@@ -46,8 +57,9 @@ export class Processes implements Resource {
   readonly #crashes = new Map<string, string>();
   #closed: Promise<void> | undefined;
 
-  constructor() {
+  constructor({ nemesis }: ProcessesOptions = {}) {
     if (process.platform === 'win32') throw new Error('Processes needs POSIX signals; on Windows, use WSL');
+    if (nemesis !== undefined) this.#host?.ask(nemesis);
     Scope.adopt(this);
     this.root = mkdtempSync(join(tmpdir(), 'tabletproof-'));
     this.#guard = new Guard(this.root);
@@ -58,6 +70,7 @@ export class Processes implements Resource {
     if (this.#closed !== undefined) throw new Error('the processes have been closed');
     const folder = this.#pathOf(node);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
+    this.#host?.addFolder(this, node, folder);
     return folder;
   }
 
@@ -121,6 +134,19 @@ export class Processes implements Resource {
     await kill(this.#childrenOf(node));
   };
 
+  /** Sends SIGTERM to the server of a node, and says whether it has ended in time. What is left is then killed. */
+  async terminate(node: string, timeoutMs: number): Promise<boolean> {
+    const server = this.#servers.get(node);
+    if (server?.pid === undefined) return false;
+    this.#servers.delete(node);
+    const ids = askToEnd(server.pid);
+    const hasEnded = await (process.platform === 'linux'
+      ? untilAll('ended', ids, timeoutMs)
+      : once(server, 'exit', { signal: AbortSignal.timeout(timeoutMs) }).then(Boolean, () => false));
+    await this.stop(node);
+    return hasEnded;
+  }
+
   /** Suspends a node or lets it continue. Its connections stay open. */
   readonly freeze = async (node: string, on: boolean): Promise<void> => {
     const ids = await signalTogether(idsOf(this.#childrenOf(node)), on ? 'SIGSTOP' : 'SIGCONT');
@@ -130,12 +156,14 @@ export class Processes implements Resource {
   /** Stops a node and removes its folder. */
   readonly wipe = async (node: string): Promise<void> => {
     await this.stop(node);
-    await rm(this.#pathOf(node), removal);
+    await (this.#host?.wipe(node) ?? rm(this.#pathOf(node), removal));
   };
 
   /** Kills all nodes and removes the scratch folder. */
   readonly close = (): Promise<void> => {
-    this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop)).then(() => this.#guard.close());
+    this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop))
+      .then(() => this.#host?.release(this))
+      .finally(() => this.#guard.close());
     return this.#closed;
   };
 
@@ -156,7 +184,9 @@ export class Processes implements Resource {
     const env = { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG, HOME: cwd, TMPDIR: cwd, ...options.env };
     noteSecrets(env, args);
     const user = options.unprivileged && process.getuid?.() === 0 ? this.#giveToNobody(cwd) : {};
-    const child = this.#guard.spawn(program, args, ['ignore', output, output], { cwd, env, ...user });
+    const spawn = (gid = user.gid) =>
+      this.#guard.spawn(program, args, ['ignore', output, output], { cwd, env, ...user, gid });
+    const child = this.#host?.launch(node, program, output !== 'pipe', spawn) ?? spawn();
     if (child.pid !== undefined) this.#running.set(child, node);
     return child.on('exit', () => this.#running.delete(child));
   }
@@ -196,7 +226,7 @@ export class Processes implements Resource {
 const idsOf = (children: readonly ChildProcess[]): readonly number[] => children.flatMap(({ pid }) => pid ?? []);
 
 async function kill(children: readonly ChildProcess[]): Promise<void> {
-  const running = children.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
+  const running = children.filter(isRunning);
   const exits = running.map((child) => once(child, 'exit'));
   // A worker that outlives its parent still holds the port or the lock that the next start needs.
   await Promise.all([...exits, untilAll('ended', await signalTogether(idsOf(running), 'SIGKILL'))]);

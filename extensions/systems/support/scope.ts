@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import type { Host } from './host.ts';
 import { noteSecrets, redact } from './secrets.ts';
 
 /** A server that has ended although nobody stopped it, and was not started again. */
@@ -39,6 +40,13 @@ export class Scope implements Resource {
   readonly #resources: Resource[] = [];
   #isClosed = false;
 
+  constructor(private readonly host?: Host) {}
+
+  /** That of the scope in which the caller runs. */
+  static host(): Host | undefined {
+    return current.getStore()?.host;
+  }
+
   /**
    * Adds a resource to the scope in which the caller runs, if there is one.
    *
@@ -68,6 +76,11 @@ export class Scope implements Resource {
   /** Calls a driver. What it opens, now or later, belongs to this scope. */
   run<Result>(work: () => Result): Result {
     noteSecrets();
+    return this.enter(work);
+  }
+
+  /** `run` without reading the environment, for frequent calls. */
+  enter<Result>(work: () => Result): Result {
     return current.run(this, work);
   }
 
@@ -100,5 +113,6 @@ export class Scope implements Resource {
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#resources.map((resource) => resource.close()));
+    this.#resources.length = 0;
   }
 }

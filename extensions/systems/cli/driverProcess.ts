@@ -1,0 +1,83 @@
+// Runs a driver inside namespaces, for `nemesis/isolated.ts`. The namespaces end with this process.
+import { serialize } from 'node:v8';
+import { messageOf } from '../../../fixtures/errors.ts';
+import { batching, type DriverFile, type Notice, type Request, type Service } from '../nemesis/channel.ts';
+import { Machine } from '../nemesis/machine.ts';
+import { equipmentFor, type Members, membersIn, supplied } from '../nemesis/supply.ts';
+import { withCauses } from '../run.ts';
+import { Scope } from '../support/scope.ts';
+import { forwardSecrets } from '../support/secrets.ts';
+import { type LoadedDriver, loadDriver } from './load.ts';
+
+const EXITS_MS = 25;
+
+let loaded: LoadedDriver | undefined;
+let scope = new Scope();
+let driver: Members = {};
+let toldExits = '';
+
+/** A method such as `start` may return a client, which cannot be sent and which the kit ignores. */
+function isSendable(value: unknown): boolean {
+  try {
+    return Object(value) !== value || serialize(value).length > 0;
+  } catch {
+    return false;
+  }
+}
+
+const tell = batching<Notice>((notices) => process.send?.(notices));
+
+function tellExits(): void {
+  const text = scope.crashes().join();
+  if (text !== toldExits) tell(['exits', scope.exits()]);
+  toldExits = text;
+}
+
+/** A test that wraps the file's driver would otherwise get a verdict on another system. */
+async function load({ target, functionName }: DriverFile): Promise<LoadedDriver> {
+  const found = await loadDriver(target);
+  // Each compiler has its own name for an anonymous default export.
+  const [given, exported] = [functionName, found.functionName].map((name) => (name?.includes('default') ? '' : name));
+  if (given === undefined || given === exported) return found;
+  throw new Error(
+    `these faults load the driver from ${target}, so the system must be the very function that it exports`,
+  );
+}
+
+const service: Service = {
+  async open(file, wanted, ...size) {
+    const machine = new Machine(equipmentFor(wanted));
+    const own = new Scope(machine);
+    scope = own;
+    loaded ??= await load(file);
+    const opened = supplied(membersIn(await own.run(() => loaded?.open(...size))), machine, wanted);
+    if (scope === own) driver = opened;
+    return {
+      values: Object.fromEntries(Object.entries(opened).filter(([, value]) => isSendable(value))),
+      methods: Object.keys(opened).filter((name) => typeof opened[name] === 'function'),
+    };
+  },
+  async call(name, ...args) {
+    const method = driver[name];
+    const result: unknown = typeof method === 'function' && (await scope.enter(() => method(...args)));
+    return isSendable(result) ? result : {};
+  },
+  logs: () => scope.logs(),
+  release: () => scope.close(),
+};
+
+async function answer([id, method, args]: Request): Promise<void> {
+  const working: Promise<unknown> = Reflect.apply(service[method], service, args);
+  const notice = await working.then(
+    (value): Notice => ['result', id, value],
+    (error: unknown): Notice => ['error', id, withCauses(error)],
+  );
+  tellExits();
+  tell(notice);
+}
+
+forwardSecrets((value) => tell(['secret', value]));
+setInterval(tellExits, EXITS_MS);
+process.on('message', (requests: readonly Request[]) => requests.forEach(answer));
+process.on('uncaughtException', (error) => tell(['uncaught', messageOf(error)]));
+process.on('disconnect', () => process.exit());

@@ -1,0 +1,129 @@
+/** Decides once where a driver runs: in the kit's process, or in namespaces if the faults that were asked for need them. */
+import { didYouMean } from '../../../model/util/closest.ts';
+import { within } from '../run.ts';
+import type { Nemesis } from '../support/host.ts';
+import { Scope } from '../support/scope.ts';
+import type { DriverFile } from './channel.ts';
+import { isolatedSystem } from './isolated.ts';
+import { Machine } from './machine.ts';
+import {
+  driverObstacle,
+  equipmentFor,
+  type Members,
+  machineObstacle,
+  membersIn,
+  supplied,
+  supplies,
+  type Wanted,
+} from './supply.ts';
+
+type Open = (size?: number) => unknown;
+type Size = Parameters<Open>;
+
+const CLOSE_MS = 8000;
+
+const namesIn = (nemesis: Nemesis = []): readonly string[] => [nemesis].flat().flatMap((each) => each.split(/ *, */));
+
+function faultsIn(nemesis: Nemesis | undefined): readonly string[] {
+  return [...supplies.keys()].filter((fault) => namesIn(nemesis).some((name) => name === fault || name === 'all'));
+}
+
+async function wantedBy(
+  nemesis: Nemesis | undefined,
+  file?: DriverFile,
+  against?: (fault: string) => string | undefined,
+): Promise<Wanted> {
+  const obstacleTo = async (fault: string) => {
+    const lacksFile = file === undefined && supplies.get(fault)?.needs !== undefined;
+    return (
+      against?.(fault) ?? (lacksFile ? "name the driver's file in the option replayTarget" : machineObstacle(fault))
+    );
+  };
+  return new Map(await Promise.all(faultsIn(nemesis).map(async (fault) => [fault, await obstacleTo(fault)] as const)));
+}
+
+/** A driver's own faults may reach anything, and a fault that is not promised is tried only by name. */
+function reasonToStay(fault: string, driver: Members, nemesis: Nemesis | undefined): string | undefined {
+  if (supplies.get(fault)?.needs === undefined) return undefined;
+  const own = [...supplies.values()].find(({ method }) => driver[method] !== undefined);
+  if (own) return `add ${supplies.get(fault)?.method} to the driver, since it has its own ${own.method}`;
+  return Object(driver.notPromised)[fault] && !namesIn(nemesis).includes(fault) ? 'not promised' : undefined;
+}
+
+/** The plan refuses the names of `--nemesis`, but does not know those that a driver gives. */
+function expectDeclared(declared: Nemesis, obstacles: Members): void {
+  const known = [...supplies.keys(), 'all', 'none'];
+  for (const name of namesIn(declared)) {
+    if (!known.includes(name))
+      throw new Error(`there is no fault ${name}${didYouMean(name, known)}; there are: ${known.join(', ')}`);
+    if (obstacles[name] !== undefined) throw new Error(`the fault ${name} cannot be had: ${obstacles[name]}`);
+  }
+}
+
+function scopeOn(machine: Machine): Scope {
+  const scope = new Scope(machine);
+  Scope.adopt(scope);
+  return scope;
+}
+
+function opener(open: Open, wanted: Wanted, file?: DriverFile): Open {
+  if (file && equipmentFor(wanted).length > 0) return isolatedSystem(file, wanted);
+  if (wanted.size === 0) return open;
+  return async (...size) => {
+    const machine = new Machine([]);
+    return supplied(membersIn(await scopeOn(machine).run(() => open(...size))), machine, wanted);
+  };
+}
+
+/** Opens a system to see what it uses. A driver that asks for faults vouches for that, and is broken off on the spot. */
+async function trial(open: Open, size: Size) {
+  let declared: Nemesis | undefined;
+  let isOpen = false;
+  const machine = new Machine([], (nemesis) => {
+    if (isOpen) return;
+    declared = nemesis;
+    throw new Error('the system is opened again, with its faults');
+  });
+  const scope = scopeOn(machine);
+  const driver = await scope
+    .run(async () => await open(...size))
+    .catch((error: unknown) => {
+      if (declared === undefined) throw error;
+    });
+  isOpen = true;
+  return { driver, declared, machine, scope };
+}
+
+/**
+ * Adds the faults that `nemesis` or else the driver asks for. Without either, the driver stays as it is.
+ * @param file from which another process can load the same driver.
+ */
+export function withNemesis(open: Open, nemesis: Nemesis | undefined, file?: DriverFile): Open {
+  let decided: Open | undefined;
+
+  async function openDeclared(declared: Nemesis, size: Size): Promise<unknown> {
+    const wanted = await wantedBy(nemesis ?? declared, file);
+    if (nemesis === undefined) expectDeclared(declared, Object.fromEntries(wanted));
+    decided = opener(open, wanted, file);
+    const driver = await decided(...size);
+    if (nemesis === undefined) expectDeclared(declared, Object(membersIn(driver).unavailable));
+    return driver;
+  }
+
+  async function openFirst(...size: Size): Promise<unknown> {
+    const { driver, declared, machine, scope } = await trial(open, size);
+    if (declared !== undefined) return scope.close().then(() => openDeclared(declared, size));
+    decided = open;
+    if (faultsIn(nemesis).length === 0 || !Array.isArray(Object(driver).nodes)) return driver;
+    const members = membersIn(driver);
+    const against = (fault: string) => driverObstacle(fault, members, machine) ?? reasonToStay(fault, members, nemesis);
+    const wanted = await wantedBy(nemesis, file, against);
+    decided = opener(open, wanted, file);
+    if (equipmentFor(wanted).length === 0) return supplied(members, machine, wanted);
+    await within(CLOSE_MS, () => typeof members.close === 'function' && members.close());
+    await scope.close();
+    return decided(...size);
+  }
+
+  return (...size) => (decided ?? openFirst)(...size);
+}
