@@ -2,6 +2,7 @@
 import type { Check, Finding } from '../../adapters/check.ts';
 import type { Played } from './instance.ts';
 import type { SystemScenario } from './kind.ts';
+import { machineObstacle, supplies } from './nemesis/supply.ts';
 import type { Plan } from './plan.ts';
 import { seconds } from './run.ts';
 
@@ -25,6 +26,18 @@ async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
   return { level: 'ok', found: `healthy after ${seconds(performance.now() - beganMs)}` };
 }
 
+/** What the machine allows, also of the faults that nobody has asked for. */
+function faultChecks({ offered }: Plan): readonly Check[] {
+  const examine = async (fault: string, method: string): Promise<Finding> => {
+    if (Reflect.get(offered, method) !== undefined) return { level: 'ok', found: 'is injected' };
+    const advice = offered.unavailable?.[fault] ?? (await machineObstacle(fault));
+    if (advice !== undefined) return { level: 'warning', found: 'is not available', advice };
+    return { level: 'ok', found: 'this machine allows it' };
+  };
+  const known = 'nodes' in offered ? [...supplies] : [];
+  return known.map(([fault, { method }]) => ({ name: `--nemesis ${fault}`, run: () => examine(fault, method) }));
+}
+
 /** The checks of a driver of this kind, and what keeps properties from passing. */
 export function doctorChecks(system: string, plan: Plan, play: Play): readonly Check[] {
   const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
@@ -37,6 +50,10 @@ export function doctorChecks(system: string, plan: Plan, play: Play): readonly C
     ...[...blocked].map(([ids, advice]) => stated(ids, { level: 'warning', found: 'cannot pass', advice })),
     ...plan.omitted.map(({ id, status, reason }) =>
       stated(id, { level: status === 'not checked' ? 'warning' : 'ok', found: `${status}: ${reason}` }),
+    ),
+    ...faultChecks(plan),
+    ...plan.notTried.map((found) =>
+      stated('not tried', { level: found.includes('did you mean') ? 'warning' : 'ok', found }),
     ),
   ];
 }

@@ -1,18 +1,20 @@
 import { UsageError } from '../../../cli/errors.ts';
 import { expectStrayHandles } from '../../../cli/strayHandles.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
+import { faults } from '../faults/index.ts';
 import { withNemesis } from '../nemesis/open.ts';
-import { supplies } from '../nemesis/supply.ts';
 import { SelectionError } from '../plan.ts';
 import { SystemTarget } from '../target.ts';
 import { type SearchedSystem, unopened } from '../unopened.ts';
 import { loadDriver } from './load.ts';
 
-/** The faults that steps name, wherever in the scenarios they stand. */
+/** The optional faults that steps name, wherever in the scenarios they stand. */
 function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined {
   const text = JSON.stringify(cases);
-  const named = [...supplies.keys()].filter((fault) => text.includes(`"do":"${fault}"`));
-  return named.length > 0 ? named : undefined;
+  const named = faults.filter(
+    ({ title, actions }) => title && actions.some(({ name }) => text.includes(`"do":"${name}"`)),
+  );
+  return named.length > 0 ? named.map(({ name }) => name) : undefined;
 }
 
 /**

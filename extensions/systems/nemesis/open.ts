@@ -1,5 +1,6 @@
 /** Decides once where a driver runs: in the kit's process, or in namespaces if the faults that were asked for need them. */
-import { didYouMean } from '../../../model/util/closest.ts';
+import { faults } from '../faults/index.ts';
+import { namesIn, strayName } from '../faults/selection.ts';
 import { within } from '../run.ts';
 import type { Nemesis } from '../support/host.ts';
 import { Scope } from '../support/scope.ts';
@@ -21,8 +22,6 @@ type Open = (size?: number) => unknown;
 type Size = Parameters<Open>;
 
 const CLOSE_MS = 8000;
-
-const namesIn = (nemesis: Nemesis = []): readonly string[] => [nemesis].flat().flatMap((each) => each.split(/ *, */));
 
 function faultsIn(nemesis: Nemesis | undefined): readonly string[] {
   return [...supplies.keys()].filter((fault) => namesIn(nemesis).some((name) => name === fault || name === 'all'));
@@ -52,12 +51,10 @@ function reasonToStay(fault: string, driver: Members, nemesis: Nemesis | undefin
 
 /** The plan refuses the names of `--nemesis`, but does not know those that a driver gives. */
 function expectDeclared(declared: Nemesis, obstacles: Members): void {
-  const known = [...supplies.keys(), 'all', 'none'];
-  for (const name of namesIn(declared)) {
-    if (!known.includes(name))
-      throw new Error(`there is no fault ${name}${didYouMean(name, known)}; there are: ${known.join(', ')}`);
-    if (obstacles[name] !== undefined) throw new Error(`the fault ${name} cannot be had: ${obstacles[name]}`);
-  }
+  const stray = strayName(namesIn(declared), faults);
+  if (stray !== undefined) throw new Error(`there is ${stray}`);
+  const lacking = namesIn(declared).find((name) => obstacles[name] !== undefined);
+  if (lacking !== undefined) throw new Error(`the fault ${lacking} cannot be had: ${obstacles[lacking]}`);
 }
 
 function scopeOn(machine: Machine): Scope {
