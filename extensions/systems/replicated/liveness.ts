@@ -1,67 +1,39 @@
 /** Waits for what a replicated store must do: take a write, answer a read, and bring its copies level. Checkers judge the waits. */
 import type { Replicated } from '../driver.ts';
-import { DriverError, type Run, Stopped, seconds } from '../run.ts';
+import { type Run, Stopped } from '../run.ts';
 import type { Client } from '../store/client.ts';
 import type { Copy, Dataset } from '../store/dataset.ts';
 import { lostIn } from '../store/durability.ts';
-import { Outages } from '../store/outages.ts';
+import { Waits } from '../store/waits.ts';
 import { outlook, toleratedOutages } from './quorum.ts';
 import type { Roles } from './roles.ts';
 
-/** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
-const GIVE_UP = { contents: 2, service: 3 };
-
 /** The waits on one open system. */
-export class Liveness {
-  #healthyWriteMs = 0;
-  readonly #outages: Outages;
-
+export class Liveness extends Waits<Replicated> {
   constructor(
-    private readonly driver: Replicated,
-    private readonly run: Run,
-    private readonly client: Client,
+    driver: Replicated,
+    run: Run,
+    client: Client,
     private readonly roles: Roles,
   ) {
-    this.#outages = run.view(Outages);
-  }
-
-  /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
-  get patienceMs(): number {
-    return Math.max(Math.min(500, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
-  }
-
-  /**
-   * Waits for a new system, whose first start may take longer than a restart.
-   * @throws DriverError for a method that does not work before any fault. Later, the system is to blame.
-   */
-  async ready(): Promise<void> {
-    const { client, run } = this;
-    for (const set of client.data.sets) {
-      for (const method of set.workload.writeMethods)
-        await this.#expect(method, (ms) => client.write(ms, set).then(() => client.data.working.has(method)));
-    }
-    for (const copy of [...this.#nodeCopies(), ...this.#ownCopies()])
-      await this.#expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
-    const timeWrite = async (beganMs = performance.now()) =>
-      client.write(run.settleMs).then(() => performance.now() - beganMs);
-    this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
+    super(driver, run, client);
   }
 
   /** Writes until one write is acknowledged, for as long as the faults in force give reason to. Says whether one was. */
   async write(): Promise<boolean> {
-    const [{ driver, run }, outages, writes] = [this, this.#outages, this.#writing()];
+    const [{ driver, run }, outages, writes] = [this, this.outages, this.writing()];
     if (outages.isFaultless) return this.serve().then(() => true);
     if (outlook(driver, outages) === 'may' || driver.notPromised?.['WQ-12'] !== undefined) {
       const isImpaired = outages.nodes('impaired', 'damaged').length > 0;
       const tries = async (ms: number) => (await writes(ms)) || this.#isBeyondHope;
-      return (await run.until(this.#patient(tries), run.settleMs / (isImpaired ? 4 : 2))) && !this.#isBeyondHope;
+      return (await run.until(this.patient(tries), run.settleMs / (isImpaired ? 4 : 2))) && !this.#isBeyondHope;
     }
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       if (spentMs > run.settleMs / 2 && outages.nodes('frozen').length > 0)
         await this.roles.leader(4 * this.patienceMs);
       return writes(ms);
     };
-    return run.waitFor('write', this.#patient(tries), this.#deadlineMs);
+    return run.waitFor('write', this.patient(tries), this.deadlineMs);
   }
 
   /**
@@ -70,17 +42,17 @@ export class Liveness {
    */
   async serve(): Promise<void> {
     const { driver, run, client } = this;
-    if (driver.restoreQuorum && !(await run.until(this.#patient(this.#writing()), run.settleMs / 3)))
+    if (driver.restoreQuorum && !(await run.until(this.patient(this.writing()), run.settleMs / 3)))
       await run.call('restoreQuorum', () => driver.restoreQuorum?.(), 5 * run.settleMs);
-    const [since, writes] = [run.line, this.#writing()];
+    const [since, writes] = [run.line, this.writing()];
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       if (await writes(ms)) return true;
       const isOver = this.#isBeyondHope && spentMs > run.settleMs / 10;
       // What a store that takes no write still holds tells a loss from an outage.
-      if (isOver || spentMs > run.settleMs) await client.readAll([...this.#nodeCopies(), ...this.#ownCopies()], ms);
+      if (isOver || spentMs > run.settleMs) await client.readAll([...this.nodeCopies(), ...this.ownCopies()], ms);
       return isOver;
     };
-    await this.#waitFor('service', tries);
+    await this.waitFor('service', tries);
     if (!client.data.hasWrittenSince(since))
       throw new Stopped('no write is acknowledged although all nodes were started');
   }
@@ -89,9 +61,9 @@ export class Liveness {
   async catchUp(nodes: readonly string[], ms: number): Promise<void> {
     const [{ client }, { newest, ids }] = [this, this.client.data];
     if (this.driver.readNode === undefined || newest === undefined) return;
-    const behind = () => this.#alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
+    const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
     const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
-    await this.run.until(this.#patient(tries), ms);
+    await this.run.until(this.patient(tries), ms);
   }
 
   /** Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is. */
@@ -100,20 +72,20 @@ export class Liveness {
     const [since, { sets }] = [run.line, client.data];
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
-    await this.#waitFor('contents', async (ms, spentMs) => {
-      await client.readAll(this.#nodeCopies(), ms);
+    await this.waitFor('contents', async (ms, spentMs) => {
+      await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
-      await client.readAll(this.#ownCopies(), ms);
+      await client.readAll(this.ownCopies(), ms);
       return sets.every((set) => this.#isLevel(set, since, canSeeLoss && spentMs > driver.settleMs / 10));
     });
     return (
-      sets.every((set) => this.#isLevel(set, since, false)) && this.#alive(driver.nodes).length === driver.nodes.length
+      sets.every((set) => this.#isLevel(set, since, false)) && this.alive(driver.nodes).length === driver.nodes.length
     );
   }
 
   #isLevel(set: Dataset, since: number, excusesLoss: boolean): boolean {
     const { nodes, readNode } = this.driver;
-    const [alive, { newest }] = [readNode ? this.#alive(nodes) : [], this.client.data];
+    const [alive, { newest }] = [readNode ? this.alive(nodes) : [], this.client.data];
     const lost = new Set(excusesLoss ? lostIn(set, since, nodes.length).filter((write) => write !== newest) : []);
     const isComplete = (copy: Copy): boolean =>
       copy.called > since &&
@@ -123,61 +95,14 @@ export class Liveness {
     return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(nodes));
   }
 
-  /** TCP backs off for about as long as a link was cut. */
-  get #deadlineMs(): number {
-    return this.run.settleMs + this.#outages.cutMs;
-  }
-
-  #waitFor(what: keyof typeof GIVE_UP, tries: (ms: number, spentMs: number) => Promise<boolean>): Promise<boolean> {
-    const extraMs = GIVE_UP[what] * this.driver.settleMs - this.run.settleMs;
-    return this.run.waitFor(what, this.#patient(tries), this.#deadlineMs, extraMs);
-  }
-
   /** Nobody starts a server that has ended by itself. */
   get #isBeyondHope(): boolean {
-    const [{ nodes, fixedLeader }, { exited }] = [this.driver, this.#outages];
-    return exited.has(fixedLeader ?? '') || nodes.length - this.#alive(nodes).length > toleratedOutages(this.driver);
+    const [{ nodes, fixedLeader }, { exited }] = [this.driver, this.outages];
+    return exited.has(fixedLeader ?? '') || nodes.length - this.alive(nodes).length > toleratedOutages(this.driver);
   }
 
-  #alive(nodes: readonly string[]): readonly string[] {
-    return nodes.filter((node) => !this.#outages.exited.has(node));
-  }
-
-  #ownCopies(): readonly Copy[] {
-    return this.client.data.sets.map((set) => set.copy());
-  }
-
-  #nodeCopies(): readonly Copy[] {
+  protected nodeCopies(): readonly Copy[] {
     const { nodes, readNode } = this.driver;
     return readNode ? this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node))) : [];
-  }
-
-  /** One try to have a write acknowledged that is sent from now on. */
-  #writing(): (ms: number) => Promise<boolean> {
-    const [{ client }, since] = [this, this.run.line];
-    return async (ms) =>
-      client.data.hasWrittenSince(since) || client.write(ms).then(() => client.data.hasWrittenSince(since));
-  }
-
-  async #expect(method: string, works: (ms: number) => Promise<boolean>): Promise<void> {
-    const [{ driver, run }, ms] = [this, 3 * this.run.settleMs];
-    const tries = (allowedMs: number): Promise<boolean> => {
-      if (this.#alive(driver.nodes).length === driver.nodes.length) return works(allowedMs);
-      throw new DriverError('open', 'started a server that has ended, before any fault');
-    };
-    if (!(await run.until(this.#patient(tries), ms)))
-      throw new DriverError(
-        method,
-        `${run.problemWith(method) ?? `never answered 'ok' within ${seconds(ms)}`}, before any fault`,
-      );
-  }
-
-  /** Later tries get more time: one hung call does not use up the deadline, and a slow one still gets through. */
-  #patient(tries: (ms: number, spentMs: number) => Promise<boolean>): () => Promise<boolean> {
-    const beganMs = performance.now();
-    return () => {
-      const spentMs = performance.now() - beganMs;
-      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * this.patienceMs, spentMs);
-    };
   }
 }
