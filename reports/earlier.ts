@@ -90,7 +90,8 @@ function foundAgain(files: ReadonlyMap<string, string>): readonly string[] {
 }
 
 function filesIn(folder: string): readonly (readonly [name: string, text: string])[] {
-  return namesIn(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
+  const small = namesIn(folder).filter((name) => !name.startsWith('history.'));
+  return small.map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
 }
 
 /** The name of the property, and what tells this counterexample from others of it. */

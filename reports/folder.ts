@@ -1,6 +1,7 @@
 import { type CampaignResult, unconfirmedIn } from '../engine/index.ts';
 import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
+import { historyPath } from './cases/histories.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
@@ -14,9 +15,10 @@ import { unconfirmedPath } from './unconfirmed.ts';
 export const recordingName = 'recording.jsonl.gz';
 
 const ownFiles = [
+  historyPath,
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
   /^unconfirmed\/[A-Za-z0-9-]+\.json$/,
-  /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|default-timings|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|transcript\.sql|regression\.(test\.ts|txt))$/,
+  /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|default-timings|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|lost\.txt|history\.jsonl(\.gz)?|transcript\.sql|regression\.(test\.ts|txt))$/,
 ];
 
 /**
@@ -86,9 +88,17 @@ export function writeFindings(findings: Findings, more: FolderContent, recording
   return reportOf(result, complete);
 }
 
-/** Writes a report that has only these files, and keeps the logs and the counterexamples of earlier runs. */
-export function replaceReport(folder: string, files: FolderContent, complete: boolean): void {
-  const kept = new Map([...earlierFindings(folder, files, complete).files, ...ownLogs(folder)]);
+/**
+ * Writes a report that has only these files, and keeps the logs and the counterexamples of earlier runs.
+ * @param stored further files: path within the report, and where they lie now.
+ */
+export function replaceReport(
+  folder: string,
+  files: FolderContent,
+  complete: boolean,
+  stored: ReadonlyMap<string, string> = new Map(),
+): void {
+  const kept = new Map([...earlierFindings(folder, files, complete).files, ...ownLogs(folder), ...stored]);
   replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, kept });
 }
 

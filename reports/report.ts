@@ -8,7 +8,16 @@ import type {
   SituationResult,
 } from '../engine/index.ts';
 import { type SubjectResult, subjectResults, unconfirmedIn } from '../engine/index.ts';
-import type { Failure, FailureKind } from '../engine/search/index.ts';
+import type {
+  CaseFinding,
+  Citation,
+  Claim,
+  Failure,
+  FailureKind,
+  RunSummary,
+  Totals,
+  UnprovenClaim,
+} from '../engine/search/index.ts';
 import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
 
@@ -28,8 +37,24 @@ export interface ReportedCounterexample extends Failure, Origin, Effort, Details
   readonly repetition?: Counterexample['repetition'];
   /** Whether it shows on a frontend with StarRocks' default timings; absent if that was not tried. */
   readonly showsWithDefaultTimings?: boolean;
+  readonly replay?: CaseFinding['replay'];
+  /** The events that prove it. */
+  readonly evidence?: Citation;
+  /** How many acknowledged writes are gone. */
+  readonly lost?: number;
   /** The file that replays it, within the report's folder. */
   readonly path: string;
+}
+
+/** What the histories of a run on a system show. */
+export interface RecordedRun {
+  readonly kit?: string | undefined;
+  readonly serverVersion?: string | undefined;
+  readonly histories: readonly string[];
+  readonly totals: Totals;
+  readonly claims: readonly Claim[];
+  readonly scenarios: readonly (Pick<RunSummary, 'name' | 'purpose' | 'outcome' | 'file' | 'lines'> &
+    Pick<Totals, 'attempted' | 'acknowledged' | 'lost'> & { readonly ms: number })[];
 }
 
 /** A failure that may be an accident of timing, and has not come again. */
@@ -40,7 +65,7 @@ export interface UnconfirmedFailure extends Failure, Origin {
 
 /**
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
- * names or secrets, so that the same seed gives the same bytes.
+ * names or secrets, so that the same seed gives the same bytes. Only `recorded` differs, since a real system never repeats a run.
  */
 export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
@@ -72,6 +97,9 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly goals?: CampaignResult['goals'];
   /** The bugs that this run would have caught, on a target with its own kind of case. */
   readonly wouldCatch?: readonly string[];
+  readonly notRuledOut?: readonly UnprovenClaim[];
+  readonly notTried?: readonly string[];
+  readonly recorded?: RecordedRun;
   readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }

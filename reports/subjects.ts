@@ -18,7 +18,7 @@ export function subjectExtent({ verdict, properties, checked, failed, unchecked 
 
 /** The bugs of a subject that the run would have caught; nothing for a subject that was not part of it. */
 function wouldCatchText({ verdict, wouldCatch }: SubjectResult): string {
-  return verdict === 'not checked' ? '' : plain(wouldCatch?.join('; ') ?? 'no bug for certain');
+  return verdict === 'not checked' ? '' : plain(wouldCatch?.join('; ') ?? 'nothing ruled out');
 }
 
 /** One line for each subject of the run that has not failed, with the bugs that the run would have caught. */

@@ -16,6 +16,7 @@ import { deviationsSchema } from './schemas/deviations.ts';
 import { explanationSchema } from './schemas/explanation.ts';
 import { faultsSchema } from './schemas/faults.ts';
 import { fixtureSchema, lawSchema } from './schemas/fixtures.ts';
+import { historySchema } from './schemas/history.ts';
 import { lawTypesSchema } from './schemas/lawTypes.ts';
 import { partSchema } from './schemas/part.ts';
 import { recordingSchema } from './schemas/recording.ts';
@@ -59,6 +60,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   faultsSchema,
   backendFixtureSchema,
   systemFixtureSchema,
+  historySchema,
   fixtureSchema,
   lawSchema,
   lawTypesSchema,

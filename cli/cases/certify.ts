@@ -59,7 +59,15 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     expectReportFolder(out);
     if (!options.quiet) context.stderr.write(`starting ${plain(options.target)}\n`);
     const endMs = options.time && startMs + options.time;
-    const opened = await session.open(name, { ...choices, purpose: 'search', out, bail, endMs });
+    const opened = await session.open(name, {
+      ...choices,
+      purpose: 'search',
+      out,
+      bail,
+      endMs,
+      shard,
+      seed: options.seed,
+    });
     const openedBaseline =
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
     const { runs, shrink, time } = limits(options, opened, isGiven);
@@ -71,7 +79,7 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     );
     const code = await publishRecord(kind, record, options, context);
     if (shard === undefined) return code;
-    writeCaseShard(out, shard, { ...choices, runs }, record, context);
+    writeCaseShard(out, shard, { ...choices, jobs: undefined, runs }, record, context);
     // What this shard has not exercised may be the work of another.
     return code === exits.unknown && record.result.interrupted === undefined ? exits.conforms : code;
   });
@@ -112,6 +120,7 @@ async function search(given: Search, session: Session, context: Context): Promis
   const follower = followSearch(kind, recorded, given.out, progress);
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
+    onCase: follower.begin,
     onProgress: (soFar, phase) => {
       latest = soFar;
       if (!session.signal.aborted) follower.update(soFar, phase);

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { parseJson } from '../../adapters/documents/json.ts';
 import {
+  addSummaries,
   type CaseFailure,
   type CaseOptions,
   type CaseResult,
@@ -56,12 +57,14 @@ export async function searchAfter<Case, Run, F extends CaseFailure>(
   const joined = (result: CaseResult<Case, F>): CaseResult<Case, F> => {
     const added = violationsIn(again).filter((each) => !violationsIn(result).map(keyOf).includes(keyOf(each)));
     const own = result.findings.filter((each) => !added.map(keyOf).includes(keyOf(each)));
-    return {
+    const sum: CaseResult<Case, F> = {
       ...result,
       findings: [...own, ...added],
       interrupted: again.interrupted ?? result.interrupted,
       ...(again.bailed && { bailed: true }),
     };
+    addSummaries(sum, { ...again, summaries: (again.summaries ?? []).map((each) => ({ ...each, purpose: 'replay' })) });
+    return sum;
   };
   const leftMs = again.bailed || again.interrupted ? 0 : timeLimitMs && timeLimitMs - (performance.now() - startMs);
   return joined(

@@ -1,6 +1,7 @@
 /** What the user sees of a search on a target with its own kind of case, while it runs and when it has ended. */
 import { join } from 'node:path';
-import { type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
+import { type CasePlace, type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
+import type { HistoryPlaces } from '../../reports/cases/histories.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
 import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
@@ -11,12 +12,18 @@ import { inert } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';
 import type { Io } from '../context.ts';
 import { exitOf } from '../exits.ts';
+import { UNLIMITED_RUNS } from '../options.ts';
 import type { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions } from '../reporting.ts';
 import { alignedTable } from '../table.ts';
 import { colorsOf } from '../terminal.ts';
 
-const phaseWords = { search: 'searching', shrink: 'shrinking', confirm: 'confirming' };
+const phaseWords = {
+  search: 'searching',
+  shrink: 'shrinking',
+  confirm: 'confirming',
+  replay: 'replaying on a fresh system',
+};
 const verdictColors = { conforms: 'green', violates: 'red', unknown: 'yellow' } as const;
 
 /** Shows progress, names each violation at once, and saves the report when a finding changes, so that a kill loses none. */
@@ -32,7 +39,12 @@ export function followSearch(
     writeCaseReport(caseReport(kind, recorded(soFar), { out, complete: false })),
   );
   let saved: readonly unknown[] | undefined;
+  let scenario: string | undefined;
   return {
+    begin: ({ number, total, name }: CasePlace): void => {
+      scenario = `${number}${total < UNLIMITED_RUNS ? `/${total}` : ''}: ${name}`;
+      progress.show(`${scenario}, ${counted(named.size, 'finding')}`);
+    },
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
       if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
@@ -44,9 +56,8 @@ export function followSearch(
         named.add(key);
         progress.say(`found after ${progress.seconds} s: ${key}`);
       }
-      progress.show(
-        `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}, ${counted(named.size, 'finding')}`,
-      );
+      const steps = `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}`;
+      progress.show(`${(phase === 'search' && soFar.totals && scenario) || steps}, ${counted(named.size, 'finding')}`);
     },
     end: save.cancel,
   };
@@ -54,15 +65,16 @@ export function followSearch(
 
 /** Writes the report in the chosen formats, prints it, and gives the exit code of its verdict. */
 export async function publishRecord(
-  kind: CaseKind,
+  kind: Pick<CaseKind, 'stepNoun' | 'extent'>,
   record: CaseRecord,
   options: ReportingOptions,
   io: Io,
+  histories?: HistoryPlaces,
 ): Promise<number> {
   const report = caseReport(kind, record, { out: options.out, complete: true });
   const view = caseView(report);
   try {
-    writeCaseReport(report, await formatFiles(view, options, io));
+    writeCaseReport(report, await formatFiles(view, options, io), histories);
   } finally {
     // A full disk must not cost the findings.
     announce(view, options, io, () => inert(terminalText(report, options, io)));
@@ -81,7 +93,7 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
     ),
     ...(report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
     ...scopeLists(report).map(([title, lines]) => listText(`${title.toLowerCase()}:`, lines)),
-    `${plain(report.extent)}\nreport: ${join(out, 'report.html')}`,
+    [...[report.extent, ...report.facts].map((line) => plain(line)), `report: ${join(out, 'report.html')}`].join('\n'),
     verdict,
   ].join('\n\n');
 }

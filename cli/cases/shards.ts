@@ -1,10 +1,12 @@
 /** Shards of a search on a target with its own kind of case. */
+import { dirname } from 'node:path';
 import type { Command } from 'commander';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { mergeResults, type Shard } from '../../engine/search/index.ts';
 import type { FileForm } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { anything, between, described, exactly, type Fitting, mapOf, record } from '../../model/util/schema.ts';
+import { historiesIn } from '../../reports/cases/histories.ts';
 import { type CaseRecord, caseRecordSchema } from '../../reports/cases/record.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import { plain } from '../../reports/text.ts';
@@ -53,7 +55,14 @@ export async function mergeCases(files: readonly string[], command: Command, io:
   expectOnly(command, reportingOptions, entry.form);
   expectReportFolder(options.out);
   const result = mergeResults(shards.map(({ content }) => content.result));
-  return publishRecord((await entry.load()).kind, { ...first, result }, options, io);
+  const histories = new Map(shards.flatMap(({ path, content }) => [...historiesIn(dirname(path), content.histories)]));
+  return publishRecord(
+    (await entry.load()).kind,
+    { ...first, result, histories: [...histories.keys()] },
+    options,
+    io,
+    histories,
+  );
 }
 
 function expectSameSettings(path: string, { settings }: CaseShard, first: CaseShard): void {

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
+import { holdsHistories } from '../../reports/cases/histories.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
@@ -69,6 +70,11 @@ export function defineCertify(command: Command, context: Context): void {
     if (entry !== undefined) {
       const { certifyCases } = await import('../cases/certify.ts');
       return context.exitWith(await certifyCases(entry, command, context));
+    }
+    const [, recording] = /^recording:(.+)/s.exec(options.target) ?? [];
+    if (recording !== undefined && (await holdsHistories(recording))) {
+      const { certifyHistories } = await import('../../extensions/systems/cli/recording.ts');
+      return context.exitWith(await certifyHistories(recording, command, context));
     }
     const isGiven = (option: string): boolean => (command.getOptionValueSource(option) ?? 'default') !== 'default';
     // A file of deviations may name another profile.

@@ -15,6 +15,7 @@ import { bytesOf } from '../../fixtures/input.ts';
 import { checkCheckpoint, checkShard } from '../../fixtures/parts/checks.ts';
 import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
+import { holdsHistories } from '../../reports/cases/histories.ts';
 import { oldBugFile } from '../../reports/oldBugs/entries.ts';
 import { plain } from '../../reports/text.ts';
 import { CASE_SHARD, caseShardFile } from '../cases/shards.ts';
@@ -33,6 +34,10 @@ import { expectedKeys, yamlKindOf } from './yamlKinds.ts';
  * @throws DataError when it is far too large, or no good recording.
  */
 export async function checkFile(path: string, options: ReadOptions, context: Context): Promise<CheckedFile> {
+  if (/\.jsonl(\.gz)?$/i.test(path) && (await holdsHistories(path))) {
+    await (await import('../../extensions/systems/history/read.ts')).expectWholeHistory(path);
+    return { kind: 'history' };
+  }
   if (/\.(jsonl(\.gz)?|txt|log)$/i.test(path)) {
     return { kind: readRecording(path).form === 'campaign' ? 'recording' : 'recorded session' };
   }

@@ -43,6 +43,8 @@ export function shardFilesAt(path: string): readonly string[] {
   );
 }
 
+type WithPath<File> = File & { readonly path: string };
+
 /**
  * Reads all shards of one run, in their order.
  * @param expectAlike throws if a file is of another run than the first.
@@ -52,7 +54,7 @@ export function readShards<File extends { readonly shard: Shard }>(
   paths: readonly string[],
   form: FileForm<File>,
   expectAlike: (path: string, file: File, first: File) => void,
-): readonly [File, ...File[]] {
+): readonly [WithPath<File>, ...WithPath<File>[]] {
   const [first, ...others] = paths
     .map((path) => ({ ...readAs(form, path), path }))
     .sort((one, other) => one.shard.index - other.shard.index);

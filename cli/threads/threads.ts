@@ -16,7 +16,8 @@ const MOST_JOBS = 256;
 
 /** Adds `--jobs`. */
 export function withJobs(command: Command): Command {
-  const text = 'number of threads; the result is the same for any number (default: one for each core)';
+  const text =
+    'number of threads; the result is the same for any number (default: one for each core); on system:, how many systems are open at once (default: the `jobs` of the driver, or 1)';
   return command.option('--jobs <n>', text, integerValue('--jobs', 1, MOST_JOBS));
 }
 

@@ -1,17 +1,26 @@
 /** What others may use of this folder; the rest is private. */
 export { Budget, type EarlyEnd, type Interruption, interruption } from './budget.ts';
-export type { CaseOptions } from './cases/context.ts';
+export type { Claim, UnprovenClaim } from './cases/claims.ts';
+export type { CaseOptions, CasePlace } from './cases/context.ts';
 export {
+  addChecked,
+  addSummaries,
   type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
   emptyResult,
   type FindingStatus,
+  failedFirst,
   findingStatuses,
+  isSameKind,
   mergeResults,
+  NOT_BROUGHT_ABOUT,
+  reachedGoal,
+  replayOutcomes,
 } from './cases/result.ts';
 export { searchCases } from './cases/searchCases.ts';
-export type { BatchTarget, CaseFailure, CaseTarget, Checked, Goal, RunOptions } from './cases/target.ts';
+export * from './cases/summary.ts';
+export type { BatchTarget, CaseFailure, CaseTarget, Checked, Goal, RunOptions, StrayRun } from './cases/target.ts';
 export { type CaseProperty, type CaseVerdict, caseVerdict } from './cases/verdict.ts';
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';

@@ -15,6 +15,8 @@ export type Batches<Trial> = Iterable<readonly Trial[]> | AsyncIterable<readonly
 export interface Workload<Trial> {
   /** The cases that do not depend on the seed. They run first, and only in the first shard. */
   fixed?(): Batches<Trial>;
+  /** The same for cases in independent parts, which share the lanes of the jobs. */
+  fixedParts?(): readonly Batches<Trial>[];
   /** The numbered jobs, which depend only on the seed. Shards and threads divide them. */
   readonly jobs: JobPlan;
   /** The cases of a job, or the promise of whoever does it in place of this loop, such as another thread. */

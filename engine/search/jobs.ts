@@ -22,6 +22,8 @@ export interface JobPlan {
   readonly lanes?: number;
   /** So many of the first jobs run in one further lane. */
   readonly apart?: number;
+  /** Work that takes the lanes before the jobs do, in the first shard. */
+  readonly first?: readonly (() => Promise<void>)[] | undefined;
   /** Where an earlier process has stopped. */
   readonly resumed?: Position | undefined;
   /** Called after each job. */
@@ -54,5 +56,9 @@ export async function runJobs(plan: JobPlan, budget: Budget, work: (number: numb
     open.delete(number);
     plan.onPosition?.({ next, open: [...open] });
   };
-  await Promise.all([inLanes(1, [...open].filter(isApart), take), inLanes(lanes, numbers(), take)]);
+  function* tasks(): Generator<() => Promise<void>> {
+    if (isFirstShard(shard)) yield* plan.first ?? [];
+    for (const number of numbers()) yield () => take(number);
+  }
+  await Promise.all([inLanes(1, [...open].filter(isApart), take), inLanes(lanes, tasks(), (task) => task())]);
 }

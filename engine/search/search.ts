@@ -13,7 +13,8 @@ const yieldNowAndThen = yielding();
 export async function search<Trial, Run, F extends Finding>(parts: Search<Trial, Run, F>): Promise<void> {
   const { workload, driver, budget } = parts;
   if (isFirstShard(workload.jobs.shard)) await testAll(parts, workload.fixed?.() ?? []);
-  await runJobs(workload.jobs, budget, (number) => {
+  const first = workload.fixedParts?.().map((batches) => () => testAll(parts, batches));
+  await runJobs({ ...workload.jobs, first }, budget, (number) => {
     const job = workload.job(number);
     return job instanceof Promise ? job : testAll(parts, job);
   });

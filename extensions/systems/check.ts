@@ -1,9 +1,15 @@
+import { fileURLToPath } from 'node:url';
 import { type CaseResult, type CaseVerdict, caseVerdict, searchCases } from '../../engine/search/index.ts';
+import { notTriedIn } from '../../reports/cases/figures.ts';
+import { historiesAt } from '../../reports/cases/histories.ts';
 import type { OpenSystem } from './driver.ts';
+import type { HistoryPlace } from './history/files.ts';
+import { recheck } from './history/recheck.ts';
 import type { SystemScenario } from './kind.ts';
 import { withNemesis } from './nemesis/open.ts';
+import type { SystemFailure } from './outcome.ts';
 import type { Omission, Selection } from './plan.ts';
-import { type SystemFailure, SystemTarget } from './target.ts';
+import { SystemTarget } from './target.ts';
 import { type SearchedSystem, unopened } from './unopened.ts';
 
 /** How thoroughly a system is checked. */
@@ -20,6 +26,8 @@ export interface SystemOptions extends Selection {
   readonly shrinkExecutions?: number;
   /** For the whole search, shrinking included. */
   readonly timeLimitMs?: number;
+  /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
+  readonly jobs?: number;
   /** Ends the search at the first violation. */
   readonly bail?: boolean;
 }
@@ -27,10 +35,12 @@ export interface SystemOptions extends Selection {
 /** The verdict on a system, and all that the search has seen. */
 export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, SystemFailure> {
   readonly omitted: readonly Omission[];
+  /** What the verdict does not cover, beside the `unproven` claims. */
+  readonly notTried?: readonly string[];
 }
 
 /** Opens, searches and closes a system. */
-export async function searchSystem(system: OpenSystem, options: SystemOptions) {
+export async function searchSystem(system: OpenSystem, options: SystemOptions & Pick<HistoryPlace, 'out'>) {
   const file = options.replayTarget?.replace(/^system:/, '');
   const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
   const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
@@ -44,7 +54,20 @@ export async function searchSystem(system: OpenSystem, options: SystemOptions) {
  * @throws TargetError if `open` returns an invalid driver.
  */
 export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
-  const { target, result } = await searchSystem(open, options);
+  const { target, result } = await searchSystem(open, { ...options, out: undefined });
   const omitted = target instanceof SystemTarget ? target.plan.omitted : [];
-  return { ...result, ...caseVerdict(target.properties, result), omitted };
+  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
+}
+
+/**
+ * Checks a stored history, or a folder of them, as `certify --target recording:` does. It needs no system, and writes no files.
+ *
+ * @throws DataError if a history is damaged or too large.
+ * @throws MissingInputError
+ */
+export async function checkHistory(source: string | URL): Promise<SystemResult> {
+  const { target, result, omitted } = await recheck(
+    historiesAt(source instanceof URL ? fileURLToPath(source) : source),
+  );
+  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
 }

@@ -18,7 +18,7 @@ export interface SystemDriver {
 }
 
 /** The default export of a driver's file. Each call opens a new, empty system, which need not be ready yet. */
-export type OpenSystem<Driver extends SystemDriver = SystemDriver> = () => Driver | Promise<Driver>;
+export type OpenSystem<Driver extends SystemDriver = SystemDriver> = (size?: number) => Driver | Promise<Driver>;
 
 /** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
 export type Answer = 'ok' | 'failed' | 'unknown';

@@ -1,15 +1,17 @@
 /** Scenarios of real systems as files. */
 import { fixtureFormat } from '../../fixtures/caseFixture.ts';
-import { between, listOf, optional, type SchemaOf, text, unionOf } from '../../model/util/schema.ts';
+import { between, listOf, objectOf, optional, type SchemaOf, text, unionOf } from '../../model/util/schema.ts';
 import type { AnyKind, SystemScenario } from './kind.ts';
 import { kinds } from './kinds.ts';
 
 function members({ stepSchema }: AnyKind) {
+  const [name, steps] = [optional('The name of a fixed scenario.', text(200)), listOf(stepSchema)];
   return {
-    name: optional('The name of a fixed scenario.', text(200)),
+    name,
     only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
     nodes: optional('The size of the cluster, one of the `clusterSizes` of the driver.', between(1, 99)),
-    steps: listOf(stepSchema),
+    earlier: optional('Scenarios that are played first, on a fresh system.', listOf(objectOf({ name, steps }, false))),
+    steps,
   };
 }
 

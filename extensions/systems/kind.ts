@@ -112,5 +112,10 @@ export interface SystemScenario {
   readonly only?: readonly string[];
   /** The size of the cluster, if it is not the driver's usual one. */
   readonly nodes?: number;
+  /** Played first, on a fresh system, because the failure may need them. */
+  readonly earlier?: readonly EarlierScenario[];
   readonly steps: readonly Step[];
 }
+
+/** It has the system, the properties and the size of the scenario that follows it. */
+export type EarlierScenario = Pick<SystemScenario, 'name' | 'steps'>;

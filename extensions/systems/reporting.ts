@@ -1,15 +1,18 @@
 /** How reports show and store the scenarios of real systems. */
 import type { CaseDescription, CaseKind } from '../../reports/cases/kind.ts';
 import { systemFixture } from './fixture.ts';
-import type { Played } from './instance.ts';
-import type { SystemScenario } from './kind.ts';
+import type { Step, SystemScenario } from './kind.ts';
 import { kinds } from './kinds.ts';
-import type { SystemFailure } from './target.ts';
+import type { SystemFailure, SystemRun } from './outcome.ts';
 
 /** `system:` as a kind of target. */
-export type SystemKind = CaseKind<SystemScenario, Played, SystemFailure>;
+export type SystemKind = CaseKind<SystemScenario, SystemRun, SystemFailure>;
 
-function describe({ system, steps }: SystemScenario, failure?: SystemFailure, played?: Played): CaseDescription {
+function describe(
+  { system, steps, earlier, nodes }: SystemScenario,
+  failure?: SystemFailure,
+  played?: SystemRun,
+): CaseDescription {
   const kind = kinds.find(({ name }) => name === system);
   const events = (failure ?? played)?.events ?? [];
   const answer = (nth: number): string => {
@@ -21,10 +24,13 @@ function describe({ system, steps }: SystemScenario, failure?: SystemFailure, pl
     [-1]: 'It failed on the new system, before the scenario began.',
     [steps.length]: 'It failed after the steps, as the kit ended all faults and checked again.',
   };
-  const roles = events.filter(({ text }) => text.startsWith('is ')).map(({ lane, text }) => `${lane} ${text}`);
-  const setup = [roles.length > 0 && `At the start, ${roles.join(', ')}.`, failure && moment[failure.step]];
+  const setup = [nodes && `The cluster has ${nodes} nodes.`, failure && moment[failure.step]];
+  const named = failure?.stepTexts ?? played?.account?.stepTexts;
+  const inWords = (step: Step): string => kind?.describe(step) ?? step.do;
   return {
-    steps: steps.map((step, nth) => [kind?.describe(step) ?? step.do, answer(nth)]),
+    steps: steps.map((step, nth) => [named?.[nth] ?? inWords(step), answer(nth)]),
+    earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
+    proof: failure?.proof,
     setup: setup.filter(Boolean).join(' '),
     timeline: events,
     logs: failure?.logs,

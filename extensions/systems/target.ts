@@ -1,14 +1,17 @@
 /** A real system as the search engine sees it. */
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
-import type { CaseFailure, Checked, RunOptions } from '../../engine/search/index.ts';
-import type { OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
-import { SystemScenarios } from './arbitrary.ts';
+import type { Checked, RunSummary } from '../../engine/search/index.ts';
+import type { OpenCaseTarget } from '../../reports/cases/kind.ts';
 import { doctorChecks } from './doctor.ts';
-import { noObservations, type TimelineEvent } from './history/checking.ts';
-import { Instance, type Played } from './instance.ts';
+import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlier.ts';
+import { HistoryFiles, type HistoryPlace } from './history/files.ts';
+import { Instance } from './instance.ts';
 import type { SystemScenario } from './kind.ts';
+import { ATTEMPTS, checkedRun, cutAt, leftOut, type SystemFailure, type SystemRun } from './outcome.ts';
 import { type Plan, planFor, type Selection } from './plan.ts';
+import { expectPlayable, sizeToOpen } from './playable.ts';
+import { type Playing, RecordedSystem, type Recording, unplayed } from './recorded.ts';
 import { DriverError } from './run.ts';
 import { UncaughtErrors } from './uncaught.ts';
 import { InvalidDriver } from './validate.ts';
@@ -16,19 +19,15 @@ import { InvalidDriver } from './validate.ts';
 /** The time limit unless the user sets one. A sound system ends long before it. */
 export const USUAL_TIME_MS = 900_000;
 
-/** A broken promise, with what led to it. */
-export interface SystemFailure extends CaseFailure {
-  /** The index of its step: -1 before the first, and the number of steps during the final healing. */
-  readonly step: number;
-  readonly events: readonly TimelineEvent[];
-  readonly logs?: readonly ProgramLog[] | undefined;
-}
-
 /** The first `open` of a driver has thrown or hung. */
 export class OpenFailure extends TargetError {}
 
 /** How a target is opened. */
-export interface TargetOptions extends Selection {
+export interface TargetOptions extends Selection, HistoryPlace {
+  /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
+  readonly jobs?: number | undefined;
+  /** Only for the histories to name it. */
+  readonly seed?: number | undefined;
   /** The most steps of a random scenario. */
   readonly length?: number | undefined;
   /** The driver's file. */
@@ -40,32 +39,71 @@ export interface TargetOptions extends Selection {
 const asTargetError = (error: unknown): unknown =>
   error instanceof DriverError ? new TargetError('unable', error.message) : error;
 
-/** Keeps one system open while its scenarios pass, and opens another after a failure or to confirm one. */
-export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, SystemFailure> {
-  readonly attempts = 3;
+const ENDED_FIRST = 'the run ended first';
+
+/** How a scenario is run, and on what system. */
+interface Wish extends Playing {
+  readonly nodes: number | undefined;
+  readonly needsFresh: boolean;
+}
+
+/** The place of one open system. */
+interface Lane {
+  system?: RecordedSystem;
+  running?: Promise<SystemRun> | undefined;
+}
+
+/** Keeps a system open in each lane while its scenarios pass, and opens another after a failure or to confirm one. */
+export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, SystemFailure> {
+  readonly attempts = ATTEMPTS;
   /** Few, since each run that fails costs a new system. */
   readonly usualShrink = 30;
   readonly usualTimeMs = USUAL_TIME_MS;
   readonly usualRuns: number;
   readonly source?: string;
   readonly plan: Plan;
-  readonly arbitrary: SystemScenarios;
-  #instance: Instance;
-  #opening: Promise<Instance> | undefined;
-  #slack = 1;
+  readonly arbitrary: ScenariosWithEarlier;
+  readonly lanes: number;
+  readonly version: string | undefined;
+  readonly notChecked;
+  readonly notSelected;
+  readonly notTried;
+  readonly sizeOf = sizeOf;
+  readonly withEarlier = withEarlier;
+  readonly #recording: Recording;
+  readonly #lanes: Lane[];
+  /** The first error that has ended a run. */
+  #problem: string | undefined;
   #isClosed = false;
 
   private constructor(
-    private readonly openSystem: () => unknown,
+    private readonly openSystem: (nodes?: number) => unknown,
     private readonly uncaught: UncaughtErrors,
-    first: Instance,
+    private readonly first: Instance,
     options: TargetOptions,
   ) {
-    this.#instance = first;
     this.plan = planFor(first.kind, first.driver, options);
-    this.arbitrary = new SystemScenarios(first.kind, this.plan.offered, options.length);
+    this.arbitrary = new ScenariosWithEarlier(first.kind, this.plan.offered, options.length);
     this.usualRuns = first.kind.runs ?? 5;
     if (options.source !== undefined) this.source = options.source;
+    this.lanes = options.jobs ?? first.driver.jobs ?? 1;
+    if (!Number.isInteger(this.lanes) || this.lanes < 1)
+      throw new RangeError(`jobs is ${this.lanes}, but must be a whole number from 1`);
+    this.version = first.driver.serverVersion;
+    ({
+      notChecked: this.notChecked,
+      notSelected: this.notSelected,
+      notTried: this.notTried,
+    } = leftOut(first.kind, this.plan));
+    const { seed, suites, properties, nemesis } = options;
+    const selection = { seed, suites, properties, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
+    this.#recording = {
+      files: new HistoryFiles(options),
+      checked: this.properties.map(({ id }) => id),
+      selection,
+      strays: [],
+    };
+    this.#lanes = [{ system: new RecordedSystem(first, undefined, this.#recording) }];
   }
 
   /**
@@ -75,7 +113,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
    * @throws TargetError if the driver is invalid.
    * @throws SelectionError
    */
-  static async open(open: () => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
+  static async open(open: (nodes?: number) => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
     const uncaught = new UncaughtErrors();
     let first: Instance | undefined;
     try {
@@ -98,90 +136,110 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, Played, Syst
     return this.plan.goals;
   }
 
-  get notChecked(): NonNullable<OpenCaseTarget['notChecked']> {
-    return this.plan.omitted.map(({ status, reason, ...property }) => ({
-      ...property,
-      ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
-    }));
+  get histories(): readonly string[] {
+    return this.#recording.files.names;
   }
 
   get checks(): readonly Check[] {
     const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
-    return doctorChecks(this.#instance.kind.name, this.plan, play);
+    return doctorChecks(this.first.kind.name, this.plan, play);
   }
 
-  sizeOf({ steps }: SystemScenario): number {
-    return steps.length;
-  }
-
-  async run(scenario: SystemScenario, options: Pick<RunOptions, 'purpose' | 'isOver'>): Promise<Played> {
-    this.#expectPlayable(scenario);
-    const isOver = (): boolean => this.#isClosed || this.uncaught.first !== undefined || options.isOver();
-    const played = await this.#play(scenario, options.purpose === 'confirm', isOver).catch((error: unknown) => {
-      if (!(error instanceof DriverError && isOver())) throw asTargetError(error);
+  async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
+    const nodes = sizeToOpen(scenario, this.first);
+    const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
+    const needsFresh = options.purpose === 'confirm' || options.purpose === 'replay' || scenario.earlier !== undefined;
+    const lane = this.#freeLane(
+      ({ system }) => system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh,
+    );
+    lane.running = this.#playAll(lane, scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
+      if (!(error instanceof DriverError)) throw error;
+      if (isOver()) return unplayed(ENDED_FIRST);
+      this.#problem ??= error.message;
+      throw asTargetError(error);
     });
-    if (this.uncaught.first !== undefined) throw this.uncaught.first;
-    return played ?? { ...noObservations(), steps: 0, crashes: [], obstacle: 'the run ended first' };
+    const run = await lane.running.finally(() => {
+      lane.running = undefined;
+    });
+    if (this.#brokenOff === undefined) return run;
+    this.#recording.strays.push({ scenario, run });
+    throw this.#brokenOff;
   }
 
-  check({ name }: SystemScenario, played: Played): Checked<SystemFailure> {
-    const { events, steps, crashes, logs } = played;
-    const failures = played.violations.map(({ isLate, message, ...violation }) => ({
-      ...violation,
-      message: [message, ...crashes].join('; '),
-      mustRecur: isLate,
-      events,
-      logs,
-    }));
-    // Of several alternatives, a sound system may be unable to show the situation in one.
-    const sought = this.goals.filter(({ cases }) => cases.every((each) => each.name === name));
-    const isInVain = sought.length > 0 && !sought.some(({ situation }) => played.situations.has(situation));
-    const obstacle = played.obstacle ?? (isInVain ? `"${name}" ended without showing its situation` : undefined);
-    const situations = obstacle === undefined ? [...played.situations.keys()] : [];
-    return { failures, exercised: Object.fromEntries(played.checks), steps, situations, obstacle };
+  takeStrayRuns(): Recording['strays'] {
+    return this.#recording.strays.splice(0);
   }
 
-  /** A finding keeps the user's selection, so that its test does not stay red for another property. */
-  cut(scenario: SystemScenario, { step }: SystemFailure): SystemScenario {
-    const steps = scenario.name === undefined ? scenario.steps.slice(0, step + 1) : scenario.steps;
-    return { ...scenario, ...this.plan.scope, steps };
+  check(scenario: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+    return checkedRun(this.plan, scenario, run);
+  }
+
+  cut(scenario: SystemScenario, failure: SystemFailure): SystemScenario {
+    return cutAt(this.plan, scenario, failure);
   }
 
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
   async finish(): Promise<void> {
-    const problem = this.#instance.isReusable ? await this.#instance.close() : undefined;
-    if (problem !== undefined) throw asTargetError(new DriverError('close', problem));
+    const known = this.#brokenOff?.message ?? this.#problem;
+    const closing = this.#lanes.map(({ system }) => {
+      const isHealthy = system?.instance.isReusable;
+      return system?.close(
+        (problem) => known ?? (isHealthy && problem ? new DriverError('close', problem).message : undefined),
+      );
+    });
+    const problem = (await Promise.all(closing)).find((each) => each !== undefined) ?? this.#recording.files.problem;
+    this.#problem = undefined;
+    for (const lane of this.#lanes) delete lane.system;
+    if (problem !== undefined) throw new TargetError('unable', problem);
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#opening?.catch(() => {});
-    await this.#instance.close();
+    const closing = this.#lanes.map(async (lane) => {
+      await Promise.allSettled([lane.system?.close(() => 'the run was interrupted'), lane.running]);
+      await lane.system?.close();
+    });
+    await Promise.all(closing);
     this.uncaught.release();
   }
 
-  /** A failure is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
-  async #play(scenario: SystemScenario, isConfirming: boolean, isOver: () => boolean): Promise<Played | undefined> {
-    if (!this.#instance.isReusable || (!this.#instance.isFresh && (isConfirming || this.#slack > 1))) {
-      await this.#instance.close();
-      if (isOver()) return undefined;
-      this.#opening = Instance.open(this.openSystem, isOver);
-      this.#instance = await this.#opening;
-    }
-    if (isOver()) return undefined;
-    this.#slack = isConfirming ? 2 : 1;
-    return this.#instance.play(scenario, { checked: this.properties.map(({ id }) => id), isOver, slack: this.#slack });
+  get #brokenOff(): TargetError | undefined {
+    const { problem } = this.#recording.files;
+    return this.uncaught.first ?? (problem === undefined ? undefined : new TargetError('unable', problem));
   }
 
-  #expectPlayable({ system, steps, only = [] }: SystemScenario): void {
-    const { kind, driver } = this.#instance;
-    if (system !== kind.name)
-      throw new TargetError('unable', `the scenario is for a ${system} driver, and this is a ${kind.name} one`);
-    const lacking = new Set([
-      ...steps.flatMap((step) => kind.lacking?.(step, driver) ?? []),
-      ...only.filter((id) => !kind.properties.some((each) => each.id === id)),
-    ]);
-    if (lacking.size > 0)
-      throw new TargetError('unable', `the scenario needs what the driver lacks: ${[...lacking].join(', ')}`);
+  /** The search has no more runs under way than there may be lanes. */
+  #freeLane(isPreferred: (lane: Lane) => boolean): Lane {
+    const free = this.#lanes.filter(({ running }) => running === undefined);
+    const lane = free.find(isPreferred) ?? free[0] ?? {};
+    if (free.length === 0) this.#lanes.push(lane);
+    return lane;
+  }
+
+  /** Plays the earlier scenarios and then the scenario itself, until one does not pass. */
+  async #playAll(lane: Lane, { earlier = [], ...last }: SystemScenario, wish: Wish): Promise<SystemRun> {
+    const { name: _, ...common } = last;
+    const before: RunSummary[] = [];
+    const play = (scenario: SystemScenario) =>
+      this.#play(lane, scenario, { ...wish, needsFresh: wish.needsFresh && before.length === 0 });
+    for (const each of earlier) {
+      const run = await play({ ...common, ...each });
+      if (run.obstacle !== undefined || run.account === undefined) return { ...run, before };
+      before.push(run.account.summary);
+    }
+    return { ...(await play(last)), before };
+  }
+
+  async #play(lane: Lane, scenario: SystemScenario, wish: Wish): Promise<SystemRun> {
+    const { nodes, needsFresh, purpose, isOver } = wish;
+    if (!lane.system?.serves(purpose) || lane.system.nodes !== nodes || (needsFresh && !lane.system.instance.isFresh)) {
+      await lane.system?.close();
+      if (isOver()) return unplayed(ENDED_FIRST);
+      const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
+      lane.system = new RecordedSystem(await Instance.open(open, isOver), nodes, this.#recording);
+    }
+    expectPlayable(scenario, lane.system.instance);
+    if (isOver()) return unplayed(ENDED_FIRST);
+    return (await lane.system.play(scenario, wish)) ?? this.#play(lane, scenario, wish);
   }
 }

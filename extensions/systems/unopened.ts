@@ -1,12 +1,12 @@
 /** A system whose first `open` has thrown or hung. Its verdict is unknown, as with any other method. */
 import * as fc from 'fast-check';
 import type { OpenCaseTarget } from '../../reports/cases/kind.ts';
-import type { Played } from './instance.ts';
 import type { SystemScenario } from './kind.ts';
-import { OpenFailure, type SystemFailure } from './target.ts';
+import type { SystemFailure, SystemRun } from './outcome.ts';
+import { OpenFailure } from './target.ts';
 
 /** A system as a search sees it, open or not. */
-export type SearchedSystem = OpenCaseTarget<SystemScenario, Played, SystemFailure>;
+export type SearchedSystem = OpenCaseTarget<SystemScenario, SystemRun, SystemFailure>;
 
 /**
  * A target that ends every search with this `OpenFailure`. It has no properties, since only a driver tells them.

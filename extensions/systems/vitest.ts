@@ -35,13 +35,20 @@ export function conformance({ system, replayTarget, out: given, ...options }: Sy
       timeLimitMs: USUAL_TIME_MS,
       replayTarget,
       ...options,
+      out,
     });
     const record = caseRecord(reporting, target, result, { target: replayTarget, seed });
     const report = caseReport(reporting, record, { out, complete: true });
     writeCaseReport(report);
     const findings = report.findings.filter(({ status }) => status === 'violation').map(findingText);
     const scope = scopeLists(report).map(([title, lines]) => listText(`${title}:`, lines));
-    const text = [plain(report.verdictLine), ...findings, ...scope, `Report: ${out}`].join('\n\n');
+    const text = [
+      plain(report.verdictLine),
+      ...findings,
+      ...scope,
+      ...report.facts.map((line) => plain(line)),
+      `Report: ${out}`,
+    ].join('\n\n');
     if (report.verdict !== 'conforms') throw new Violation(text);
     console.info(text);
   });

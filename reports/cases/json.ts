@@ -1,7 +1,7 @@
 import { type PropertyResult, verdictsOf } from '../../engine/index.ts';
-import type { CaseProperty, FindingStatus } from '../../engine/search/index.ts';
+import type { CaseProperty, FindingStatus, Totals } from '../../engine/search/index.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
-import { MESSAGE_LENGTH, type Report, type ReportedCounterexample } from '../report.ts';
+import { MESSAGE_LENGTH, type RecordedRun, type Report, type ReportedCounterexample } from '../report.ts';
 import { clip } from '../text.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 
@@ -9,8 +9,8 @@ const clipped = (message: string): string => clip(message, MESSAGE_LENGTH);
 
 /** `report.json`, in the schema of every certificate. */
 export function caseJson(report: CaseReport): Report {
-  const { record, complete, findings, extent, subjects, caught } = report;
-  const { runs, steps, interrupted, bailed } = record.result;
+  const { record, complete, findings, extent, subjects, caught, unproven, notTried } = report;
+  const { runs, steps, interrupted, bailed, totals } = record.result;
   const having = (...statuses: readonly FindingStatus[]) => findings.filter(({ status }) => statuses.includes(status));
   return {
     kind: 'tabletproof-report',
@@ -26,8 +26,20 @@ export function caseJson(report: CaseReport): Report {
     })),
     remarks: [extent, ...having('note').map(({ failure, folder }) => `${clipped(failure.message)} (${folder})`)],
     ...(caught.length > 0 && { wouldCatch: caught }),
+    ...(unproven.length > 0 && { notRuledOut: unproven }),
+    ...(notTried.length > 0 && { notTried }),
+    ...(totals && { recorded: recordedJson(report, totals) }),
     ...(bailed && { bailed }),
   };
+}
+
+function recordedJson({ record, claims }: CaseReport, totals: Totals): RecordedRun {
+  const { kit, version: serverVersion, histories = [], result } = record;
+  const scenarios = (result.summaries ?? []).map(({ name, purpose, outcome, file, lines, plot, totals: own }) => ({
+    ...{ name, purpose, outcome, ms: plot.ms, file, lines },
+    ...{ attempted: own.attempted, acknowledged: own.acknowledged, lost: own.lost },
+  }));
+  return { kit, serverVersion, histories, totals, claims, scenarios };
 }
 
 function propertyJson(property: CaseProperty, { record, findings }: CaseReport): PropertyResult {
@@ -44,11 +56,17 @@ function propertyJson(property: CaseProperty, { record, findings }: CaseReport):
 }
 
 function counterexampleJson(finding: ReportedFinding): ReportedCounterexample {
-  const { failure, scenario, foundSize, run, source, shrinkExecutions, repetition, folder, status } = finding;
+  const { failure, scenario, foundSize, run, source, shrinkExecutions, repetition, folder, status, replay } = finding;
+  const { proof } = scenario;
   return {
     ...{ property: failure.property, clauses: [], kind: failure.kind, message: clipped(failure.message) },
     ...{ commands: scenario.size, foundCommands: foundSize, foundRun: run, ...(source && { foundSource: source }) },
     ...{ shrinkExecutions, path: `${folder}/fixture.json`, ...(repetition && { repetition }) },
+    ...(status === 'violation' && replay && { replay }),
+    ...(proof && {
+      evidence: { file: proof.file, lines: proof.events.flatMap(({ line, isCited }) => (isCited ? line : [])) },
+    }),
+    ...(proof?.lost && { lost: proof.lost.length }),
     ...(status !== 'violation' && { tolerated: true }),
   };
 }

@@ -1,6 +1,6 @@
 /** What a target with its own kind of case adds to its `CaseTarget` to get the command line and every report. */
 import type { Check } from '../../adapters/check.ts';
-import type { CaseFailure, CaseResult, CaseTarget } from '../../engine/search/index.ts';
+import type { CaseFailure, CaseResult, CaseTarget, RunPlot, Shard } from '../../engine/search/index.ts';
 import type { FixtureFormat } from '../../fixtures/caseFixture.ts';
 import type { SubjectName, Suite } from '../../properties/questions/index.ts';
 
@@ -30,6 +30,7 @@ export interface TargetChoices {
   readonly length?: number;
   /** Names of faults, `all` or `none`. */
   readonly nemesis?: readonly string[] | undefined;
+  readonly jobs?: number;
   readonly deviations?: string;
 }
 
@@ -46,6 +47,8 @@ export interface OpenOptions extends TargetChoices {
   /** The folder of the report, in a search. */
   readonly out?: string;
   readonly bail?: boolean | undefined;
+  readonly seed?: number;
+  readonly shard?: Shard | undefined;
 }
 
 /** A property as reports list it. */
@@ -68,6 +71,12 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly properties: readonly ListedProperty[];
   /** Promises that it does not make, or that do not apply. Reports show them, and the verdict does not depend on them. */
   readonly notChecked?: readonly UncheckedProperty[];
+  /** Those that the user has left out. Their subjects do not pass. */
+  readonly notSelected?: readonly ListedProperty[];
+  /** What no case tries, each with its reason or remedy. */
+  readonly notTried?: readonly string[];
+  /** The histories that it has stored in the report so far, by their paths there. */
+  readonly histories?: readonly string[];
   /** How many cases are generated without `--runs`. */
   readonly usualRuns?: number;
   /** The default of `--shrink`. */
@@ -75,7 +84,7 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   /** The time limit where the user gives neither `--time` nor `--runs`. */
   readonly usualTimeMs?: number;
   /** What it calls its release. */
-  readonly version?: string;
+  readonly version?: string | undefined;
   /** The user's own file, at which SARIF and annotations show findings. */
   readonly source?: string;
   /** What `doctor` tries once the target is open. */
@@ -98,6 +107,25 @@ export interface CaseDescription {
   readonly expected?: string | undefined;
   readonly timeline?: readonly TimelineEntry[] | undefined;
   readonly logs?: readonly ProgramLog[] | undefined;
+  /** The cases that run before the steps. */
+  readonly earlier?: readonly string[] | undefined;
+  readonly proof?: FailureProof | undefined;
+}
+
+/** What the history of a run shows of its failure. */
+export interface FailureProof {
+  /** The history, within the report. */
+  readonly file: string;
+  /** The events that the check cites, and the faults between them. Those of earlier cases have negative times. */
+  readonly events: readonly {
+    readonly line: number;
+    readonly atMs: number;
+    readonly text: string;
+    readonly isCited: boolean;
+  }[];
+  readonly plot: RunPlot;
+  /** All acknowledged writes that are gone. */
+  readonly lost?: readonly string[] | undefined;
 }
 
 /** What one of the target's programs has printed. */

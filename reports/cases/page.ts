@@ -4,29 +4,53 @@ import { listOverview } from '../html/overview.ts';
 import { pageOf } from '../html/page.ts';
 import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
+import {
+  claimList,
+  errorSection,
+  figureTiles,
+  overviewPlot,
+  proofSection,
+  scenarioSection,
+} from './historySections.ts';
 import type { TimelineEntry } from './kind.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import { logTitle, propertyTable, scopeLists, secondsText, stepTable } from './text.ts';
+import { earlierLines, limitLists, logTitle, propertyTable, secondsText, stepTable, subjectLines } from './text.ts';
 
 /** A timeline with more events is closed at first. */
 const MOST_OPEN_EVENTS = 60;
 
 /** `report.html`. */
 export function casePage(report: CaseReport): string {
-  const { record, verdict, verdictLine, extent, findings } = report;
-  const lists = scopeLists(report).map((list) => listOverview(...list));
+  const { record, verdict, verdictLine, extent, findings, facts } = report;
+  const { totals, summaries = [] } = record.result;
+  const lists = limitLists(report).map((list) => listOverview(...list));
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
-    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p></header>
-    <main>${findings.map(section)}${lists}<section><h2>Properties</h2>${table('Properties', ...propertyTable(report))}</section></main>`,
+    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => html`<p>${line}</p>`)}</header>
+    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${overviewPlot(summaries)}${lists}${claimList(report)}
+    ${listOverview('Subjects', subjectLines(report))}${propertySection(report)}${scenarioSection(report)}${totals && errorSection(totals)}</main>`,
   );
 }
 
-function section({ heading, status, expected, failure, about, scenario, command: line }: ReportedFinding): Markup {
+function propertySection(report: CaseReport): Markup {
+  const [heads, rows] = propertyTable(report);
+  const tones: Record<string, string> = { pass: 'good', fail: 'bad', 'not checked': 'idle' };
+  const marked = rows.map(([id, verdict = '', ...rest]) => [
+    id,
+    html`<span class="tag ${tones[verdict] ?? 'warn'}">${verdict}</span>`,
+    ...rest,
+  ]);
+  return html`<section><h2>Properties</h2>${table('Properties', heads, marked)}</section>`;
+}
+
+function section(report: CaseReport, finding: ReportedFinding): Markup {
+  const { heading, status, expected, failure, about, scenario, command: line } = finding;
   const [seen, ...log] = failure.message.split('\n');
   const steps = [
+    ...(scenario.proof ? [proofSection(report, finding)] : []),
+    ...earlierLines(scenario).map((text) => html`<p>${text}</p>`),
     ...(scenario.steps.length > 0 ? [table('Steps', ...stepTable(scenario))] : []),
-    ...(scenario.timeline?.length ? [timeline(scenario.timeline)] : []),
+    ...(scenario.timeline?.length ? [timeline(scenario.timeline, scenario.proof === undefined)] : []),
     ...(scenario.logs ?? []).map(({ name, text }) => folded(logTitle(name), html`<pre>${text}</pre>`)),
   ];
   return html`<section class="finding"><h2>${heading}</h2>
@@ -36,7 +60,7 @@ function section({ heading, status, expected, failure, about, scenario, command:
 }
 
 /** Time runs down, with a column for each lane. */
-function timeline(events: readonly TimelineEntry[]): Markup {
+function timeline(events: readonly TimelineEntry[], mayBeOpen: boolean): Markup {
   const lanes = [...new Set(events.map(({ lane }) => lane))].sort();
   const faulty = new Set<string>();
   const rows = events.map(({ atMs, lane, text, fault }) => {
@@ -48,5 +72,5 @@ function timeline(events: readonly TimelineEntry[]): Markup {
   });
   const heads = ['time', ...lanes].map((name) => html`<th scope="col">${name}</th>`);
   const body = scrolling('Timeline', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
-  return html`<details ${events.length <= MOST_OPEN_EVENTS && 'open'}><summary><b>Timeline</b> <span class="soft">A column is shaded while it has a fault.</span></summary>${body}</details>`;
+  return html`<details ${mayBeOpen && events.length <= MOST_OPEN_EVENTS && 'open'}><summary><b>Timeline</b> <span class="soft">A column is shaded while it has a fault.</span></summary>${body}</details>`;
 }

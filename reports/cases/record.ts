@@ -4,11 +4,13 @@ import {
   type CaseGoalResult,
   type CaseResult,
   findingStatuses,
+  replayOutcomes,
 } from '../../engine/search/index.ts';
 import {
   anything,
   count,
   exactly,
+  flag,
   integer,
   listOf,
   mapOf,
@@ -21,7 +23,9 @@ import {
   words,
 } from '../../model/util/schema.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
+import { version as kit } from '../version.ts';
 import type { CaseDescription, CaseKind, ListedProperty, OpenCaseTarget, ProgramLog, TimelineEntry } from './kind.ts';
+import { evidenceSchema, historyName, proofSchema, summarySchema, totalsSchema } from './summarySchema.ts';
 
 /** A case as reports need it. */
 export interface DescribedCase extends CaseDescription {
@@ -40,17 +44,22 @@ export interface CaseRecord {
   readonly source?: string | undefined;
   readonly properties: readonly ListedProperty[];
   readonly notChecked: NonNullable<OpenCaseTarget['notChecked']>;
+  readonly notSelected?: OpenCaseTarget['notSelected'];
+  readonly notTried?: OpenCaseTarget['notTried'];
+  readonly histories?: OpenCaseTarget['histories'];
+  /** The release of tabletproof. */
+  readonly kit?: string;
   readonly result: CaseResult<DescribedCase>;
 }
 
 /** Records a result as it is now. The search may go on changing it. */
 export function caseRecord<Case, Run, F extends CaseFailure>(
   kind: Pick<CaseKind<Case, Run, F>, 'fixture' | 'describe'>,
-  opened: OpenCaseTarget<Case, Run, F>,
+  opened: Omit<OpenCaseTarget<Case, Run, F>, 'arbitrary' | 'run' | 'check'>,
   { findings, ...totals }: CaseResult<Case, F>,
   { target, baseline, seed }: Pick<CaseRecord, 'target' | 'baseline' | 'seed'>,
 ): CaseRecord {
-  const { properties, notChecked = [], version, source } = opened;
+  const { properties, notChecked = [], notSelected, notTried, histories, version, source } = opened;
   const described = findings.map(({ scenario, failure, ...rest }) => {
     const found = { property: failure.property, kind: failure.kind };
     const fixture = kind.fixture.write(scenario, found);
@@ -61,7 +70,20 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  return { target, baseline, seed, version, source, properties, notChecked, result };
+  return {
+    target,
+    baseline,
+    seed,
+    version,
+    source,
+    properties,
+    notChecked,
+    notSelected,
+    notTried,
+    histories,
+    kit,
+    result,
+  };
 }
 
 const property = { id: words, title: words, subjects: optional(listOf(oneOf(subjectNames))) };
@@ -86,6 +108,8 @@ const finding = open<CaseFinding<DescribedCase>>({
     expected: optional(words),
     timeline: optional(listOf(entry)),
     logs: optional(listOf(open<ProgramLog>({ name: words, text: words }))),
+    earlier: optional(texts),
+    proof: optional(proofSchema),
     size: count,
     fixture: anything,
   }),
@@ -96,6 +120,7 @@ const finding = open<CaseFinding<DescribedCase>>({
   times: count,
   foundSize: count,
   shrinkExecutions: count,
+  replay: optional(oneOf(replayOutcomes)),
 });
 
 /** The form of a record in a file. */
@@ -109,12 +134,29 @@ export const caseRecordSchema = open<CaseRecord>({
   notChecked: listOf(
     open<CaseRecord['notChecked'][number]>({ ...property, reason: words, isPromised: optional(exactly(true)) }),
   ),
+  notSelected: optional(listOf(open<ListedProperty>(property))),
+  notTried: optional(texts),
+  histories: optional(listOf(historyName)),
+  kit: optional(words),
   result: open<CaseRecord['result']>({
     runs: count,
     steps: count,
     exercised: mapOf(count),
     counts: mapOf(number),
-    goals: listOf(open<CaseGoalResult>({ situation: words, bug: words, decides: texts, obstacle: optional(words) })),
+    goals: listOf(
+      open<CaseGoalResult>({
+        situation: words,
+        bug: words,
+        decides: texts,
+        obstacle: optional(words),
+        proof: optional(texts),
+        isOptional: optional(flag),
+        evidence: optional(evidenceSchema),
+      }),
+    ),
+    evidence: optional(listOf(evidenceSchema)),
+    summaries: optional(listOf(summarySchema)),
+    totals: optional(totalsSchema),
     findings: listOf(finding),
     interrupted: optional(record({ fault: words, message: words })),
     bailed: optional(exactly(true)),

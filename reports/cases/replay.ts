@@ -3,6 +3,7 @@ import {
   type CaseTarget,
   type Failure,
   type FindingStatus,
+  interruption,
   searchCases,
 } from '../../engine/search/index.ts';
 import type { StoredCase } from '../../fixtures/caseFixture.ts';
@@ -34,7 +35,12 @@ export async function replayCase<Case, Run, F extends CaseFailure>(
     findings.filter(({ status }) => statuses.includes(status)).map(({ failure }) => failure);
   const brief = (each: F): Failure => ({ property: each.property, kind: each.kind, message: each.message });
   const [failures, notes] = [having('violation', 'known'), having('note', 'unconfirmed', 'untried')];
-  const description = kind.describe(scenario, failures[0] ?? notes[0], runs.at(-1)?.run);
+  const first = findings.find(({ failure }) => failure === (failures[0] ?? notes[0]));
+  const description = kind.describe(
+    first && target.withEarlier ? first.scenario : scenario,
+    first?.failure,
+    runs.at(-1)?.run,
+  );
   const shown = { failures: failures.map(brief), notes: notes.map(brief), description };
   if (failures.length > 0) return { verdict: 'fail', ...shown };
   const unchecked = target.notChecked?.find(({ id }) => id === found?.property);
@@ -66,6 +72,9 @@ function forReplay<Case, Run, F extends CaseFailure>(
     sizeOf: (each) => target.sizeOf(each),
     cut: (each, failure) => target.cut?.(each, failure) ?? each,
     run: (each, options) => target.run(each, options),
+    takeStrayRuns: () => target.takeStrayRuns?.() ?? [],
+    // The next case gets a fresh target. How the target closes says nothing of this one.
+    finish: async () => void (await interruption(async () => target.finish?.())),
     check: (each, run) => {
       const checked = target.check(each, run);
       runs.push({ run, obstacle: checked.obstacle });

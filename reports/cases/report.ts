@@ -6,12 +6,15 @@ import {
   type CaseVerdict,
   caseVerdict,
   type FindingStatus,
+  failedFirst,
   findingStatuses,
+  NOT_BROUGHT_ABOUT,
 } from '../../engine/search/index.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
+import { countLines, dateLine, notTriedIn } from './figures.ts';
 import type { CaseKind } from './kind.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
 
@@ -40,6 +43,9 @@ export interface CaseReport extends CaseSetting, CaseVerdict {
   readonly record: CaseRecord;
   readonly verdictLine: string;
   readonly extent: string;
+  /** Sentences with the date, the versions and the counts, if the target records histories. */
+  readonly facts: readonly string[];
+  readonly notTried: readonly string[];
   /** Those that the target's properties name. */
   readonly subjects: readonly SubjectResult[];
   /** The gravest first. */
@@ -61,7 +67,7 @@ const notEnded = { fault: 'unable', message: 'the run has not ended' };
 
 /** Gives the verdict on a record, and puts its findings into words. */
 export function caseReport(kind: Wording, record: CaseRecord, { out, complete }: CaseSetting): CaseReport {
-  const { result, baseline, seed } = record;
+  const { result, baseline } = record;
   const { stepNoun = 'step' } = kind;
   const interrupted = result.interrupted ?? (complete ? undefined : notEnded);
   const verdict = caseVerdict(record.properties, { ...result, interrupted });
@@ -69,25 +75,56 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     ({ id, title, reason }): CaseProperty => ({ id, title, exercised: 0, verdict: 'unknown', tolerated: true, reason }),
   );
   const properties = [...verdict.properties, ...left];
-  const cases = `${result.goals.length > 0 ? 'the fixed cases and ' : ''}${counted(result.runs, 'generated case')}`;
-  const extent = kind.extent?.(result, record) ?? `${counted(result.steps, stepNoun)} in ${cases}, with seed ${seed}.`;
+  const extent = kind.extent?.(result, record) ?? extentText(record, stepNoun);
   return {
     ...{ ...verdict, properties, record, out, complete },
     verdictLine: verdictLine(verdict, record),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
+    facts: result.totals ? [dateLine(result.totals, record), ...countLines(result.totals)] : [],
+    notTried: notTriedIn(record, result),
     subjects: subjectVerdicts(record, properties),
     findings: reportedFindings(record, out, stepNoun),
   };
+}
+
+function extentText({ result: { goals, runs, steps, summaries, totals }, seed }: CaseRecord, noun: string): string {
+  if (summaries === undefined || totals === undefined)
+    return `${counted(steps, noun)} in ${goals.length > 0 ? 'the fixed cases and ' : ''}${counted(runs, 'generated case')}, with seed ${seed}.`;
+  const fixed = summaries.filter(({ isFixed, purpose }) => isFixed && purpose === 'search').length;
+  const more = totals.scenarios - fixed - runs;
+  const again = more > 0 ? ` The counts include ${more} more, to replay, confirm or shrink a finding.` : '';
+  return `${fixed} fixed and ${counted(runs, 'random scenario')}, ${counted(steps, noun)} in all, with seed ${seed}.${again}`;
+}
+
+/** One cause often leaves several properties open, and the first of them may name only its consequence. */
+function causeOfUnknown(
+  properties: readonly CaseProperty[],
+  { interrupted, findings, goals }: CaseRecord['result'],
+): string {
+  if (interrupted !== undefined) return interrupted.message;
+  const open = properties.filter(isOpen);
+  const missed = goals.filter(
+    ({ obstacle, isOptional, decides }) => obstacle && !isOptional && open.some(({ id }) => decides.includes(id)),
+  );
+  const untried = findings.find(({ status }) => status === 'untried')?.failure;
+  if (untried)
+    return `${untried.property} failed, and was not run again to decide whether that counts: ${untried.message}`;
+  const blocks = ({ property }: CaseFinding['failure']) =>
+    missed.some(({ obstacle }) => obstacle === failedFirst(property));
+  const late = findings.find(({ status, failure }) => status === 'unconfirmed' && blocks(failure));
+  if (late)
+    return `${late.failure.property} failed ${counted(late.times, 'time')}, though never on a fresh target: ${late.failure.message}`;
+  const cause = missed.find(({ obstacle }) => obstacle !== NOT_BROUGHT_ABOUT)?.obstacle;
+  const ids = new Set(missed.flatMap(({ obstacle, decides }) => (obstacle === cause ? decides : [])));
+  if (cause !== undefined) return `${cause}; no verdict on ${[...ids].join(', ')}`;
+  return open[0] ? `${open[0].id}: ${open[0].reason}` : 'too little was checked';
 }
 
 function verdictLine({ verdict, properties }: CaseVerdict, { result, baseline, notChecked }: CaseRecord): string {
   const count = (status: FindingStatus): number => result.findings.filter((each) => each.status === status).length;
   if (verdict === 'violates')
     return `${baseline === undefined ? verdict : 'worse than the baseline'}: ${counted(count('violation'), 'finding')}`;
-  if (verdict === 'unknown') {
-    const open = properties.find(isOpen);
-    return `unknown: ${result.interrupted?.message ?? (open ? `${open.id}: ${open.reason}` : 'too little was checked')}`;
-  }
+  if (verdict === 'unknown') return `unknown: ${causeOfUnknown(properties, result)}`;
   if (baseline !== undefined) return `no worse than the baseline: ${counted(count('old') + count('known'), 'old bug')}`;
   const known = count('known') === 0 ? '' : ` apart from ${counted(count('known'), 'known bug')}`;
   const left = notChecked.length === 0 ? '' : `; not checked: ${notChecked.map(({ id }) => id).join(', ')}`;
@@ -109,10 +146,12 @@ function subjectVerdicts(record: CaseRecord, properties: readonly CaseProperty[]
     const checked = own.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
     const failed = checked.filter((each) => each.verdict === 'fail' && !each.tolerated).map(({ id }) => id);
     const unchecked = own.filter((each) => isOpen(each) || promised.includes(each.id)).map(({ id }) => id);
-    const counts = { properties: own.length, checked: checked.length, failed, unchecked };
-    return own.length === 0
+    const left = (record.notSelected ?? []).filter(({ subjects }) => subjects?.includes(subject));
+    const counts = { properties: own.length + left.length, checked: checked.length, failed, unchecked };
+    const verdict = subjectVerdict(unchecked.length > 0 ? own : checked, counts);
+    return counts.properties === 0
       ? []
-      : { subject, verdict: subjectVerdict(unchecked.length > 0 ? own : checked, counts), ...counts };
+      : { subject, verdict: left.length > 0 && verdict !== 'fail' ? 'not checked' : verdict, ...counts };
   });
 }
 
@@ -128,15 +167,31 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
       heading: `${labels[status]}: ${failure.property}, ${failure.known ?? failure.kind}`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
       about: `${scenario.setup ?? ''} ${originText(finding, noun)}`.trim(),
-      command: kitCommand(['replay', path, '--target', target]),
+      command: kitCommand(
+        target.startsWith('recording:')
+          ? ['certify', '--target', `recording:${out}`, '--out', out]
+          : ['replay', path, '--target', target],
+      ),
     };
   });
 }
 
-function originText({ times, foundSize, shrinkExecutions, repetition, source }: CaseFinding, noun: string): string {
+function repetitionText({ status, replay, repetition, scenario }: CaseFinding<DescribedCase>): string {
+  const runs = counted(repetition?.runs ?? 0, 'run');
+  if (status !== 'violation' || replay === undefined)
+    return repetition?.runs ? ` Repeated afterwards, it failed in ${repetition.failures} of ${runs}.` : '';
+  const how = scenario.earlier ? 'after its earlier scenarios' : `in 1 of ${runs}`;
+  return {
+    reproduced: ` It failed again on a fresh system, ${how}.`,
+    'not reproduced': ` It did not replay in ${runs} on fresh systems. It counts, since its history shows it.`,
+    'not finished':
+      ' It was not replayed on a fresh system: the run ended first. It counts, since its history shows it.',
+  }[replay];
+}
+
+function originText(finding: CaseFinding<DescribedCase>, noun: string): string {
+  const { times, foundSize, shrinkExecutions, source } = finding;
   const shrunk = shrinkExecutions === 0 ? 'not shrunk' : `shrunk from ${counted(foundSize, noun)}`;
-  const again = repetition?.runs
-    ? ` Repeated afterwards, it failed in ${repetition.failures} of ${counted(repetition.runs, 'run')}.`
-    : '';
+  const again = repetitionText(finding);
   return `${source === undefined ? '' : `Found by "${source}". `}Seen ${counted(times, 'time')}, and ${shrunk}.${again}`;
 }

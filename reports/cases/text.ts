@@ -1,27 +1,56 @@
 /** The tables and lists that all layouts share, and the layouts in plain text and Markdown. */
+import { dirname, join } from 'node:path';
 import type { SubjectResult } from '../../engine/index.ts';
 import type { CaseProperty } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { listBlocks } from '../markdown.ts';
 import { subjectExtent } from '../subjects.ts';
 import { codeBlock, markdown, markdownTable, plain } from '../text.ts';
-import type { CaseDescription } from './kind.ts';
+import { citationText, durationText, figure, unprovenText } from './figures.ts';
+import type { CaseDescription, FailureProof } from './kind.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
 type Table = readonly [heads: readonly string[], rows: readonly (readonly string[])[]];
+
+/** The file beside a fixture that names all lost writes. */
+export const LOST_FILE = 'lost.txt';
+
+/** The page and the JSON have all errors. */
+const MOST_ERRORS = 5;
 
 /** A row for each property. */
 export function propertyTable({ properties }: CaseReport): Table {
   const shown = ({ verdict, tolerated }: CaseProperty): string =>
     tolerated ? (verdict === 'fail' ? 'known bug' : 'not checked') : verdict;
-  const rows = properties.map((each) => [each.id, shown(each), String(each.exercised), each.title]);
-  return [['property', 'verdict', 'cases', 'promise'], rows];
+  const rows = properties.map((each) => [each.id, shown(each), figure(each.exercised), each.title]);
+  return [['property', 'verdict', 'checks', 'promise'], rows];
 }
 
 /** A row for each step. */
 export function stepTable({ steps, columns }: CaseDescription): Table {
   const heads = columns ?? (steps.some(([, answer]) => answer) ? ['action', 'answer'] : ['action']);
   return [['step', ...heads], steps.map((cells, nth) => [String(nth + 1), ...heads.map((_, at) => cells[at] ?? '')])];
+}
+
+/** A row for each event that proves a failure. */
+export function proofTable({ events }: FailureProof): Table {
+  return [['line', 'time', 'event'], events.map(({ line, atMs, text }) => [String(line), secondsText(atMs), text])];
+}
+
+/** A row for each run of a scenario. */
+export function scenarioTable({ record: { result } }: CaseReport): Table {
+  const counts = result.totals?.attempted ? (['attempted', 'acknowledged', 'lost'] as const) : [];
+  const rows = (result.summaries ?? []).map(({ name, purpose, outcome, plot, totals, file, lines }, nth) => [
+    ...[String(nth + 1), purpose === 'search' ? name : `${name} (to ${purpose})`, outcome, durationText(plot.ms)],
+    ...counts.map((each) => figure(totals[each])),
+    `${file}:${lines.join('-')}`,
+  ]);
+  return [['no.', 'scenario', 'result', 'time', ...counts, 'history'], rows];
+}
+
+/** The cases that run before the steps, if there are any. */
+export function earlierLines({ earlier = [] }: CaseDescription): readonly string[] {
+  return earlier.length === 0 ? [] : [`First, on the same system: ${earlier.map((each) => `"${each}"`).join(', ')}.`];
 }
 
 /** The steps and the timeline, as far as a case has them. */
@@ -42,26 +71,50 @@ export function logTitle(name: string): string {
 }
 
 /** Every property of such a target is a main promise, and one may have cases but no verdict. */
-function subjectLine(result: SubjectResult): string {
+function subjectLine(result: SubjectResult, { notSelected = [] }: CaseReport['record']): string {
   const { subject, verdict, unchecked } = result;
+  const left = notSelected.filter(({ subjects }) => subjects?.includes(subject)).map(({ id }) => id);
+  if (verdict === 'not checked' && left.length > 0) return `${subject}: not checked (not selected: ${left.join(', ')})`;
   const isUndecided = verdict === 'unknown' && unchecked.length > 0;
   const extent = isUndecided ? `no verdict on ${unchecked.join(', ')}` : subjectExtent(result);
   return [`${subject}: ${verdict}`, extent].filter(Boolean).join(', ');
 }
 
-/** What the verdict covers, and what it does not. */
-export function scopeLists(report: CaseReport): readonly (readonly [title: string, lines: readonly string[]])[] {
-  const { record, verdict, properties, caught, subjects } = report;
+type List = readonly [title: string, lines: readonly string[]];
+
+const filled = (lists: Record<string, readonly string[]>): readonly List[] =>
+  Object.entries(lists).filter(([, lines]) => lines.length > 0);
+
+/** What the verdict does not cover. */
+export function limitLists({ record, verdict, properties, unproven, notTried }: CaseReport): readonly List[] {
   const byReason = (all: readonly Pick<CaseProperty, 'id' | 'reason'>[]): string[] =>
     [...grouped(all, ({ reason }) => reason)].map(([why, same]) => `${same.map(({ id }) => id).join(', ')}: ${why}`);
   const isExplained = verdict === 'violates' && record.result.interrupted === undefined;
-  const lists = {
+  return filled({
     'No verdict': isExplained ? [] : byReason(properties.filter(isOpen)),
     'Not checked': byReason(record.notChecked),
-    'This run would have caught': caught,
-    Subjects: subjects.map(subjectLine),
-  };
-  return Object.entries(lists).filter(([, lines]) => lines.length > 0);
+    'Not ruled out': unproven.map(unprovenText),
+    'Not tried': notTried,
+  });
+}
+
+/** A line for each subject. */
+export function subjectLines({ subjects, record }: CaseReport): readonly string[] {
+  return subjects.map((each) => subjectLine(each, record));
+}
+
+/** What the verdict covers, and what it does not. */
+export function scopeLists(report: CaseReport): readonly List[] {
+  const errors = (report.record.result.totals?.errors ?? []).map(({ name, count }) => `${figure(count)} × ${name}`);
+  const rare = errors.splice(MOST_ERRORS);
+  return filled({
+    'Errors that the driver threw': rare.length === 0 ? errors : [...errors, `and ${rare.length} more in the report`],
+    'This run would have caught': report.claims.map(({ bug, evidence }) =>
+      evidence.length === 0 ? bug : `${bug} (${citationText(evidence)})`,
+    ),
+    ...Object.fromEntries(limitLists(report)),
+    Subjects: subjectLines(report),
+  });
 }
 
 /** A heading and its indented lines. */
@@ -69,14 +122,24 @@ export function listText(heading: string, lines: readonly string[]): string {
   return [plain(heading), ...lines.map((line) => `  ${plain(line)}`)].join('\n');
 }
 
+function proofLines({ scenario: { proof }, path }: ReportedFinding): readonly string[] {
+  return [
+    ...(proof?.events ?? []).map(({ line, atMs, text }) => `${proof?.file}:${line} at ${secondsText(atMs)}: ${text}`),
+    ...(proof?.lost?.length ? [`all lost writes: ${join(dirname(path), LOST_FILE)}`] : []),
+  ];
+}
+
 /** A finding as plain text. */
-export function findingText({ heading, expected, failure, about, scenario, command }: ReportedFinding): string {
+export function findingText(finding: ReportedFinding): string {
+  const { heading, expected, failure, about, scenario, command } = finding;
   const steps = scenario.steps.map(([action, answer], nth) => `${nth + 1}. ${action}${answer ? ` -> ${answer}` : ''}`);
   return listText(heading, [
     `expected: ${expected}`,
     ...`seen: ${failure.message}`.split('\n'),
     about,
+    ...earlierLines(scenario),
     ...steps,
+    ...proofLines(finding),
     command,
   ]);
 }
@@ -85,24 +148,26 @@ export function findingText({ heading, expected, failure, about, scenario, comma
 export function caseMarkdown(report: CaseReport): string {
   const blocks = [
     `# ${markdown(report.record.target)}: ${markdown(report.verdictLine)}`,
-    markdown(report.extent),
+    ...[report.extent, ...report.facts].map(markdown),
     tableMarkdown(propertyTable(report)),
     ...report.findings.map((each) =>
       findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
     ),
     ...scopeLists(report).flatMap((list) => listBlocks(...list)),
+    ...(report.record.result.summaries ? ['## Scenarios', tableMarkdown(scenarioTable(report))] : []),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
 /** A finding as Markdown. */
-export function findingMarkdown({ heading, expected, failure, about, scenario, command }: ReportedFinding): string {
-  const seen = failure.message.split('\n').map((line) => plain(line));
+export function findingMarkdown(finding: ReportedFinding): string {
+  const { heading, expected, failure, about, scenario, command } = finding;
+  const seen = [...failure.message.split('\n'), ...proofLines(finding)].map((line) => plain(line));
   return [
     `## ${markdown(heading)}`,
     `Expected: ${markdown(expected)}. Seen:`,
     codeBlock('text', seen),
-    markdown(about),
+    ...[about, ...earlierLines(scenario)].map(markdown),
     ...caseTables(scenario).map(tableMarkdown),
     codeBlock('sh', [command]),
     ...(scenario.logs ?? []).flatMap(({ name, text }) => [

@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import type { CaseProperty } from '../../engine/search/index.ts';
 import type { FolderContent } from '../../fixtures/files.ts';
 import { jsonText } from '../../fixtures/write.ts';
@@ -7,10 +8,11 @@ import { targetFile } from '../namedTarget.ts';
 import { printedReport } from '../report.ts';
 import { plain } from '../text.ts';
 import { type CheckView, type FindingView, type ReportView, type TraceView, verdictTones } from '../view.ts';
+import { type HistoryPlaces, historiesIn } from './histories.ts';
 import { caseJson } from './json.ts';
 import { casePage } from './page.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import { caseMarkdown, findingMarkdown, findingText } from './text.ts';
+import { caseMarkdown, findingMarkdown, findingText, LOST_FILE } from './text.ts';
 
 /** The view of a search on a target with its own kind of case. */
 export function caseView(report: CaseReport): ReportView {
@@ -41,9 +43,14 @@ export function caseView(report: CaseReport): ReportView {
 /**
  * Writes the fixtures, and the report as JSON, Markdown, HTML and JUnit.
  * @param more the files of further formats.
+ * @param histories those of the record that the folder has, when absent.
  * @throws OutputError when the folder holds anything but a report, or cannot be written.
  */
-export function writeCaseReport(report: CaseReport, more: FolderContent = new Map()): void {
+export function writeCaseReport(
+  report: CaseReport,
+  more: FolderContent = new Map(),
+  histories: HistoryPlaces = historiesIn(report.out, report.record.histories),
+): void {
   const files = new Map([
     ['report.json', jsonText(caseJson(report))],
     ['report.md', caseMarkdown(report)],
@@ -53,10 +60,19 @@ export function writeCaseReport(report: CaseReport, more: FolderContent = new Ma
       [`${each.folder}/fixture.json`, jsonText(each.scenario.fixture)] as const,
       [`${each.folder}/${targetFile}`, jsonText({ target: report.record.target })] as const,
       [`${each.folder}/trace.md`, `${findingMarkdown(each)}\n`] as const,
+      ...(each.scenario.proof?.lost?.length
+        ? [[`${each.folder}/${LOST_FILE}`, each.scenario.proof.lost.map((id) => `${plain(id)}\n`).join('')] as const]
+        : []),
     ]),
     ...more,
   ]);
-  replaceReport(report.out, files, report.complete);
+  // The next run replaces the histories, but keeps the folders of findings.
+  const ofFindings = report.findings.flatMap(({ folder, status, scenario: { proof } }) => {
+    const path = status === 'violation' && proof && histories.get(proof.file);
+    return path ? [[`${folder}/history.jsonl${path.endsWith('.gz') ? '.gz' : ''}`, path] as const] : [];
+  });
+  const linked = [...histories, ...ofFindings].map(([name, path]) => [name, realpathSync(path)] as const);
+  replaceReport(report.out, files, report.complete, new Map(linked));
 }
 
 /** A run without a certificate must not look green, also where no property is to blame. */

@@ -33,6 +33,10 @@ summary { padding: 3px 0; cursor: pointer; }
 .claim { margin: 8px 0; padding: 8px 12px; border-left: 4px solid var(--edge); border-radius: 4px; background: var(--tone); }
 .claim > b { display: block; color: var(--edge); font-size: 13px; }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 12px; }
+.tiles { display: flex; flex-wrap: wrap; gap: 0 8px; }
+.tiles p { flex: 1 0 110px; padding: 6px 12px; border-radius: 4px; background: var(--tone); font-size: 13px; }
+.tiles b { display: block; font-size: 1.3rem; }
+.proof td:nth-child(2) { width: 1%; white-space: nowrap; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }
 .promise, pre { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
 figure { margin: 12px 0; }

@@ -16,6 +16,7 @@ import {
   subjectVerdicts,
   tolerationRules,
 } from '../../engine/index.ts';
+import { replayOutcomes } from '../../engine/search/index.ts';
 import {
   between,
   closed,
@@ -40,6 +41,7 @@ import {
 import type { Basis } from '../../properties/questions/index.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
+import { citationSchema, recordedRunSchema, unprovenSchema } from '../../reports/cases/summarySchema.ts';
 import type { OldBugDocument } from '../../reports/oldBugs/entries.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
@@ -149,6 +151,9 @@ const counterexample = definition<ReportedCounterexample>(
     foundRun: count,
     foundSource,
     shrinkExecutions: count,
+    replay: optional('What came of running it on a fresh system. It counts in any event.', oneOf(replayOutcomes)),
+    evidence: optional('The lines of a history that prove it.', citationSchema),
+    lost: optional('How many acknowledged writes are gone. `lost.txt` beside the fixture names them.', count),
     repetition: optional(
       'How often it failed again, on a target whose time passes by itself.',
       closed({ runs: between(0, 1_000_000), failures: between(0, 1_000_000) }),
@@ -276,6 +281,12 @@ const report = described(
     counterexamples: listOf(counterexample, 10_000),
     goals: optional('What became of the goals of the fixed scenarios, which decide the main promises.', goals),
     wouldCatch: optional('The bugs that this run would have caught, on a target with its own kind of case.', texts),
+    notRuledOut: optional(
+      'Bugs that it may have missed, with the situations that it has not shown.',
+      listOf(unprovenSchema),
+    ),
+    notTried: optional('Faults and workloads that the verdict does not cover.', texts),
+    recorded: optional('What the histories of a run on a system show.', recordedRunSchema),
     situations: optional(
       'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
       listOf(situation),

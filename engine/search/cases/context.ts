@@ -1,7 +1,17 @@
 import type { Budget } from '../budget.ts';
 import type { Shard } from '../jobs.ts';
 import type { CaseResult } from './result.ts';
+import type { Purpose } from './summary.ts';
 import type { CaseFailure, CaseTarget } from './target.ts';
+
+/** A case among those that a search sets out to run. Its further attempts and its alternatives have its number. */
+export interface CasePlace {
+  readonly name: string;
+  /** From 1. */
+  readonly number: number;
+  /** May be infinite. */
+  readonly total: number;
+}
 
 /** What a search on a target with its own kind of case is told to do. */
 export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
@@ -23,8 +33,10 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly stored?: readonly Case[] | undefined;
   /** Leaves out the fixed cases, so that the target's goals stay unreached. */
   readonly skipsGoals?: boolean;
+  /** Called as a case begins. */
+  readonly onCase?: ((place: CasePlace) => void) | undefined;
   /** Called whenever the result has changed, so that a process that is killed has not lost it. */
-  readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: 'search' | 'shrink' | 'confirm') => void) | undefined;
+  readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: Purpose) => void) | undefined;
 }
 
 /** What the workload, the driver and the oracle of such a search share. */

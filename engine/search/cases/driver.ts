@@ -1,14 +1,17 @@
 import type * as fc from 'fast-check';
-import type { Finding, Repetition } from '../finding.ts';
+import { type Finding, findingKey, type Repetition } from '../finding.ts';
 import type { Driver } from '../interfaces.ts';
 import { type EndMs, isOver } from '../pacing/timeLimit.ts';
 import { repeat } from '../repeat.ts';
 import { shrink, withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
 import type { CaseOracle } from './oracle.ts';
-import { type CaseFinding, isSameKind } from './result.ts';
+import { type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
 import type { CaseTrial } from './workload.ts';
+
+/** How long after a bail a violation may still be replayed. */
+const REPLAY_AFTER_BAIL_MS = 45_000;
 
 /** Runs cases on the target, and runs findings again on it and on its baseline. */
 export class CaseDriver<Case, Run, F extends CaseFailure>
@@ -18,63 +21,127 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
   readonly #oracle: CaseOracle<Case, Run, F>;
   /** The findings as they were before shrinking. */
   readonly #originals: CaseFinding<Case, F>[] = [];
+  /** The keys of the findings that some lane is running again. */
+  readonly #deciding = new Set<string>();
+  /** The keys of those whose replay has begun. */
+  readonly #replayed = new Set<string>();
 
   constructor(context: CaseContext<Case, Run, F>, oracle: CaseOracle<Case, Run, F>) {
     this.#context = context;
     this.#oracle = oracle;
   }
 
-  run({ cases, run }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
-    const { target } = this.#context;
-    const [scenarios, options] = [cases.map(({ value }) => value), this.#options('search', endMs)];
-    if (target.batch !== undefined && run > 0) return target.batch.run(scenarios, options);
-    return Promise.all(scenarios.map((each) => target.run(each, options)));
+  run({ cases, run, place }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
+    const { target, options } = this.#context;
+    const [scenarios, how] = [cases.map(({ value }) => value), this.#whileSearching('search', endMs)];
+    if (target.batch !== undefined && run > 0) return target.batch.run(scenarios, how);
+    options.onCase?.(place);
+    return Promise.all(scenarios.map((each) => this.#runOnTarget(each, { ...how, ...(run > 0 && { run }) })));
   }
 
+  /** Deciding one finding can bring up another, and other lanes go on meanwhile. */
   async retry(): Promise<void> {
-    for (const finding of this.#oracle.withStatus('untried'))
-      if (!this.#context.budget.hasBailed) this.#keep(await this.#decided(finding), 'search');
+    const tried = new Set<F>();
+    const isWaiting = ({ failure }: Finding<Case, F>) =>
+      !tried.has(failure) && !this.#deciding.has(findingKey(failure));
+    while (!this.#context.budget.hasBailed) {
+      const finding = this.#oracle.withStatus('untried').find(isWaiting);
+      if (finding === undefined) return;
+      const key = findingKey(finding.failure);
+      tried.add(finding.failure);
+      this.#deciding.add(key);
+      const decided = await this.#decided(finding).finally(() => this.#deciding.delete(key));
+      const { failure, status, times } = this.#oracle.findingOf(finding.failure) ?? finding;
+      const isOvertaken = failure !== finding.failure && (status === 'violation' || decided.status !== 'violation');
+      if (!isOvertaken) this.#keep({ ...decided, times }, 'search');
+    }
   }
 
-  shrink(finding: CaseFinding<Case, F>, endMs: EndMs): Promise<void> {
+  shrink(found: CaseFinding<Case, F>, endMs: EndMs): Promise<void> {
     const { target, budget, options } = this.#context;
     const how = { ...this.#options('shrink', endMs), executions: options.shrinkExecutions };
-    this.#originals.push(finding);
-    this.#keep(finding, 'shrink');
     return budget.guard(async () => {
+      const finding = await this.#replay(found);
+      if (finding.replay === 'not reproduced') return;
+      this.#originals.push(finding);
+      this.#keep(finding, 'shrink');
       const shrunk = await (target.batch?.shrink(finding, how) ?? this.#shrunk(finding, how));
       this.#keep({ ...finding, ...shrunk }, 'shrink');
     });
   }
 
-  /** A shrunk case may fail only after the cases before it, or fail on the baseline too. Then the original is reported. */
+  /** It may be called again, for the findings that have come since. */
   confirm(): Promise<void> {
-    const { target, budget, options } = this.#context;
-    return budget.guard(async () => {
-      for (const shrunk of this.#oracle.withStatus('violation')) {
-        const original = this.#originals.find(({ failure }) => isSameKind(failure, shrunk.failure));
-        if (original === undefined || original.scenario === shrunk.scenario) continue;
-        this.#keep(shrunk, 'confirm');
-        // The cases of a batch share no state, and were repeated while they were shrunk.
-        const again = target.batch === undefined ? await this.#repeatOn(target, shrunk) : undefined;
-        const onBaseline = options.baseline && (await this.#repeatOn(options.baseline, shrunk));
-        if ((again?.runs && !again.failures) || onBaseline?.failures) this.#keep(original, 'confirm');
-        else if (again?.failures) this.#keep({ ...shrunk, repetition: again }, 'confirm');
-      }
+    return this.#context.budget.guard(async () => {
+      for (const original of this.#originals.splice(0)) await this.#confirmShrunk(original);
+      if (this.#context.target.batch === undefined) await this.retry();
+      for (const finding of this.#oracle.withStatus('violation')) await this.#replay(finding);
     });
+  }
+
+  /** A shrunk case may fail only after the cases before it, or fail on the baseline too. Then the original is reported. */
+  async #confirmShrunk(original: CaseFinding<Case, F>): Promise<void> {
+    const { target, budget, options } = this.#context;
+    const shrunk = this.#oracle.findingOf(original.failure);
+    if (shrunk?.status !== 'violation' || original.scenario === shrunk.scenario) return;
+    this.#keep(shrunk, 'confirm');
+    const how = this.#options(shrunk.replay && !shrunk.failure.mustRecur ? 'replay' : 'confirm', budget.endMs);
+    // The cases of a batch share no state, and were repeated while they were shrunk.
+    const again = target.batch === undefined ? await this.#repeatOn(target, shrunk, how) : undefined;
+    const onBaseline = options.baseline && (await this.#repeatOn(options.baseline, shrunk, how));
+    if (((again?.runs || shrunk.replay) && !again?.failures) || onBaseline?.failures) this.#keep(original, 'confirm');
+    else if (again?.failures) this.#keep(reproduced(shrunk, again), 'confirm');
+  }
+
+  /** Runs a violation on a fresh target: alone, and then after the earlier cases. It keeps those unless it fails alone. */
+  async #replay(alone: CaseFinding<Case, F>): Promise<CaseFinding<Case, F>> {
+    const { target, budget } = this.#context;
+    const key = findingKey(alone.failure);
+    if (alone.status !== 'violation' || alone.replay !== 'not finished' || this.#replayed.has(key)) return alone;
+    this.#replayed.add(key);
+    budget.beginShrinking();
+    const how = this.#options('replay', budget.endAfterBail(REPLAY_AFTER_BAIL_MS));
+    const scenario = target.withEarlier?.(alone.scenario, alone.failure);
+    const whole = scenario === undefined ? alone : { ...alone, scenario, foundSize: target.sizeOf(scenario) };
+    this.#keep(whole, 'replay');
+    const first = await this.#repeatOn(target, alone, how);
+    if (first.failures > 0) return this.#keep(reproduced(alone, first), 'replay');
+    // The earlier cases can take as long as the whole search, so they get one attempt.
+    const second = await this.#repeatOn(target, whole, how, whole === alone ? 0 : 1);
+    if (second.failures > 0) return this.#keep(reproduced(whole, second), 'replay');
+    const repetition = { runs: first.runs + second.runs, failures: 0 };
+    return this.#keep({ ...whole, repetition, replay: how.isOver() ? 'not finished' : 'not reproduced' }, 'replay');
   }
 
   /** It stays untried if the time ends before all attempts were made. */
   async #decided(given: CaseFinding<Case, F>): Promise<CaseFinding<Case, F>> {
-    const { target, options } = this.#context;
+    const { target, options, budget } = this.#context;
+    const how = this.#whileSearching('confirm', budget.endMs);
     const isComplete = ({ runs }: Repetition): boolean => runs >= (target.attempts ?? 1);
-    const finding = given.failure.mustRecur ? { ...given, repetition: await this.#repeatOn(target, given) } : given;
-    if (finding.repetition?.failures === 0)
-      return { ...finding, status: isComplete(finding.repetition) ? 'unconfirmed' : 'untried' };
-    if (options.baseline === undefined) return { ...finding, status: 'violation' };
-    const onBaseline = await this.#repeatOn(options.baseline, finding);
-    if (onBaseline.failures > 0) return { ...finding, status: 'old' };
-    return { ...finding, status: isComplete(onBaseline) ? 'violation' : 'untried' };
+    const repetition = given.failure.mustRecur ? await this.#repeatOn(target, given, how) : undefined;
+    if (repetition?.failures === 0)
+      return { ...given, repetition, status: isComplete(repetition) ? 'unconfirmed' : 'untried' };
+    const finding = repetition ? reproduced(given, repetition) : given;
+    return {
+      ...finding,
+      status: options.baseline ? await this.#statusBeside(options.baseline, finding, how) : 'violation',
+    };
+  }
+
+  /** An old bug may need the earlier cases too. */
+  async #statusBeside(
+    baseline: CaseTarget<Case, Run, F>,
+    finding: CaseFinding<Case, F>,
+    how: RunOptions,
+  ): Promise<FindingStatus> {
+    const { target } = this.#context;
+    const alone = await this.#repeatOn(baseline, finding, how);
+    if (alone.failures > 0) return 'old';
+    if (alone.runs < (target.attempts ?? 1)) return 'untried';
+    const scenario = target.withEarlier?.(finding.scenario, finding.failure);
+    if (scenario === undefined || finding.replay === 'reproduced') return 'violation';
+    const { runs, failures } = await this.#repeatOn(baseline, { ...finding, scenario }, how, 1);
+    return failures > 0 ? 'old' : runs > 0 ? 'violation' : 'untried';
   }
 
   async #shrunk(
@@ -91,10 +158,11 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
       isDone: how.isOver,
       attempt: async ([candidate]) => {
         const tried = { ...best, scenario: candidate.value };
-        const failure = await failureOn(target, tried, how);
-        if (failure === undefined || (options.baseline && (await failureOn(options.baseline, tried, how))))
+        const failure = await this.#failureOn(target, tried, how);
+        if (failure === undefined || (options.baseline && (await this.#failureOn(options.baseline, tried, how))))
           return { executions: 1 };
-        best = { ...best, failure, scenario: target.cut?.(candidate.value, failure) ?? candidate.value };
+        const scenario = target.cut?.(candidate.value, failure) ?? candidate.value;
+        best = { ...best, failure, scenario, ...(best.replay && { replay: 'not finished' }) };
         this.#keep(best, 'shrink');
         return { executions: 1, better: candidate };
       },
@@ -108,29 +176,51 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     return this.#context.target.arbitrary.canShrinkWithoutContext(scenario) ? withoutContext(scenario) : generated;
   }
 
-  #repeatOn(target: CaseTarget<Case, Run, F>, finding: Finding<Case, F>): Promise<Repetition> {
-    const how = this.#options('confirm', this.#context.budget.endMs);
-    const failsAgain = async (): Promise<boolean> => (await failureOn(target, finding, how)) !== undefined;
-    return (
-      target.batch?.repeat(finding, how) ??
-      repeat(failsAgain, { ...how, runs: target.attempts ?? 1, untilFailure: true })
-    );
+  #repeatOn(
+    target: CaseTarget<Case, Run, F>,
+    finding: Finding<Case, F>,
+    how: RunOptions,
+    runs = target.attempts ?? 1,
+  ): Promise<Repetition> {
+    const failsAgain = async (): Promise<boolean> => (await this.#failureOn(target, finding, how)) !== undefined;
+    return target.batch?.repeat(finding, how) ?? repeat(failsAgain, { ...how, runs, untilFailure: true });
+  }
+
+  /** The other failures of the run count too, unless it is the baseline's. */
+  async #failureOn(
+    target: CaseTarget<Case, Run, F>,
+    { scenario, failure }: Finding<Case, F>,
+    how: RunOptions,
+  ): Promise<F | undefined> {
+    const { failures } =
+      target === this.#context.target
+        ? this.#oracle.checkRerun(scenario, await this.#runOnTarget(scenario, how), failure)
+        : target.check(scenario, await target.run(scenario, how));
+    this.#context.options.onProgress?.(this.#context.result, how.purpose);
+    return failures.find((each) => isSameKind(each, failure));
+  }
+
+  #runOnTarget(scenario: Case, how: RunOptions): Promise<Run> {
+    return this.#context.target.run(scenario, how).finally(() => this.#oracle.checkStrayRuns());
+  }
+
+  /** Such a run also ends when another has ended the search. */
+  #whileSearching(purpose: RunOptions['purpose'], endMs: EndMs): RunOptions {
+    const [{ budget }, how] = [this.#context, this.#options(purpose, endMs)];
+    return { ...how, isOver: () => budget.hasBailed || budget.isInterrupted || how.isOver() };
   }
 
   #options(purpose: RunOptions['purpose'], endMs: EndMs): RunOptions {
     return { purpose, endMs, isOver: () => isOver(Math.min(endMs, this.#context.budget.endMs)) };
   }
 
-  #keep(finding: CaseFinding<Case, F>, phase: RunOptions['purpose']): void {
+  #keep(finding: CaseFinding<Case, F>, phase: RunOptions['purpose']): CaseFinding<Case, F> {
     this.#oracle.keep(finding);
     this.#context.options.onProgress?.(this.#context.result, phase);
+    return finding;
   }
 }
 
-async function failureOn<Case, Run, F extends CaseFailure>(
-  target: CaseTarget<Case, Run, F>,
-  { scenario, failure }: Finding<Case, F>,
-  how: RunOptions,
-): Promise<F | undefined> {
-  return target.check(scenario, await target.run(scenario, how)).failures.find((each) => isSameKind(each, failure));
+function reproduced<Found extends CaseFinding>(finding: Found, repetition: Repetition): Found {
+  return { ...finding, repetition, ...(finding.replay && { replay: 'reproduced' }) };
 }

@@ -1,8 +1,9 @@
 import type * as fc from 'fast-check';
 import type { Oracle } from '../interfaces.ts';
+import { withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
-import { addCounts, type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
-import type { CaseFailure } from './target.ts';
+import { addChecked, addSummaries, type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
+import type { CaseFailure, Checked } from './target.ts';
 import type { CaseTrial } from './workload.ts';
 
 /** Has the target check its runs, and keeps one finding for each kind of failure. */
@@ -24,9 +25,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
       if (value === undefined) throw new RangeError('the target gave more runs than it got cases');
       const checked = target.check(value.value, run);
       result.runs += Number(first > 0);
-      result.steps += checked.steps ?? target.sizeOf(value.value);
-      addCounts(result.exercised, checked.exercised);
-      addCounts(result.counts, checked.counts);
+      addChecked(result, { ...checked, steps: checked.steps ?? target.sizeOf(value.value) });
+      addSummaries(result, checked);
       const distinct = checked.failures.filter(
         (one, place, all) => all.findIndex((each) => isSameKind(each, one)) === place,
       );
@@ -36,9 +36,34 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     }
   }
 
+  /**
+   * Checks a run that was made for the sake of another failure. What need not recur counts here as in any run.
+   * @param sought the failure whose finding the caller keeps.
+   */
+  checkRerun(scenario: Case, run: Run, sought: F): Checked<F> {
+    const checked = this.#context.target.check(scenario, run);
+    const others = checked.failures.filter((each) => !each.mustRecur && !each.isNote && !isSameKind(each, sought));
+    this.#addUnsought(scenario, { ...checked, failures: others });
+    return checked;
+  }
+
+  /** Checks what the target has seen outside the results of its runs. */
+  checkStrayRuns(): void {
+    const { target } = this.#context;
+    for (const { scenario, run } of target.takeStrayRuns?.() ?? [])
+      this.#addUnsought(scenario, target.check(scenario, run));
+  }
+
+  /** The finding of a failure's kind. */
+  findingOf(failure: F): CaseFinding<Case, F> | undefined {
+    return this.#context.result.findings.find((each) => isSameKind(each.failure, failure));
+  }
+
   *toShrink(): Generator<readonly CaseFinding<Case, F>[]> {
     if (this.#context.options.shrinkExecutions === 0) return;
-    yield this.withStatus('violation');
+    const first = this.withStatus('violation');
+    yield first;
+    yield this.withStatus('violation').filter((met) => !first.some(({ failure }) => isSameKind(failure, met.failure)));
     yield this.withStatus('note');
   }
 
@@ -56,17 +81,28 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     if (finding.status === 'violation') budget.noteViolation();
   }
 
+  /** A finding that is decided stays as it is, since it may be being shrunk. */
+  #addUnsought(scenario: Case, checked: Checked<F>): void {
+    addSummaries(this.#context.result, checked);
+    for (const failure of checked.failures) {
+      const { status = 'untried' } = this.findingOf(failure) ?? {};
+      if (status === 'untried' || status === 'unconfirmed')
+        this.#add({ ...failure }, withoutContext(scenario), 0, undefined);
+    }
+  }
+
   #add(failure: F, value: fc.Value<Case>, run: number, source: string | undefined): void {
-    const { target, result } = this.#context;
+    const { target } = this.#context;
     if (!failure.isNote && !target.properties.some(({ id }) => id === failure.property))
       throw new RangeError(`the target reports a failure of ${failure.property}, which is not among its properties`);
     const scenario = target.cut?.(value.value, failure) ?? value.value;
-    const kept = result.findings.find((each) => isSameKind(each.failure, failure));
+    const kept = this.findingOf(failure);
     const times = (kept?.times ?? 0) + 1;
     const origin = { run, ...(source !== undefined && { source }), foundSize: target.sizeOf(scenario) };
     const found = { failure, scenario, ...origin, status: this.#statusOf(failure), times, shrinkExecutions: 0 };
+    const replay = target.withEarlier && { replay: 'not finished' as const };
     if (run > 0 && target.batch === undefined) this.generated.set(failure, value);
-    this.keep(kept === undefined || this.#isBetter(found, kept) ? found : { ...kept, times });
+    this.keep(kept === undefined || this.#isBetter(found, kept) ? { ...found, ...replay } : { ...kept, times });
   }
 
   #statusOf({ isNote, known, mustRecur }: F): FindingStatus {
@@ -82,6 +118,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   #isBetter(found: CaseFinding, kept: CaseFinding): boolean {
     if (kept.status === 'old') return (this.#context.target.attempts ?? 1) === 1;
     if (kept.status !== found.status) return kept.status !== 'violation';
+    if (!kept.failure.mustRecur !== !found.failure.mustRecur && kept.status === 'untried')
+      return !found.failure.mustRecur;
     // A fixed case was made to fail reliably, while a smaller generated one may need its timing.
     if (kept.run === 0 && found.run > 0 && (this.#context.target.attempts ?? 1) > 1) return false;
     return kept.repetition === undefined && found.foundSize < kept.foundSize;

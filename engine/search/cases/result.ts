@@ -1,6 +1,8 @@
+import { distinctBy } from '../../../model/util/lists.ts';
 import type { EarlyEnd } from '../budget.ts';
 import { type Finding, findingKey } from '../finding.ts';
-import type { CaseFailure, Goal } from './target.ts';
+import { type Evidence, listedRuns, type RunSummary, sumTotals, type Totals } from './summary.ts';
+import type { CaseFailure, Checked, Goal } from './target.ts';
 
 /**
  * How a finding bears on the verdict, the gravest first. Only a `violation` counts. One that is `untried` still had to be run again,
@@ -11,6 +13,9 @@ export const findingStatuses = ['violation', 'untried', 'old', 'unconfirmed', 'k
 /** One of {@link findingStatuses}. */
 export type FindingStatus = (typeof findingStatuses)[number];
 
+/** What came of running the case of a violation on a fresh target. The violation counts in any event. */
+export const replayOutcomes = ['reproduced', 'not reproduced', 'not finished'] as const;
+
 /** A finding, with what the search has learnt about it. */
 export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure> extends Finding<Case, F> {
   readonly status: FindingStatus;
@@ -19,10 +24,21 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
   /** The size of the case before it was shrunk. */
   readonly foundSize: number;
   readonly shrinkExecutions: number;
+  /** Absent where cases share no state. */
+  readonly replay?: (typeof replayOutcomes)[number];
 }
 
 /** What became of a goal. It was reached unless it has an obstacle. */
-export type CaseGoalResult = Omit<Goal<never>, 'cases'>;
+export type CaseGoalResult = Omit<Goal<never>, 'cases'> & { readonly evidence?: Evidence };
+
+/** The result of a goal if this run of one of its cases has shown its situation. */
+export function reachedGoal(goal: CaseGoalResult, checked: Checked<unknown>): CaseGoalResult | undefined {
+  const evidence = checked.evidence?.find(({ situation }) => situation === goal.situation);
+  return checked.situations?.includes(goal.situation) ? { ...goal, ...(evidence && { evidence }) } : undefined;
+}
+
+/** The obstacle of a goal whose cases have passed without showing its situation. */
+export const NOT_BROUGHT_ABOUT = 'its fixed cases did not bring that about';
 
 /** The obstacle of a goal whose case was ended by a failure. */
 export function failedFirst(property: string): string {
@@ -39,6 +55,11 @@ export interface CaseResult<Case = unknown, F extends CaseFailure = CaseFailure>
   readonly counts: Record<string, number>;
   readonly goals: CaseGoalResult[];
   readonly findings: CaseFinding<Case, F>[];
+  /** The first for each situation. This and the following are absent if the target records no histories. */
+  evidence?: readonly Evidence[];
+  summaries?: readonly RunSummary[];
+  /** Of all runs, also those that repeat or shrink a finding, or have no summary here. */
+  totals?: Totals;
 }
 
 /** The result of a search that has not begun. */
@@ -52,8 +73,25 @@ export function isSameKind(one: CaseFailure, other: CaseFailure): boolean {
 }
 
 /** Adds figures to those of the same names. */
-export function addCounts(sums: Record<string, number>, counts: Readonly<Record<string, number>> = {}): void {
+function addCounts(sums: Record<string, number>, counts: Readonly<Record<string, number>> = {}): void {
   for (const [name, count] of Object.entries(counts)) sums[name] = (sums[name] ?? 0) + count;
+}
+
+/** Adds what a run of the search or a shard has checked and shown. */
+export function addChecked(sum: CaseResult, part: Omit<Checked<never>, 'failures'>): void {
+  sum.steps += part.steps ?? 0;
+  addCounts(sum.exercised, part.exercised);
+  addCounts(sum.counts, part.counts);
+  if (part.evidence) sum.evidence = distinctBy([...(sum.evidence ?? []), ...part.evidence], (each) => each.situation);
+}
+
+/** Adds the summaries of a run of any purpose, or of another search. */
+export function addSummaries(
+  sum: CaseResult,
+  { summaries = [], totals }: Pick<CaseResult, 'summaries' | 'totals'>,
+): void {
+  for (const each of totals ? [{ totals }] : summaries) sum.totals = sumTotals(sum.totals, each.totals);
+  if (summaries.length > 0) sum.summaries = listedRuns([...(sum.summaries ?? []), ...summaries]);
 }
 
 /** What the shards of a search have shown together. They come in their order, since the first has the goals. */
@@ -61,16 +99,19 @@ export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseR
   const sum: CaseResult<Case, F> = { ...emptyResult(), goals: shards[0]?.goals ?? [] };
   for (const shard of shards) {
     sum.runs += shard.runs;
-    sum.steps += shard.steps;
-    addCounts(sum.exercised, shard.exercised);
-    addCounts(sum.counts, shard.counts);
+    addChecked(sum, shard);
+    addSummaries(sum, shard);
     sum.interrupted ??= shard.interrupted;
     if (shard.bailed) sum.bailed = true;
   }
   const rank = ({ status }: CaseFinding): number => findingStatuses.indexOf(status);
+  const doubt = ({ replay = 'reproduced' }: CaseFinding): number => replayOutcomes.indexOf(replay);
   const all = shards
     .flatMap(({ findings }) => findings)
-    .sort((one, other) => rank(one) - rank(other) || one.foundSize - other.foundSize || one.run - other.run);
+    .sort(
+      (one, other) =>
+        rank(one) - rank(other) || doubt(one) - doubt(other) || one.foundSize - other.foundSize || one.run - other.run,
+    );
   for (const finding of all) {
     const alike = all.filter(({ failure }) => isSameKind(failure, finding.failure));
     if (alike[0] === finding)

@@ -1,4 +1,4 @@
-import { Budget, type Reserves } from '../budget.ts';
+import { Budget, interruption, type Reserves } from '../budget.ts';
 import { isFirstShard } from '../jobs.ts';
 import { endAfter } from '../pacing/timeLimit.ts';
 import { search } from '../search.ts';
@@ -30,14 +30,17 @@ export async function searchCases<Case, Run, F extends CaseFailure>(
   const context = { target, options, budget, result };
   const oracle = new CaseOracle(context);
   const onProgress = (): void => options.onProgress?.(result, 'search');
-  await search({
-    workload: caseWorkload(context),
-    driver: new CaseDriver(context, oracle),
-    oracle,
-    budget,
-    onProgress,
-  });
-  await budget.guard(async () => target.finish?.());
+  const driver = new CaseDriver(context, oracle);
+  await search({ workload: caseWorkload(context), driver, oracle, budget, onProgress });
+  // Even a target that has broken off may have seen a failure since its last run.
+  const finish = async (): Promise<void> => {
+    const interrupted = await interruption(async () => target.finish?.());
+    result.interrupted ??= interrupted;
+    oracle.checkStrayRuns();
+  };
+  const before = [...result.findings];
+  await finish();
+  if (result.findings.some((each) => !before.includes(each))) await driver.confirm().then(finish);
   return result;
 }
 

@@ -2,6 +2,7 @@
 import type * as fc from 'fast-check';
 import type { Failure, Finding, Repetition } from '../finding.ts';
 import type { EndMs } from '../pacing/timeLimit.ts';
+import type { Evidence, Purpose, RunSummary } from './summary.ts';
 
 /** A failure, with what decides whether it counts. A target may extend it by plain JSON for its reports. */
 export interface CaseFailure extends Failure {
@@ -22,6 +23,10 @@ export interface Checked<F> {
   readonly steps?: number;
   /** The situations of goals that the run has shown. A run that was cut short must name none. */
   readonly situations?: readonly string[];
+  /** The events that show each of them, if the target records histories. */
+  readonly evidence?: readonly Evidence[];
+  /** Of the case, and of earlier ones that it has brought along. */
+  readonly summaries?: readonly RunSummary[];
   /** Why it has shown no more of them. */
   readonly obstacle?: string | undefined;
   /** Further figures, which the search adds up. */
@@ -34,6 +39,10 @@ export interface Goal<Case> {
   /** Completes "this run would have caught". */
   readonly bug: string;
   readonly decides: readonly string[];
+  /** Further situations, with evidence from any run that passes. Without them the properties pass, but the bug is not claimed. */
+  readonly proof?: readonly string[];
+  /** Its cases are tried once, and decide only whether the bug is claimed. */
+  readonly isOptional?: boolean;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */
   readonly cases: readonly { readonly name: string; readonly scenario: Case }[];
   /** Why this target cannot run them. */
@@ -46,8 +55,15 @@ export interface RunOptions {
   readonly endMs: EndMs;
   /** Whether it must end now, by that time or because the user has interrupted it. */
   isOver(): boolean;
-  /** A run that is to `confirm` a failure must start on a target that no other case has touched. */
-  readonly purpose: 'search' | 'shrink' | 'confirm';
+  readonly purpose: Purpose;
+  /** The number of a generated case, from 1. */
+  readonly run?: number;
+}
+
+/** What a case has shown outside the result of `run`: after it had ended, or before the target broke off. */
+export interface StrayRun<Case, Run> {
+  readonly scenario: Case;
+  readonly run: Run;
 }
 
 /** A target with its own kind of case. Cases and failures are plain JSON, since shards store them. */
@@ -59,18 +75,27 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly goals?: readonly Goal<Case>[];
   /** How many chances a case gets to fail again, or to show its situation. 1, the default, is for a target whose runs repeat exactly. */
   readonly attempts?: number;
+  /** How many calls of `run` may be under way at once; 1 when absent. */
+  readonly lanes?: number;
   /** How many steps a case has. */
   sizeOf(scenario: Case): number;
   /** @throws TargetError if the target breaks off, which ends the search as `unknown` */
   run(scenario: Case, options: RunOptions): Promise<Run>;
   check(scenario: Case, run: Run): Checked<F>;
   /**
-   * Called after the last run of a search.
+   * Called after the last run of a search. Further runs follow if that brings a failure to light.
    * @throws TargetError to make the verdict `unknown`
    */
   finish?(): Promise<void>;
   /** The part of a case that has led to a failure. */
   cut?(scenario: Case, failure: F): Case;
+  /** Gives each of them once. It is asked after every `run` and `finish`, also after one that throws. */
+  takeStrayRuns?(): readonly StrayRun<Case, Run>[];
+  /**
+   * For a target whose cases share state: the case together with those that ran before its failure, or undefined if it
+   * lacks none. Every violation of such a target is replayed on a fresh one.
+   */
+  withEarlier?(scenario: Case, failure: F): Case | undefined;
   /** For a target that runs many cases in the time of one. */
   readonly batch?: BatchTarget<Case, Run, F>;
 }

@@ -1,4 +1,5 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
+import { type Claim, claimsOf, type UnprovenClaim } from './claims.ts';
 import { type CaseResult, type FindingStatus, failedFirst } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
@@ -20,6 +21,9 @@ export interface CaseVerdict {
   readonly properties: readonly CaseProperty[];
   /** The bugs that this run would have caught. */
   readonly caught: readonly string[];
+  /** The same, with their evidence. */
+  readonly claims: readonly Claim[];
+  readonly unproven: readonly UnprovenClaim[];
 }
 
 /** A target conforms if the search came to its end, and each property was checked, reached its goals and has no violation. */
@@ -28,14 +32,12 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
     ({ id, title }): CaseProperty => ({ id, title, exercised: result.exercised[id] ?? 0, ...verdictOf(id, result) }),
   );
   const passed = properties.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
-  const reached = result.goals.filter(
-    ({ obstacle, decides }) => obstacle === undefined && decides.every((id) => passed.includes(id)),
-  );
+  const { claims, unproven } = claimsOf(result, passed);
   const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
   const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
   const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
   const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
-  return { verdict, properties, caught: [...new Set(reached.map(({ bug }) => bug))] };
+  return { verdict, properties, caught: claims.map(({ bug }) => bug), claims, unproven };
 }
 
 function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict' | 'reason' | 'tolerated'> {
@@ -46,7 +48,8 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   // A tolerated failure excuses only the goals whose cases it has ended.
   const isExcused = (obstacle: string): boolean => excused !== undefined && obstacle === failedFirst(id);
   const missed = result.goals.find(
-    ({ decides, obstacle }) => decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
+    ({ decides, obstacle, isOptional }) =>
+      !isOptional && decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
   );
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };

@@ -2,9 +2,17 @@ import type * as fc from 'fast-check';
 import { sample } from '../../../properties/fastCheck.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
 import type { Workload } from '../interfaces.ts';
+import { isFirstShard } from '../jobs.ts';
 import { withoutContext } from '../shrink.ts';
-import type { CaseContext } from './context.ts';
-import { failedFirst, isSameKind } from './result.ts';
+import type { CaseContext, CasePlace } from './context.ts';
+import {
+  type CaseGoalResult,
+  type FindingStatus,
+  failedFirst,
+  isSameKind,
+  NOT_BROUGHT_ABOUT,
+  reachedGoal,
+} from './result.ts';
 import type { CaseFailure, Checked, Goal } from './target.ts';
 
 /** One case, or several that the target runs together. */
@@ -13,6 +21,7 @@ export interface CaseTrial<Case> {
   /** The number of the first, from 1; 0 unless it was generated. */
   readonly run: number;
   readonly source?: string;
+  readonly place: CasePlace;
   readonly onChecked?: (checked: Checked<CaseFailure>) => void;
 }
 
@@ -35,67 +44,122 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
       all.map(withoutContext),
     );
   };
+  const placeOf = numbering(context);
+  const lanes = Math.min(...[target, options.baseline ?? target].map((each) => each.lanes ?? 1));
   return {
-    fixed: () => new FixedCases(context).all(),
-    jobs: { count: Math.ceil(runs / size), shard },
-    job: (number) => [[{ cases: generate(number), run: number * size + 1 }]],
+    fixedParts: () => new FixedCases(context, placeOf).parts(),
+    jobs: { count: Math.ceil(runs / size), shard, lanes },
+    job: (job) => [[{ cases: generate(job), run: job * size + 1, place: placeOf(`random scenario ${job + 1}`) }]],
   };
 }
+
+/** @param planned the case in whose place this one runs; absent for a generated one. */
+type Numbering = (name: string, planned?: string) => CasePlace;
+
+/** Numbers the cases of this shard in the order in which they begin. */
+function numbering<Case, Run, F extends CaseFailure>({ target, options }: CaseContext<Case, Run, F>): Numbering {
+  const { runs, stored = [], shard = { index: 1, count: 1 }, skipsGoals } = options;
+  const goals = (target.goals ?? []).filter(({ obstacle }) => obstacle === undefined && !skipsGoals);
+  const fixed = isFirstShard(shard) ? stored.length + new Set(goals.map(({ cases }) => cases[0]?.name)).size : 0;
+  const total = fixed + Math.ceil((runs - shard.index + 1) / shard.count);
+  const begun = new Set<string>();
+  let generated = 0;
+  return (name, planned) => {
+    if (planned === undefined) generated += 1;
+    else begun.add(planned);
+    return { name, number: begun.size + generated, total };
+  };
+}
+
+/** Goals that name the same case share its runs, so they are pursued in one lane. */
+function sharingCases<Case>(goals: readonly Goal<Case>[]): readonly (readonly Goal<Case>[])[] {
+  const left = new Set(goals);
+  const groups: Goal<Case>[][] = [];
+  for (const first of left) {
+    const group = new Set([first]);
+    for (const goal of group) {
+      left.delete(goal);
+      const names = new Set(goal.cases.map(({ name }) => name));
+      for (const other of left) if (other.cases.some(({ name }) => names.has(name))) group.add(other);
+    }
+    groups.push(goals.filter((goal) => group.has(goal)));
+  }
+  return groups;
+}
+
+/** One is still `untried` while another lane runs it again. */
+const undecided: readonly FindingStatus[] = ['untried', 'unconfirmed', 'note'];
 
 class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #context: CaseContext<Case, Run, F>;
   readonly #attempts: number;
+  readonly #placeOf: Numbering;
   /** The runs of each case, by its name. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
   /** For each bug, the place of the case that has last shown its situation. Its other goals begin there. */
   readonly #proven = new Map<string, number>();
 
-  constructor(context: CaseContext<Case, Run, F>) {
+  constructor(context: CaseContext<Case, Run, F>, placeOf: Numbering) {
     this.#context = context;
+    this.#placeOf = placeOf;
     this.#attempts = context.target.attempts ?? 1;
   }
 
-  *all(): Trials<Case> {
-    const { target, options, result } = this.#context;
-    for (const [nth, scenario] of (options.stored ?? []).entries())
-      for (let attempt = 0; attempt < this.#attempts; attempt += 1)
-        yield* this.#run(`stored case ${nth + 1}`, scenario, attempt);
-    if (options.skipsGoals) return;
-    for (const [nth, { cases, ...goal }] of (target.goals ?? []).entries()) {
-      const obstacle = goal.obstacle ?? (yield* this.#pursue({ ...goal, cases }));
-      if (obstacle === undefined) result.goals[nth] = goal;
-      else if (!this.#context.budget.isSearchOver) result.goals[nth] = { ...goal, obstacle };
+  parts(): readonly Trials<Case>[] {
+    const { target, options } = this.#context;
+    const goals = options.skipsGoals ? [] : (target.goals ?? []);
+    return [
+      ...(options.stored ?? []).map((scenario, nth) => this.#repeat(`stored case ${nth + 1}`, scenario)),
+      ...sharingCases(goals.filter(({ obstacle }) => obstacle === undefined)).map((group) =>
+        this.#pursueAll(group, goals),
+      ),
+    ];
+  }
+
+  *#repeat(name: string, scenario: Case): Trials<Case> {
+    for (let attempt = 0; attempt < this.#attempts; attempt += 1)
+      yield* this.#run(this.#placeOf(name, name), scenario, attempt);
+  }
+
+  *#pursueAll(group: readonly Goal<Case>[], all: readonly Goal<Case>[]): Trials<Case> {
+    const { budget, result } = this.#context;
+    for (const goal of group) {
+      const outcome = yield* this.#pursue(goal);
+      if (outcome.obstacle === undefined || !budget.isSearchOver) result.goals[all.indexOf(goal)] = outcome;
     }
   }
 
-  /** Gives what has kept the cases from showing the situation, if anything. */
-  *#pursue({ bug, situation, cases }: Goal<Case>): Trials<Case, string | undefined> {
-    const first = this.#proven.get(bug) ?? 0;
+  *#pursue({ cases, ...goal }: Goal<Case>): Trials<Case, CaseGoalResult> {
+    const first = this.#proven.get(goal.bug) ?? 0;
     const ordered = [...cases.slice(first), ...cases.slice(0, first)];
-    let obstacle = 'its fixed cases did not bring that about';
-    for (let attempt = 0; attempt < this.#attempts; attempt += 1)
+    let obstacle = NOT_BROUGHT_ABOUT;
+    for (let attempt = 0; attempt < (goal.isOptional ? 1 : this.#attempts); attempt += 1)
       for (const each of ordered) {
-        const checked = yield* this.#run(each.name, each.scenario, attempt);
-        if (checked?.situations?.includes(situation)) {
-          this.#proven.set(bug, cases.indexOf(each));
-          return undefined;
+        const checked = yield* this.#run(this.#placeOf(each.name, cases[0]?.name), each.scenario, attempt);
+        const reached = checked && reachedGoal(goal, checked);
+        if (reached) {
+          this.#proven.set(goal.bug, cases.indexOf(each));
+          return reached;
         }
         const [failure] = checked?.failures ?? [];
         obstacle = failure ? failedFirst(failure.property) : (checked?.obstacle ?? obstacle);
       }
-    return obstacle;
+    return { ...goal, obstacle };
   }
 
   /** A case is not repeated once it has shown a failure that stands. */
-  *#run(name: string, scenario: Case, attempt: number): Trials<Case, Checked<CaseFailure> | undefined> {
+  *#run(place: CasePlace, scenario: Case, attempt: number): Trials<Case, Checked<CaseFailure> | undefined> {
+    const { name } = place;
     const runs = this.#runs.get(name) ?? [];
     this.#runs.set(name, runs);
     const stands = (failure: CaseFailure): boolean =>
       this.#context.result.findings.some(
-        (each) => isSameKind(each.failure, failure) && each.status !== 'unconfirmed' && each.status !== 'note',
+        (each) => isSameKind(each.failure, failure) && !undecided.includes(each.status),
       );
     if (attempt >= runs.length && !runs.at(-1)?.failures.some(stands))
-      yield [{ cases: [withoutContext(scenario)], run: 0, source: name, onChecked: (checked) => runs.push(checked) }];
+      yield [
+        { cases: [withoutContext(scenario)], run: 0, source: name, place, onChecked: (checked) => runs.push(checked) },
+      ];
     return runs[attempt];
   }
 }

@@ -3,4 +3,8 @@ import { reporting, type SystemKind } from '../reporting.ts';
 import { openSystem } from './open.ts';
 
 /** Gives `certify`, `doctor`, `generate`, `replay`, `promote` and every report. */
-export const kind: SystemKind = { ...reporting, open: openSystem, options: ['suite', 'property', 'length', 'nemesis'] };
+export const kind: SystemKind = {
+  ...reporting,
+  open: openSystem,
+  options: ['suite', 'property', 'length', 'nemesis', 'jobs'],
+};

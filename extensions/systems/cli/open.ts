@@ -22,14 +22,14 @@ function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined
  * @throws TargetError if that cannot be opened, and the command has no verdict in which to say so.
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
-  const { purpose, suite, property, length, signal, endMs = Number.POSITIVE_INFINITY } = options;
+  const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
   expectStrayHandles();
   const { open: plain, source } = await loadDriver(name);
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
-  return SystemTarget.open(open, { suites: suite, properties, nemesis, length, source, isOver }).catch(
+  return SystemTarget.open(open, { ...options, suites: suite, properties, nemesis, source, isOver }).catch(
     (error: unknown) => {
       if (error instanceof SelectionError) throw new UsageError(error.message);
       if (purpose === 'search' || purpose === 'replay') return unopened(error);

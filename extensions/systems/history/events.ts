@@ -1,4 +1,5 @@
 /** The history of one open system: all that the kit did and saw, in order. An event is known by its line, from 1. */
+import type { Purpose } from '../../../engine/search/index.ts';
 
 /** The first event. */
 export interface Opened {
@@ -15,6 +16,15 @@ export interface Opened {
   readonly checked: readonly string[];
   /** The deadline of a wait: the driver's, or twice that where a failure is being confirmed. */
   readonly settleMs: number;
+  /** What the user has asked for. */
+  readonly selection?: {
+    readonly seed?: number | undefined;
+    readonly suites?: readonly string[] | undefined;
+    readonly properties?: readonly string[] | undefined;
+    readonly nemesis?: readonly string[] | undefined;
+  };
+  /** The size of the cluster, if `open` was given one. */
+  readonly nodes?: number;
 }
 
 /** A scenario begins. Before the first one, the kit waits for the new system. */
@@ -22,6 +32,10 @@ export interface ScenarioBegins {
   readonly type: 'scenario';
   readonly name?: string;
   readonly only?: readonly string[];
+  /** `search` when absent. */
+  readonly purpose?: Purpose;
+  /** The number of a random scenario. */
+  readonly run?: number;
   readonly steps: readonly { readonly do: string }[];
 }
 
@@ -114,6 +128,10 @@ export interface Ended {
 /** The last event. A history without it was cut off. */
 export interface Closed {
   readonly type: 'closed';
+  /** Its own line, which shows whether another was removed. */
+  readonly lines?: number;
+  /** A fault of the driver that has left the run without a verdict. */
+  readonly problem?: string;
 }
 
 /** An event before it has its time. */

@@ -1,0 +1,123 @@
+/** What a target that records histories tells of its runs, as plain JSON. Sums stay small however long a search takes. */
+
+/** Why a case is run. To `confirm` a failure that must recur, or to `replay` any other, it starts on a fresh target. */
+export const purposes = ['search', 'shrink', 'confirm', 'replay'] as const;
+
+/** One of {@link purposes}. */
+export type Purpose = (typeof purposes)[number];
+
+/** Events of a history. */
+export interface Citation {
+  /** Within the report. */
+  readonly file: string;
+  readonly lines: readonly number[];
+}
+
+/** The events that show a situation. */
+export interface Evidence extends Citation {
+  readonly situation: string;
+}
+
+/** How often something has happened. */
+export interface Counted {
+  readonly name: string;
+  readonly count: number;
+}
+
+/** The figures of one run, or of many. */
+export interface Totals {
+  /** As ISO 8601 writes them. */
+  readonly began: string;
+  readonly ended: string;
+  readonly scenarios: number;
+  readonly attempted: number;
+  readonly acknowledged: number;
+  readonly lost: number;
+  /** Those that were answered. */
+  readonly reads: number;
+  /** For which a node was stopped, frozen or cut off. */
+  readonly longestOutageMs: number;
+  readonly faults: readonly Counted[];
+  /** What the driver has thrown. */
+  readonly errors: readonly Counted[];
+}
+
+/** What became of a call, in the order in which a plot draws them. */
+export const callOutcomes = ['read', 'ok', 'failed', 'unknown', 'lost'] as const;
+
+/** Calls with one outcome. One point stands for all that a picture could not tell from it. */
+export interface CallSeries {
+  readonly outcome: (typeof callOutcomes)[number];
+  readonly atMs: readonly number[];
+  readonly latencyMs: readonly number[];
+}
+
+/** The time for which a fault was in force on a node. */
+export interface FaultBand {
+  readonly node: string;
+  readonly fault: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** The calls and faults of a run. Times count from its beginning. */
+export interface RunPlot {
+  readonly ms: number;
+  readonly series: readonly CallSeries[];
+  readonly bands: readonly FaultBand[];
+}
+
+/** How a run can end. */
+export const runOutcomes = ['pass', 'fail', 'late', 'cut short'] as const;
+
+/** One run of a case. It cites its first and its last event. */
+export interface RunSummary extends Citation {
+  readonly name: string;
+  readonly isFixed: boolean;
+  readonly purpose: Purpose;
+  readonly outcome: (typeof runOutcomes)[number];
+  readonly totals: Totals;
+  readonly plot: RunPlot;
+}
+
+const MOST_NAMES = 50;
+const OTHERS = 'others';
+
+/** Adds up the counts of each name, the most frequent first. The rarest of very many are counted together. */
+export function sumCounted(all: readonly Counted[]): readonly Counted[] {
+  const sums = new Map<string, number>();
+  for (const { name, count } of all) sums.set(name, (sums.get(name) ?? 0) + count);
+  const named = [...sums].flatMap(([name, count]) => (name === OTHERS ? [] : { name, count }));
+  const rare = named.sort((one, other) => other.count - one.count).splice(MOST_NAMES);
+  const count = rare.reduce((sum, each) => sum + each.count, sums.get(OTHERS) ?? 0);
+  return count === 0 ? named : [...named, { name: OTHERS, count }];
+}
+
+/** The figures of both. */
+export function sumTotals(one: Totals | undefined, other: Totals): Totals {
+  if (one === undefined) return other;
+  return {
+    began: one.began < other.began ? one.began : other.began,
+    ended: one.ended > other.ended ? one.ended : other.ended,
+    scenarios: one.scenarios + other.scenarios,
+    attempted: one.attempted + other.attempted,
+    acknowledged: one.acknowledged + other.acknowledged,
+    lost: one.lost + other.lost,
+    reads: one.reads + other.reads,
+    longestOutageMs: Math.max(one.longestOutageMs, other.longestOutageMs),
+    faults: sumCounted([...one.faults, ...other.faults]),
+    errors: sumCounted([...one.errors, ...other.errors]),
+  };
+}
+
+const MOST_LISTED = { fixed: 500, passed: 50, others: 50 };
+
+/** The runs that a report lists: the fixed cases, and the first of the others that have passed and that have not. */
+export function listedRuns(all: readonly RunSummary[]): readonly RunSummary[] {
+  const left = { ...MOST_LISTED };
+  return all.filter(({ isFixed, purpose, outcome }) => {
+    const sort = isFixed && purpose === 'search' ? 'fixed' : outcome === 'pass' ? 'passed' : 'others';
+    left[sort] -= 1;
+    return left[sort] >= 0;
+  });
+}

@@ -1,0 +1,102 @@
+/** Stores the histories of a run in its report, as JSON lines, while it goes on. */
+import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Shard } from '../../../engine/search/index.ts';
+import { messageOf } from '../../../fixtures/errors.ts';
+import { HISTORY_FOLDER } from '../../../reports/cases/histories.ts';
+import type { HistoryEvent } from './events.ts';
+
+/** Of the histories that the report does not cite, the oldest are removed beyond this size. */
+const MOST_SPARE_BYTES = 256 * 2 ** 20;
+const BUFFERED_BYTES = 64 * 1024;
+
+/** Where histories go. */
+export interface HistoryPlace {
+  /** The folder of the report. Without it nothing is stored. */
+  readonly out?: string | undefined;
+  readonly shard?: Shard | undefined;
+}
+
+interface Stored {
+  buffer: string;
+  bytes: number;
+  isCited: boolean;
+  isClosed: boolean;
+}
+
+/** The histories of one run. Files are appended to by their paths, since each interim report replaces the folder. */
+export class HistoryFiles {
+  /** Why one could not be written. */
+  problem: string | undefined;
+  readonly #files = new Map<string, Stored>();
+  readonly #shown = new Set<string>();
+  #count = 0;
+
+  constructor(
+    private readonly place: HistoryPlace,
+    private readonly mostSpareBytes = MOST_SPARE_BYTES,
+  ) {}
+
+  /** Those that are there, by their paths within the report. */
+  get names(): readonly string[] {
+    return [...this.#files.keys()];
+  }
+
+  /** Begins a history, and gives its path within the report. The first one removes those of the last run. */
+  begin(): string {
+    const { out, shard } = this.place;
+    this.#count += 1;
+    const name = `${HISTORY_FOLDER}/${shard ? `shard${shard.index}-` : ''}${this.#count}.jsonl`;
+    if (this.#count === 1) this.#remove(HISTORY_FOLDER);
+    if (out !== undefined) this.#files.set(name, { buffer: '', bytes: 0, isCited: false, isClosed: false });
+    return name;
+  }
+
+  append(name: string, event: HistoryEvent): void {
+    const file = this.#files.get(name);
+    if (file === undefined) return;
+    file.buffer += `${JSON.stringify(event)}\n`;
+    // Writing at a fault would delay what the kit does next.
+    const isDue = event.type === 'opened' || event.type === 'ended' || event.type === 'closed';
+    if (isDue || file.buffer.length > BUFFERED_BYTES) this.#flush(name, file);
+    file.isClosed = event.type === 'closed';
+    if (file.isClosed) this.#prune();
+  }
+
+  /** Keeps a history for good if it is the first to show one of these things. */
+  keepFirst(name: string, shown: readonly string[]): void {
+    const file = this.#files.get(name);
+    if (file !== undefined) file.isCited ||= shown.some((each) => !this.#shown.has(each));
+    for (const each of shown) this.#shown.add(each);
+  }
+
+  #flush(name: string, file: Stored): void {
+    this.#attempt((out) => {
+      mkdirSync(join(out, HISTORY_FOLDER), { recursive: true });
+      appendFileSync(join(out, name), file.buffer);
+    });
+    [file.bytes, file.buffer] = [file.bytes + file.buffer.length, ''];
+  }
+
+  #prune(): void {
+    let bytes = 0;
+    for (const [name, file] of [...this.#files].reverse()) {
+      if (file.isCited || !file.isClosed) continue;
+      bytes += file.bytes;
+      if (bytes > this.mostSpareBytes && this.#files.delete(name)) this.#remove(name);
+    }
+  }
+
+  #remove(name: string): void {
+    this.#attempt((out) => rmSync(join(out, name), { recursive: true, force: true }));
+  }
+
+  /** Thrown from here, an error would pass for one of the driver. Nothing is written after it, so no history has a gap. */
+  #attempt(work: (out: string) => void): void {
+    try {
+      if (this.place.out !== undefined && this.problem === undefined) work(this.place.out);
+    } catch (error) {
+      this.problem = `a history could not be stored: ${messageOf(error)}`;
+    }
+  }
+}

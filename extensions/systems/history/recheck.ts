@@ -1,0 +1,139 @@
+/** Gives the verdict on stored histories, by the rules of a search but without the system. */
+import {
+  addChecked,
+  addSummaries,
+  type CaseFinding,
+  type CaseResult,
+  type Checked,
+  emptyResult,
+  type FindingStatus,
+  findingKey,
+  mergeResults,
+  reachedGoal,
+} from '../../../engine/search/index.ts';
+import { lineError } from '../../../fixtures/lines.ts';
+import type { HistoryPlaces } from '../../../reports/cases/histories.ts';
+import { sizeOf, withEarlier } from '../earlier.ts';
+import type { SystemScenario } from '../kind.ts';
+import { ATTEMPTS, checkedRun, cutAt, leftOut, type SystemFailure, type SystemRun } from '../outcome.ts';
+import { planFor } from '../plan.ts';
+import type { Opened } from './events.ts';
+import { promisesIn } from './header.ts';
+import { readHistory } from './read.ts';
+
+type Finding = CaseFinding<SystemScenario, SystemFailure>;
+
+/** A run that was made to confirm a missed deadline. */
+interface Confirmation {
+  readonly steps: string;
+  readonly failures: readonly string[];
+}
+
+/** What all histories of one run have in common. */
+const runOf = ({ checked, selection, methods, driver }: Opened): string =>
+  JSON.stringify([checked, { ...selection, seed: 0 }, methods, driver.serverVersion]);
+
+/** Adds up the histories of one run. */
+class Recheck {
+  readonly plan;
+  readonly target;
+  readonly #result: CaseResult<SystemScenario, SystemFailure>;
+  /** Each with the steps by which a search would confirm it. */
+  readonly #found: (readonly [Finding, string])[] = [];
+  readonly #confirmations: Confirmation[] = [];
+
+  constructor(readonly header: Opened) {
+    const { kind, driver } = promisesIn(header);
+    this.plan = planFor(kind, driver, header.selection ?? {});
+    // The checkers drop the violations of any other property, so it must not pass.
+    const properties = this.plan.properties.filter(({ id }) => header.checked.includes(id));
+    this.target = { properties, ...leftOut(kind, { ...this.plan, properties }), version: driver.serverVersion, sizeOf };
+    const goals = this.plan.goals.map(({ cases: _, ...goal }) => ({
+      ...goal,
+      obstacle: goal.obstacle ?? 'these histories lack a fixed scenario that passes',
+    }));
+    this.#result = { ...emptyResult(), goals };
+  }
+
+  add(scenario: SystemScenario, run: SystemRun): void {
+    const checked = checkedRun(this.plan, scenario, run);
+    const { purpose = 'search', run: number = 0 } = run.account?.scenario ?? {};
+    addSummaries(this.#result, checked);
+    for (const failure of checked.failures)
+      if (purpose === 'search' || !failure.mustRecur) this.#addFailure(scenario, failure, number);
+    if (purpose === 'search') this.#addSearched(scenario, checked, number);
+    if (purpose === 'confirm' && run.account?.summary.outcome !== 'cut short')
+      this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures.map(findingKey) });
+    if (checked.failures.length === 0 && /^\S+ failed before/.test(run.obstacle ?? ''))
+      this.interrupt(`${run.account?.summary.file} says that ${run.obstacle}, but its events do not show that`);
+  }
+
+  interrupt(message: string | undefined): void {
+    if (message !== undefined) this.#result.interrupted ??= { fault: 'unable', message };
+  }
+
+  get result(): CaseResult<SystemScenario, SystemFailure> {
+    const findings = this.#found.map(([finding]) => ({ ...finding, status: this.#statusOf(finding.failure) }));
+    return mergeResults([{ ...this.#result, findings }]);
+  }
+
+  #addSearched({ name }: SystemScenario, checked: Checked<SystemFailure>, number: number): void {
+    addChecked(this.#result, checked);
+    this.#result.runs += Number(number > 0);
+    for (const [nth, { cases, ...goal }] of this.plan.goals.entries()) {
+      const reached = cases.some((each) => each.name === name) && reachedGoal(goal, checked);
+      if (reached && this.#result.goals[nth]?.obstacle !== undefined) this.#result.goals[nth] = reached;
+    }
+  }
+
+  #addFailure(played: SystemScenario, failure: SystemFailure, run: number): void {
+    const alone = cutAt(this.plan, played, failure);
+    const scenario = withEarlier(alone, failure) ?? alone;
+    const origin = { run, ...(played.name && { source: played.name }), foundSize: sizeOf(scenario) };
+    this.#found.push([
+      { failure, scenario, ...origin, status: 'untried', times: 1, shrinkExecutions: 0 },
+      JSON.stringify(alone.steps),
+    ]);
+  }
+
+  /** A missed deadline counts only with the history in which it has recurred. */
+  #statusOf(failure: SystemFailure): FindingStatus {
+    const key = findingKey(failure);
+    if (!failure.mustRecur) return 'violation';
+    const cases = this.#found.flatMap(([each, steps]) => (findingKey(each.failure) === key ? steps : []));
+    const again = this.#confirmations.filter(({ steps }) => cases.includes(steps));
+    if (again.some(({ failures }) => failures.includes(key))) return 'violation';
+    return again.length >= ATTEMPTS ? 'unconfirmed' : 'untried';
+  }
+}
+
+/**
+ * @throws DataError if a history is damaged, too large or of another run.
+ * @throws MissingInputError
+ */
+export async function recheck(histories: HistoryPlaces) {
+  const checks: Recheck[] = [];
+  for (const [name, path] of histories) {
+    const { problem, cutOff } = await readHistory(path, name, (header) => {
+      checks[0] ??= new Recheck(header);
+      const [check] = checks;
+      if (runOf(header) !== runOf(check.header))
+        throw lineError(
+          path,
+          1,
+          'its driver or its options differ from those of the first history',
+          'the histories of one run',
+        );
+      return (scenario, run) => check.add(scenario, run);
+    });
+    checks[0]?.interrupt(cutOff?.message ?? problem);
+  }
+  if (checks[0] === undefined) throw new RangeError('there is no history to check');
+  const { target, plan, result, header } = checks[0];
+  return {
+    target: { ...target, histories: [...histories.keys()] },
+    omitted: plan.omitted,
+    result,
+    seed: header.selection?.seed ?? 1,
+  };
+}

@@ -1,0 +1,84 @@
+/** What a scenario has shown, as the search and the reports take it. A stored history goes the same way. */
+import type { CaseFailure, Checked, RunSummary } from '../../engine/search/index.ts';
+import type { FailureProof, OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
+import type { TimelineEvent } from './history/checking.ts';
+import type { Account } from './history/journal.ts';
+import type { Played } from './instance.ts';
+import type { AnyKind, EarlierScenario, SystemScenario } from './kind.ts';
+import type { Plan } from './plan.ts';
+
+/** How many chances a scenario gets to fail again, or to show its situation. */
+export const ATTEMPTS = 3;
+
+/** A scenario that was played, with its place in a history. */
+export interface SystemRun extends Played {
+  /** Absent if the run ended before it began. */
+  readonly account?: Account;
+  /** The scenarios that its system has played, up to this one. */
+  readonly played?: readonly EarlierScenario[];
+  /** Of the earlier scenarios that it has brought along. */
+  readonly before?: readonly RunSummary[];
+}
+
+/** A broken promise, with what led to it. */
+export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
+  /** The index of its step: -1 before the first, and the number of steps during the final healing. */
+  readonly step: number;
+  readonly events: readonly TimelineEvent[];
+  readonly logs?: readonly ProgramLog[] | undefined;
+  /** The steps that were begun, with the names of their nodes. */
+  readonly stepTexts?: readonly string[] | undefined;
+  readonly proof?: FailureProof | undefined;
+}
+
+/** Only a scenario that has passed to its end shows situations. */
+export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+  const { events, steps, crashes, logs, account, played = [], before = [] } = run;
+  const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
+    ...{ ...violation, message: [message, ...crashes].join('; '), mustRecur: isLate },
+    ...{ events, logs, played, stepTexts: account?.stepTexts, proof: account?.proofs[nth] },
+  }));
+  // Of several alternatives, a sound system may be unable to show the situation in one.
+  const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.name === name));
+  const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation));
+  const obstacle = run.obstacle ?? (isInVain ? `"${name}" ended without showing its situation` : undefined);
+  const hasPassed = account !== undefined && run.obstacle === undefined && failures.length === 0;
+  const evidence = hasPassed
+    ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))
+    : [];
+  return {
+    ...{ failures, exercised: Object.fromEntries(run.checks), steps, obstacle, evidence },
+    situations: evidence.map(({ situation }) => situation),
+    summaries: account ? [...before, account.summary] : before,
+  };
+}
+
+/**
+ * The part of a scenario that has led to a failure, which may have come in one of its earlier scenarios. It keeps the
+ * user's selection, so that its test does not stay red for another property.
+ */
+export function cutAt({ scope }: Plan, given: SystemScenario, { step, played = [] }: SystemFailure): SystemScenario {
+  const { earlier, name: _, ...rest } = given;
+  const { name, steps } = (earlier && played.at(-1)) ?? given;
+  return {
+    ...{ ...rest, ...scope, ...(name !== undefined && { name }) },
+    ...(earlier && played.length > 1 && { earlier: played.slice(0, -1) }),
+    steps: name === undefined ? steps.slice(0, step + 1) : steps,
+  };
+}
+
+/** What a plan leaves out. */
+export function leftOut(
+  kind: AnyKind,
+  plan: Plan,
+): Required<Pick<OpenCaseTarget, 'notChecked' | 'notSelected' | 'notTried'>> {
+  const selected = [...plan.properties, ...plan.omitted].map(({ id }) => id);
+  return {
+    notChecked: plan.omitted.map(({ status, reason, ...property }) => ({
+      ...property,
+      ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
+    })),
+    notSelected: kind.properties.filter(({ id }) => !selected.includes(id)),
+    notTried: plan.notTried,
+  };
+}

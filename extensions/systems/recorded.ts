@@ -1,0 +1,124 @@
+/** An open system together with its history. */
+import { findingKey, type RunOptions, type StrayRun } from '../../engine/search/index.ts';
+import { noObservations, type Observations } from './history/checking.ts';
+import type { HistoryEvent, Opened } from './history/events.ts';
+import type { HistoryFiles } from './history/files.ts';
+import { Journal } from './history/journal.ts';
+import type { Instance, Played } from './instance.ts';
+import type { SystemScenario } from './kind.ts';
+import type { SystemRun } from './outcome.ts';
+
+/** A system with more gets no further scenario, so that its history can be checked and its scenarios replayed. */
+const MOST = { scenarios: 100, lines: 500_000 };
+
+/** What all systems of a run share. */
+export interface Recording {
+  readonly files: HistoryFiles;
+  readonly checked: readonly string[];
+  readonly selection: NonNullable<Opened['selection']>;
+  /** Gets what a system shows outside the result of `play`. */
+  readonly strays: StrayRun<SystemScenario, SystemRun>[];
+}
+
+/** How a scenario is run. */
+export type Playing = Pick<RunOptions, 'purpose' | 'isOver' | 'run'>;
+
+/** A result without steps. */
+export function unplayed(obstacle: string, seen: Observations = noObservations()): Played {
+  return { ...seen, steps: 0, crashes: [], obstacle };
+}
+
+/** A deadline is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
+const slackFor = (purpose: Playing['purpose']): number => (purpose === 'confirm' ? 2 : 1);
+
+/** Plays scenarios, and tells from its history what each has shown. */
+export class RecordedSystem {
+  readonly #played: SystemScenario[] = [];
+  #journal: Journal | undefined;
+  #playing: Playing | undefined;
+  #last: HistoryEvent | undefined;
+  #closing: Promise<string | undefined> | undefined;
+
+  /** @param nodes the argument with which it was opened. */
+  constructor(
+    readonly instance: Instance,
+    readonly nodes: number | undefined,
+    private readonly recording: Recording,
+  ) {}
+
+  /** Whether it can play a further scenario, with the deadlines that this purpose has. */
+  serves(purpose: Playing['purpose']): boolean {
+    const isFull = this.#played.length >= MOST.scenarios || (this.#journal?.line ?? 0) >= MOST.lines;
+    return this.instance.isReusable && !isFull && slackFor(this.#playing?.purpose ?? purpose) === slackFor(purpose);
+  }
+
+  /**
+   * Gives undefined if a late answer to the last scenario had broken a promise, so that this one did not begin.
+   * @throws DriverError
+   */
+  async play(scenario: SystemScenario, playing: Playing): Promise<SystemRun | undefined> {
+    const { checked, files, strays } = this.recording;
+    this.#playing = playing;
+    this.#journal ??= new Journal(files.begin());
+    const [journal, previous] = [this.#journal, this.#played.at(-1)];
+    const onEvent = (event: HistoryEvent): void => this.#take(journal, event);
+    const options = { checked, onEvent, isOver: playing.isOver, slack: slackFor(playing.purpose) };
+    const played = await this.instance.play(scenario, options).catch((error: unknown) => {
+      strays.push({ scenario, run: this.#told(journal, unplayed('the driver has failed')) });
+      throw error;
+    });
+    const run = this.#told(journal, played, scenario);
+    if (previous === undefined || run.account?.scenario !== undefined || run.violations.length === 0) return run;
+    strays.push({ scenario: previous, run });
+    return undefined;
+  }
+
+  /**
+   * Ends the system and its history, and gives the problem that the last event names.
+   * @param problemOf says why the run has no verdict. It gets the problem with the driver's `close`.
+   */
+  close(problemOf?: (closing: string | undefined) => string | undefined): Promise<string | undefined> {
+    this.#closing ??= this.#close(problemOf);
+    return this.#closing;
+  }
+
+  async #close(problemOf: Parameters<RecordedSystem['close']>[0]): Promise<string | undefined> {
+    const [closing, journal, scenario] = [this.instance.close(), this.#journal, this.#played.at(-1)];
+    const { afterwards } = this.instance;
+    if (journal && scenario && afterwards?.violations.length)
+      this.recording.strays.push({ scenario, run: this.#told(journal, unplayed('it had ended', afterwards)) });
+    const problem = problemOf?.(await closing);
+    if (journal && this.#last?.type === 'closed')
+      this.recording.files.append(journal.file, { ...this.#last, lines: journal.line, ...(problem && { problem }) });
+    await closing;
+    return problem;
+  }
+
+  #take(journal: Journal, given: HistoryEvent): void {
+    this.#last = this.#withOrigin(given);
+    journal.take(this.#last);
+    if (given.type !== 'closed') this.recording.files.append(journal.file, this.#last);
+  }
+
+  /** Adds what only the search knows. */
+  #withOrigin(event: HistoryEvent): HistoryEvent {
+    if (event.type === 'opened')
+      return { ...event, selection: this.recording.selection, ...(this.nodes && { nodes: this.nodes }) };
+    if (event.type !== 'scenario' || this.#playing === undefined) return event;
+    const { purpose, run } = this.#playing;
+    return { ...event, purpose, ...(run && { run }) };
+  }
+
+  #told(journal: Journal, played: Played, scenario?: SystemScenario): SystemRun {
+    const account = journal.account(played);
+    if (scenario && account.scenario) this.#played.push(scenario);
+    const { purpose, name, outcome, isFixed } = account.summary;
+    // The search keeps the smallest case of each kind of failure, and whatever shrinking makes of it.
+    const origin = purpose === 'shrink' ? journal.file : `${purpose} ${played.steps} ${isFixed && name}`;
+    this.recording.files.keepFirst(journal.file, [
+      ...played.violations.map((each) => `${findingKey(each)} ${each.step} ${outcome} ${origin}`),
+      ...[...played.situations.keys()].map((each) => `${each} ${outcome} ${purpose} ${isFixed && name}`),
+    ]);
+    return { ...played, account, played: this.#played.map(({ name, steps }) => ({ ...(name && { name }), steps })) };
+  }
+}

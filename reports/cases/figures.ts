@@ -1,0 +1,71 @@
+/** What the histories of a run add up to, in words. */
+import type { CaseResult, Citation, Totals, UnprovenClaim } from '../../engine/search/index.ts';
+import { NOT_BROUGHT_ABOUT } from '../../engine/search/index.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { counted } from '../text.ts';
+
+/** Such as `12,345`. */
+export function figure(count: number): string {
+  return count.toLocaleString('en');
+}
+
+/** Such as `12,345 writes`. */
+export function amount(count: number, noun: string): string {
+  return counted(count, noun).replace(String(count), figure(count));
+}
+
+/** Such as `80 ms` or `12.3 s`. It rounds down, so that it claims no more than was held. */
+export function durationText(ms: number): string {
+  if (ms < 1000) return `${Math.floor(ms)} ms`;
+  return ms < 600_000 ? `${Math.floor(ms / 100) / 10} s` : `${Math.floor(ms / 60_000)} min`;
+}
+
+/** The lines that are cited of each file, in their order. */
+export function byFile(all: readonly Citation[]): readonly Citation[] {
+  return [...grouped(all, ({ file }) => file)].map(([file, same]) => ({
+    file,
+    lines: [...new Set(same.flatMap(({ lines }) => lines))].sort((one, other) => one - other),
+  }));
+}
+
+const MOST_LINES = 4;
+
+/** Such as `histories/1.jsonl:12,40 and 3 more lines`. The page and the JSON have all. */
+export function citationText(all: readonly Citation[]): string {
+  const [first] = all;
+  const shown = first?.lines.slice(0, MOST_LINES) ?? [];
+  const more = byFile(all).flatMap(({ lines }) => lines).length - shown.length;
+  return `${first?.file}:${shown.join(',')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+/** When the run was, and of what. */
+export function dateLine(
+  { began, ended }: Totals,
+  { kit, version }: { kit?: string | undefined; version?: string | undefined },
+): string {
+  const time = `${began.slice(0, 10)} at ${began.slice(11, 16)} UTC for ${durationText(Date.parse(ended) - Date.parse(began))}`;
+  return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'not given (serverVersion)'}.`;
+}
+
+/** The writes and the faults. */
+export function countLines({ attempted, acknowledged, lost, reads, faults }: Totals): readonly string[] {
+  const writes = `${amount(attempted, 'write')} attempted, ${figure(acknowledged)} acknowledged, ${figure(lost)} found lost`;
+  return [
+    ...(attempted > 0 ? [`${writes}; ${amount(reads, 'read')} answered.`] : []),
+    `Faults: ${faults.map(({ name, count }) => `${name} ${figure(count)}`).join(', ') || 'none'}.`,
+  ];
+}
+
+/** What the target says that no case tries, and the outages that the run has not held. */
+export function notTriedIn(
+  { notTried = [] }: { readonly notTried?: readonly string[] | undefined },
+  { totals }: CaseResult,
+): readonly string[] {
+  const ms = totals?.longestOutageMs;
+  return ms ? [...notTried, `outages longer than the ${durationText(ms)} that were held`] : notTried;
+}
+
+/** A bug that is not ruled out, and why. */
+export function unprovenText({ bug, missing, obstacle = NOT_BROUGHT_ABOUT }: UnprovenClaim): string {
+  return `${bug}: no run has shown that ${missing.join(', or that ')}${obstacle === NOT_BROUGHT_ABOUT ? '' : `; ${obstacle}`}`;
+}

@@ -1,0 +1,103 @@
+/** The parts of `report.html` that come from histories. */
+import type { Citation, Claim, RunSummary, Totals } from '../../engine/search/index.ts';
+import { sumOf } from '../../model/util/lists.ts';
+import { type Content, folded, html, table } from '../html/markup.ts';
+import { amount, citationText, durationText, figure } from './figures.ts';
+import { latencyPlot } from './plot.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
+import { LOST_FILE, proofTable, scenarioTable } from './text.ts';
+
+const outcomeTones = { pass: 'good', fail: 'bad', late: 'warn', 'cut short': 'idle' };
+
+/** Long runs remove old histories, and a shard may come without its own. */
+function linked({ record }: CaseReport, { file }: Pick<Citation, 'file'>, text = file): Content {
+  return record.histories?.includes(file) ? html`<a href="${file}">${text}</a>` : `${text} (not kept)`;
+}
+
+/** The main figures, side by side. */
+export function figureTiles({ attempted, acknowledged, lost, scenarios, faults, longestOutageMs }: Totals): Content {
+  const tile = (value: string, name: string, tone = 'idle') => html`<p class="${tone}"><b>${value}</b> ${name}</p>`;
+  const writes = [
+    tile(figure(attempted), 'writes attempted'),
+    tile(figure(acknowledged), 'acknowledged'),
+    tile(figure(lost), 'found lost', lost > 0 ? 'bad' : 'idle'),
+  ];
+  return html`<div class="tiles">${attempted > 0 && writes}${tile(figure(scenarios), 'scenarios run')}
+    ${tile(figure(sumOf(faults.map(({ count }) => count))), 'faults')}${longestOutageMs > 0 && tile(durationText(longestOutageMs), 'longest outage')}</div>`;
+}
+
+/** All scenarios of the search in one plot. Their numbers are those of the table. */
+export function overviewPlot(summaries: readonly RunSummary[]): Content {
+  const runs = summaries.flatMap(({ plot, name, purpose }, nth) =>
+    purpose === 'search' ? { plot, label: String(nth + 1), title: name } : [],
+  );
+  return (
+    runs.length > 1 &&
+    html`<h2>Calls and faults</h2>${latencyPlot('Latency in the numbered scenarios, end to end.', runs)}`
+  );
+}
+
+/** The plot of a finding's run, and the events that prove it. */
+export function proofSection(report: CaseReport, { scenario: { proof }, folder }: ReportedFinding): Content {
+  if (proof === undefined) return false;
+  const marks = proof.events
+    .filter(({ isCited }) => isCited)
+    .slice(-2)
+    .filter(({ atMs }) => atMs >= 0);
+  const [heads, rows] = proofTable(proof);
+  const stressed = rows.map((cells, nth) =>
+    cells.map((cell, at) => (at === 2 && proof.events[nth]?.isCited ? html`<b>${cell}</b>` : cell)),
+  );
+  const lost = proof.lost?.length
+    ? html` <a href="${folder}/${LOST_FILE}">${LOST_FILE}</a> lists ${amount(proof.lost.length, 'lost write')}.`
+    : false;
+  return html`${latencyPlot('Latency in the run that failed.', [proof], marks)}
+    <div class="proof">${table('Evidence', heads, stressed)}</div><p class="soft">Lines of ${linked(report, proof)}.${lost}</p>`;
+}
+
+/** Each claim opens to the situations that prove it. */
+export function claimList(report: CaseReport): Content {
+  const item = ({ bug, evidence }: Claim): Content => {
+    const proofs = evidence.map(
+      (each) => html`<li>${each.situation}: ${linked(report, each, `${each.file}:${each.lines.join(',')}`)}</li>`,
+    );
+    return evidence.length === 0
+      ? html`<p>${bug}</p>`
+      : folded(html`${bug} <span class="soft">${citationText(evidence)}</span>`, html`<ul>${proofs}</ul>`);
+  };
+  return report.claims.length > 0 && html`<h2>This run would have caught</h2>${report.claims.map(item)}`;
+}
+
+/** A row for each scenario, and their plots. */
+export function scenarioSection(report: CaseReport): Content {
+  const { summaries = [], totals } = report.record.result;
+  const [heads, rows] = scenarioTable(report);
+  const marked = summaries.map((run, nth) => {
+    const [number, name, outcome, ...rest] = rows[nth] ?? [];
+    return [
+      number,
+      name,
+      html`<span class="tag ${outcomeTones[run.outcome]}">${outcome}</span>`,
+      ...rest.slice(0, -1),
+      linked(report, run, rest.at(-1)),
+    ];
+  });
+  const plots = summaries.map(
+    (run, nth) => html`<h3>${nth + 1}. ${rows[nth]?.[1]}</h3>${latencyPlot(`Latency in scenario ${nth + 1}.`, [run])}`,
+  );
+  const unlisted = (totals?.scenarios ?? 0) - sumOf(summaries.map((each) => each.totals.scenarios));
+  return (
+    summaries.length > 0 &&
+    html`<h2>Scenarios</h2>${table('Scenarios', heads, marked)}
+    ${unlisted > 0 && html`<p class="soft">${figure(unlisted)} more are counted, but not listed.</p>`}${folded('A plot of each scenario', plots)}`
+  );
+}
+
+/** What the driver has thrown, the most frequent first. */
+export function errorSection({ errors }: Totals): Content {
+  const rows = errors.map(({ name, count }) => [figure(count), html`<code>${name}</code>`]);
+  return (
+    rows.length > 0 &&
+    html`<h2>Errors that the driver threw</h2><p class="soft">Errors are expected while nodes start or have a fault.</p>${table('Errors', ['times', 'error'], rows)}`
+  );
+}

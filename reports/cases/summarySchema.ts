@@ -1,0 +1,83 @@
+/** The forms in which shards and `report.json` store what histories show. */
+import {
+  type CallSeries,
+  type Counted,
+  callOutcomes,
+  type Evidence,
+  type FaultBand,
+  purposes,
+  type RunPlot,
+  type RunSummary,
+  runOutcomes,
+  type Totals,
+  type UnprovenClaim,
+} from '../../engine/search/index.ts';
+import {
+  count,
+  decimal,
+  flag,
+  listOf,
+  matching,
+  number,
+  oneOf,
+  open,
+  optional,
+  record,
+  texts,
+  words,
+} from '../../model/util/schema.ts';
+import type { RecordedRun } from '../report.ts';
+import { historyPath } from './histories.ts';
+import type { FailureProof } from './kind.ts';
+
+/** A path that cannot leave the report, since pages link it and `merge` copies it. */
+export const historyName = matching(historyPath.source);
+
+const counted = listOf(open<Counted>({ name: words, count }));
+const citation = { file: historyName, lines: listOf(count) };
+
+const plot = open<RunPlot>({
+  ms: number,
+  series: listOf(
+    open<CallSeries>({ outcome: oneOf(callOutcomes), atMs: listOf(number), latencyMs: listOf(decimal(0.1)) }),
+  ),
+  bands: listOf(open<FaultBand>({ node: words, fault: words, fromMs: number, toMs: number })),
+});
+
+/** See {@link Evidence}. */
+export const evidenceSchema = open<Evidence>({ situation: words, ...citation });
+
+/** See {@link Totals}. */
+export const totalsSchema = open<Totals>({
+  ...{ began: words, ended: words, scenarios: count, attempted: count, acknowledged: count, lost: count, reads: count },
+  ...{ longestOutageMs: number, faults: counted, errors: counted },
+});
+
+const listedRunMembers = { name: words, purpose: oneOf(purposes), outcome: oneOf(runOutcomes), ...citation };
+
+/** See {@link RunSummary}. */
+export const summarySchema = open<RunSummary>({ ...listedRunMembers, isFixed: flag, totals: totalsSchema, plot });
+
+/** See {@link FailureProof}. */
+export const proofSchema = open<FailureProof>({
+  file: historyName,
+  events: listOf(record({ line: count, atMs: number, text: words, isCited: flag })),
+  plot,
+  lost: optional(texts),
+});
+
+/** A file and some of its lines. */
+export const citationSchema = record(citation);
+
+/** See {@link UnprovenClaim}. */
+export const unprovenSchema = open<UnprovenClaim>({ bug: words, missing: texts, obstacle: optional(words) });
+
+/** See {@link RecordedRun}. */
+export const recordedRunSchema = open<RecordedRun>({
+  kit: optional(words),
+  serverVersion: optional(words),
+  histories: listOf(historyName),
+  totals: totalsSchema,
+  claims: listOf(record({ bug: words, evidence: listOf(evidenceSchema) })),
+  scenarios: listOf(record({ ...listedRunMembers, ms: number, attempted: count, acknowledged: count, lost: count })),
+});
