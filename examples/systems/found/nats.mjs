@@ -1,61 +1,80 @@
-// NATS JetStream: one stream with three replicas.
+// NATS JetStream: one stream with a replica on each server.
 // Needs nats-server on the PATH, and: npm install --save-dev nats@2
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connect } from 'nats';
-import { Processes, ports, retry } from 'tabletproof/systems';
+import { connect, createInbox } from 'nats';
+import { balancer, Processes, ports, retry } from 'tabletproof/systems';
 
-const nodes = ['a', 'b', 'c'];
-// To see any release fail, leave out num_replicas: only one server then holds the stream.
-const stream = { name: 'S', subjects: ['ids'], storage: 'file', num_replicas: 3 };
+/** By default, NATS syncs only every two minutes. */
+export const syncAlways = (size) => open(size, 'sync_interval: always');
 
-export default async function open() {
-  const [port, routePort, processes] = [await ports(nodes), await ports(nodes), new Processes()];
+export default async function open(size = 3, settings = '') {
+  const processes = new Processes({ nemesis: 'all' });
+  const nodes = [...'abcde'].slice(0, size);
+  const [port, routePort, connections] = [await ports(nodes), await ports(nodes), new Map()];
   const route = (node) => `nats://127.0.0.1:${routePort[node]}`;
+  const config = join(processes.folder('config'), 'nats.conf');
 
   async function start(node) {
     const routes = nodes.filter((other) => other !== node).map(route);
     const line = `-a 127.0.0.1 -p ${port[node]} -n ${node} -js -sd . --cluster_name test --cluster ${route(node)}`;
-    processes.start(node, 'nats-server', [...line.split(' '), '--routes', routes.join()]);
+    processes.start(node, 'nats-server', [...line.split(' '), '--routes', routes.join(), '-c', config]);
   }
-  async function on(node, work) {
-    const options = { servers: `127.0.0.1:${port[node]}`, reconnect: false, ignoreClusterUpdates: true, timeout: 3000 };
-    const connection = await connect(options);
-    const ask = async (subject, body = '') => {
-      const answer = (await connection.request(subject, body, { timeout: 3000 })).json();
-      if (answer.error) throw new Error(`${subject}: ${answer.error.description}`);
-      return answer;
-    };
-    return work(ask).finally(() => connection.close());
+  function connection(node) {
+    if (connections.has(node)) return connections.get(node);
+    const options = { reconnect: false, ignoreClusterUpdates: true, noAsyncTraces: true, timeout: 3000 };
+    const [opened, forget] = [
+      connect({ servers: `127.0.0.1:${port[node]}`, ...options }),
+      () => connections.delete(node),
+    ];
+    connections.set(node, opened);
+    opened.then((client) => client.closed()).then(forget, forget);
+    return opened;
   }
-  const info = () => Promise.any(nodes.map((node) => on(node, (ask) => ask('$JS.API.STREAM.INFO.S'))));
+  async function ask(node, subject, body = '') {
+    const answer = (await (await connection(node)).request(subject, body, { timeout: 2000 })).json();
+    if (answer.error) throw new Error(`${subject}: ${answer.error.description}`);
+    return answer;
+  }
+  // A consumer may sit on a replica that lags, so it reads up to a mark that is published first.
+  async function read(node) {
+    const [client, inbox, ids] = [await connection(node), createInbox(), []];
+    await ask(node, 'marks', inbox);
+    const messages = client.subscribe(inbox);
+    const consumer = { deliver_subject: inbox, ack_policy: 'none', mem_storage: true, inactive_threshold: 1e9 };
+    setTimeout(() => messages.unsubscribe(), 5000).unref();
+    await ask(node, '$JS.API.CONSUMER.CREATE.S', JSON.stringify({ stream_name: 'S', config: consumer }));
+    for await (const message of messages) {
+      if (message.subject === 'ids') ids.push(message.string().slice(2, -2));
+      else if (message.string() === inbox) return ids;
+    }
+    throw new Error('the consumer has not reached the end of the stream');
+  }
+  const [writer, reader] = [balancer(nodes), balancer(nodes)];
 
+  writeFileSync(config, `jetstream { ${settings} }\n`);
   await Promise.all(nodes.map(start));
-  await retry(() => on('a', (ask) => ask('$JS.API.STREAM.CREATE.S', JSON.stringify(stream))));
+  // To see any release fail, leave out num_replicas: only one server then holds the stream.
+  const stream = { name: 'S', subjects: ['ids', 'marks'], storage: 'file', num_replicas: size };
+  await retry(() => ask('a', '$JS.API.STREAM.CREATE.S', JSON.stringify(stream)));
   return {
     nodes,
-    quorum: 2,
+    clusterSizes: [3, 5],
+    quorum: (size + 1) / 2,
     settleMs: 40_000,
-    leader: async () => (await info()).cluster.leader,
-    async write(id) {
-      const live = await Promise.any(nodes.map((node) => on(node, async () => node)));
-      return (await on(live, (ask) => ask('ids', `<<${id}>>`))).seq ? 'ok' : 'unknown';
-    },
-    async read() {
-      const { state, cluster } = await info();
-      if (!cluster.leader) throw new Error('there is no leader');
-      const requests = Array.from({ length: state.last_seq }, (_, nth) => JSON.stringify({ seq: nth + 1 }));
-      const getAll = (ask) => Promise.all(requests.map((each) => ask('$JS.API.STREAM.MSG.GET.S', each)));
-      return (await on(cluster.leader, getAll)).map(({ message }) => atob(message.data).slice(2, -2));
-    },
+    jobs: 3,
+    serverVersion: `NATS ${(await connection('a')).info.version}`,
+    leader: async () => (await Promise.any(nodes.map((node) => ask(node, '$JS.API.STREAM.INFO.S')))).cluster.leader,
+    write: async (id) => ((await writer((node) => ask(node, 'ids', `<<${id}>>`))).seq ? 'ok' : 'unknown'),
+    read: () => reader(read),
     // NATS routes every request, so the copy of a running node is read from its message blocks.
-    readNode: (node) =>
-      on(node, async () => {
-        const folder = join(processes.folder(node), 'jetstream/$G/streams/S/msgs');
-        const blocks = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => name.endsWith('.blk'));
-        const text = blocks.map((name) => readFileSync(join(folder, name), 'latin1')).join();
-        return [...text.matchAll(/ids<<(\w+)>>/g)].map(([, id]) => id);
-      }),
+    async readNode(node) {
+      await (await connection(node)).flush();
+      const folder = join(processes.folder(node), 'jetstream/$G/streams/S/msgs');
+      const blocks = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => name.endsWith('.blk'));
+      const text = blocks.map((name) => readFileSync(join(folder, name), 'latin1')).join();
+      return [...text.matchAll(/ids<<(\w+)>>/g)].map(([, id]) => id);
+    },
     start,
     stop: processes.stop,
     freeze: processes.freeze,

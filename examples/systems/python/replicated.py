@@ -32,7 +32,7 @@ class Valkey:
 
     def start(self, node):
         line = f"valkey-server --bind 127.0.0.1 --port {self._port(node)} --repl-diskless-sync-delay 0"
-        line += f" --requirepass {self.password} --primaryauth {self.password}"
+        line += f" --requirepass {self.password} --masterauth {self.password}"
         line += "" if "--in-memory" in sys.argv else " --appendonly yes --appendfsync always"
         line += "" if node == "a" else f" --replicaof 127.0.0.1 {self._port('a')}"
         # Standard output belongs to the protocol.

@@ -160,9 +160,13 @@ test('a wrong export or subject is a usage error', async () => {
   expect(await certify(sound, '--suite', 'retention')).toEqual(saying(64, 'there are: quorum, clones'));
 });
 
-test.each(['valkey', 'etcd'])('init writes a short driver for %s, and its test', async (name) => {
+test.each([
+  ['valkey', []],
+  ['etcd', ['httpJson.ts']],
+  ['mariadb', ['mariadbServers.ts']],
+])('init writes a short driver for %s, and its test', async (name, imported) => {
   const to = join(folder, name);
   expect(await cli('init', name, '--to', to)).toEqual(saying(0, 'on the PATH'));
-  expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`]);
-  expect(readFileSync(join(to, `${name}.ts`), 'utf8').split('\n').length).toBeLessThanOrEqual(80);
+  expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`, ...imported]);
+  expect(readFileSync(join(to, `${name}.ts`), 'utf8').split('\n').length).toBeLessThanOrEqual(100);
 });

@@ -1,4 +1,5 @@
 export { firstOf, retry } from './attempts.ts';
+export { balancer } from './balancer.ts';
 export type { ContainerOptions } from './containerEngine.ts';
 export { Containers } from './containers.ts';
 export { locate } from './guard.ts';
