@@ -3,6 +3,13 @@ import { exits } from './exits.ts';
 /** A supervisor may send `SIGTERM` twice at once, so a second one does not end the cleaning up. This time does. */
 const GRACE_MS = 30_000;
 
+let hasSignal = false;
+
+/** Whether an interrupt is being handled, which ends the process when it has cleaned up. */
+export function isInterrupted(): boolean {
+  return hasSignal;
+}
+
 /**
  * Ends the process cleanly on Ctrl-C, or when CI cancels it by `SIGTERM`. The handlers wait for the first turn of the event loop: while
  * work never lets go of the thread, they could not run and would only keep the signal from ending the process.
@@ -18,6 +25,7 @@ export function onInterrupt(bye: () => Promise<void>, target = ''): () => void {
   const leave = (signal: NodeJS.Signals): void => {
     if (signal === 'SIGTERM') setTimeout(exit, GRACE_MS).unref();
     else if (leaving !== undefined) exit();
+    hasSignal = true;
     leaving ??= bye().finally(exit);
   };
   const waiting = setImmediate(() => {

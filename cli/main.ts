@@ -1,20 +1,25 @@
 #!/usr/bin/env node
 import { tuneCompiler } from './compiling.ts';
+import { exits } from './exits.ts';
+import { isInterrupted } from './interrupt.ts';
 import { run } from './program.ts';
-import { exitDespiteStrayHandles } from './strayHandles.ts';
+import { endStrayChildren, exitDespiteStrayHandles } from './strayHandles.ts';
 
 tuneCompiler();
 
-// A reader that has seen enough closes the pipe; that is no failure of ours.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error;
-  process.exit();
-});
+const args = process.argv.slice(2);
 
-// Not process.exit(): a pipe may still hold output that has not been read.
-process.exitCode = await run(process.argv.slice(2), {
-  stdout: process.stdout,
-  stderr: process.stderr,
-  env: process.env,
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') {
+    process.stderr.write(`tabletproof: the output cannot be written: ${error.message}\n`);
+    process.exit(exits.configuration);
+  }
+  // A reader that has seen enough closes the pipe. That ends an endless command; any other still owes its exit code.
+  if (/^(?:watch|serve)/.test(args[0] ?? '')) process.exit();
 });
-exitDespiteStrayHandles();
+process.on('exit', endStrayChildren);
+
+const code = await run(args, { stdout: process.stdout, stderr: process.stderr, env: process.env });
+// Not process.exit(): a pipe may still hold output that has not been read.
+process.exitCode = code;
+if (!isInterrupted()) exitDespiteStrayHandles(code);

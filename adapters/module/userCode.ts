@@ -8,6 +8,8 @@ import {
   type SyncSession,
   TargetError,
 } from '../adapter.ts';
+import { closeInTime, USER_CLOSE_MS } from '../closing.ts';
+import { SessionCloser } from './sessionCloser.ts';
 
 /**
  * An adapter whose code is the user's own: what it throws, and what it answers in a wrong form, is a fault of the target and
@@ -59,24 +61,33 @@ function syncSession(session: SyncSession): SyncSession {
 }
 
 function asyncAdapter(adapter: AsyncAdapter): AsyncAdapter {
+  const closer = new SessionCloser(adapter.capabilities.has('virtualTime'));
   return {
     mode: 'async',
     ...described(adapter),
-    open: async (topology, commands) => asyncSession(await awaited('open', () => adapter.open(topology, commands))),
+    open: async (topology, commands) =>
+      asyncSession(await awaited('open', () => adapter.open(topology, commands)), closer),
     law: (call) => awaited(`law ${call.law}`, () => adapter.law(call)),
-    close: () => awaited('close', () => adapter.close()),
+    close: async () => {
+      const closing = awaited('close', () => adapter.close());
+      await closeInTime('the adapter', closing, USER_CLOSE_MS);
+    },
   };
 }
 
-function asyncSession(session: AsyncSession): AsyncSession {
+function asyncSession(session: AsyncSession, closer: SessionCloser): AsyncSession {
   return {
     prepare: (command) => awaited(`prepare ${command.do}`, async () => session.prepare?.(command)),
     apply: async (command, choices) =>
       ended(await awaited(`apply ${command.do}`, () => session.apply(command, choices))),
-    observe: async () => observed(await awaited('observe', () => session.observe())),
+    observe: async () => {
+      const observation = await awaited('observe', () => session.observe());
+      closer.expectNoOverlap();
+      return observed(observation);
+    },
     hits: () => awaited('hits', async () => session.hits?.()),
     confirm: (findings) => awaited('confirm', async () => session.confirm?.(findings)),
-    close: () => awaited('close', () => session.close()),
+    close: () => closer.waitFor(awaited('close', () => session.close())),
   };
 }
 

@@ -1,3 +1,4 @@
+import { closeInTime, OWN_CLOSE_MS } from '../../adapters/closing.ts';
 import type { CaseKind, OpenCaseTarget, OpenOptions } from '../../reports/cases/kind.ts';
 import { onInterrupt } from '../interrupt.ts';
 
@@ -33,7 +34,9 @@ export function withSession<T>(kind: CaseKind, work: (session: Session) => Promi
         void running.then(resolve, reject).finally(() => signal.removeEventListener('abort', end));
       }),
   };
-  const ended = work(session).finally(() => Promise.all(opened.map((each) => each.close?.())));
+  const ended = work(session).finally(() =>
+    closeInTime('the target', Promise.all(opened.map((each) => each.close?.())), OWN_CLOSE_MS),
+  );
   const removeHandler = onInterrupt(async () => {
     interrupt.abort();
     await Promise.allSettled([ended]);

@@ -6,6 +6,7 @@ import * as threads from 'node:worker_threads';
 import { MissingInputError, messageOf } from '../../fixtures/errors.ts';
 import { nearFile } from '../../fixtures/nearFile.ts';
 import { UsageError } from '../errors.ts';
+import { watchChildren } from '../strayHandles.ts';
 
 /**
  * What a file of the user's own exports, in JavaScript or TypeScript.
@@ -16,6 +17,7 @@ import { UsageError } from '../errors.ts';
 export async function loadModule(path: string): Promise<object> {
   const file = resolve(path);
   if (!existsSync(file)) throw new MissingInputError(path, `there is no such file${nearFile(path)}`);
+  watchChildren();
   try {
     return exportsOf(/\.[cm]?tsx?$/.test(file) ? await importTypeScript(file) : await import(pathToFileURL(file).href));
   } catch (error) {

@@ -3,6 +3,7 @@ import { flawOfAdapter, isAdapter } from '../../adapters/module/form.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { messageOf } from '../../fixtures/errors.ts';
 import type { Profile } from '../../model/profile.ts';
+import { plain } from '../../reports/text.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { redactor } from '../secrets.ts';
@@ -23,13 +24,18 @@ export const moduleTargets: TargetKind = {
       copies: 'onRequest',
       open: async (profile) => {
         const adapter = await withScenarioSources(withUserCode(await adapterIn(path, exported, profile)));
-        const close = async (): Promise<void> => (adapter.mode === 'async' ? adapter.close() : undefined);
+        const close = async (): Promise<void> => (adapter.mode === 'async' ? adapter.close().catch(warn) : undefined);
         return { adapter, redact: redactor([]), close };
       },
     };
   },
   complete: (text) => (/\.[cm]?[jt]s(?:#\w+)?$/.test(text) ? `module:${text}` : undefined),
 };
+
+/** An error in closing comes after the verdict, and must not take its place. */
+function warn(error: unknown): void {
+  process.stderr.write(`warning: ${plain(messageOf(error))}\n`);
+}
 
 async function adapterIn(path: string, exported: string, profile: Profile): Promise<Adapter> {
   const exports = new Map<string, unknown>(Object.entries(await loadModule(path)));

@@ -1,3 +1,4 @@
+import { closeInTime, OWN_CLOSE_MS } from '../../adapters/closing.ts';
 import { auditedFromOutside } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { didYouMean } from '../../model/util/closest.ts';
@@ -80,5 +81,6 @@ export async function openTarget(
     if (wishes.faults !== undefined) wishes.tell?.('--faults has no effect: this target can inject faults itself');
   }
   if (target.recording !== undefined) return target;
-  return { ...target, adapter: auditedFromOutside(target.adapter, profile, wishes.only) };
+  const close = async (): Promise<void> => void (await closeInTime(spec.name, target.close(), OWN_CLOSE_MS));
+  return { ...target, adapter: auditedFromOutside(target.adapter, profile, wishes.only), close };
 }

@@ -14,6 +14,7 @@ import type { Property } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
 import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
 import { campaignOn } from '../sharding/manifest.ts';
+import { endStrayChildren } from '../strayHandles.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetWishes } from '../targets/target.ts';
 import { profileValue } from '../values.ts';
@@ -75,4 +76,5 @@ async function work(order: JobOrder): Promise<Tally> {
 /** Closes the target of this thread, if it has one. */
 export async function closeTarget(): Promise<void> {
   await opened?.close();
+  endStrayChildren();
 }

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Command } from 'commander';
+import { closeInTime, OWN_CLOSE_MS } from '../../adapters/closing.ts';
 import { usableCores } from '../../adapters/cores.ts';
 import { inLanes } from '../../engine/index.ts';
 import { integerValue } from '../values.ts';
@@ -77,7 +78,7 @@ export async function startThreads(
   });
   return {
     run: (name, order, transferList = []) => pool.run(order, { name, transferList }),
-    end: () => pool.destroy(),
+    end: async () => void (await closeInTime('a thread', pool.destroy(), OWN_CLOSE_MS)),
   };
 }
 

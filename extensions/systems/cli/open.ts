@@ -1,5 +1,4 @@
 import { UsageError } from '../../../cli/errors.ts';
-import { expectStrayHandles } from '../../../cli/strayHandles.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { faults } from '../faults/index.ts';
 import { withNemesis } from '../nemesis/open.ts';
@@ -23,7 +22,6 @@ function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
-  expectStrayHandles();
   const { open: plain, source } = await loadDriver(name);
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
