@@ -10,21 +10,21 @@ it('takes the middle of two as the median of an even number', () => {
   expect(median([])).toBe(0);
 });
 
-it('holds the ratio of two commands against its aim', () => {
+it('prints the ratio of two commands', () => {
   const timed = (name: string, processorS: number) => ({ name, processorS, wallS: 1, commands: 1 });
-  expect(tablesOf(documentOf([timed('certify', 2), timed('certify, earlier', 4)]))).toMatch(/2\.00 +2\.50 +no/);
+  expect(tablesOf(documentOf([timed('certify', 2), timed('certify, earlier', 4)]))).toMatch(/certify +2\.00$/m);
 });
 
 describe('the program', () => {
   it.runIf(isWhole)('times whole commands beside those of another clone', async () => {
     const once = ['--repeats', '1', '--runs', '1'];
     const { stdout } = await run([...once, '--against', '.', '--format', 'json']);
-    const { commands, targets }: BenchDocument = JSON.parse(stdout);
+    const { commands, ratios }: BenchDocument = JSON.parse(stdout);
     const names = ['certify', 'certify, earlier', 'over stdio', 'over stdio, earlier'];
     expect(commands.slice(0, 4).map(({ name }) => name)).toEqual(names);
     expect(commands.filter((each) => !(each.processorS > 0 && each.commands > 0))).toEqual([]);
     const [own, earlier] = commands.map(({ processorS }) => processorS);
-    expect(targets[0]?.ratio).toBeCloseTo((earlier ?? 0) / (own ?? 1), 1);
+    expect(ratios[0]?.ratio).toBeCloseTo((earlier ?? 0) / (own ?? 1), 1);
   });
 
   it.each([

@@ -1,26 +1,24 @@
 import { cpus } from 'node:os';
 import type { CommandTime } from './wholeCommands.ts';
 
-/** A ratio that the project promises. */
-export interface Target {
+/** How many times as long one command takes as another. */
+export interface Ratio {
   readonly name: string;
   readonly ratio: number;
-  readonly atLeast: number;
-  readonly reached: boolean;
 }
 
 /** Everything that the benchmark prints; with `--format json` as it is. */
 export interface BenchDocument {
   readonly machine: { readonly node: string; readonly cpu: string; readonly cores: number };
   readonly commands: readonly CommandTime[];
-  readonly targets: readonly Target[];
+  readonly ratios: readonly Ratio[];
 }
 
-/** How many times as long the one command must take as the other. The earlier ones are meant to be those of commit 48da9d6. */
-const commandAims = [
-  { of: 'certify, earlier', over: 'certify', time: 'processorS', atLeast: 2.5 },
-  { of: 'over stdio, earlier', over: 'over stdio', time: 'wallS', atLeast: 2 },
-  { of: 'certify, one core', over: 'certify, two cores', time: 'wallS', atLeast: 1.5 },
+/** The earlier commands are those of the clone that `--against` names. */
+const pairs = [
+  { of: 'certify, earlier', over: 'certify', time: 'processorS' },
+  { of: 'over stdio, earlier', over: 'over stdio', time: 'wallS' },
+  { of: 'certify, one core', over: 'certify, two cores', time: 'wallS' },
 ] as const;
 
 /** Puts what was measured into numbers that can be compared. */
@@ -29,19 +27,15 @@ export function documentOf(commands: readonly CommandTime[]): BenchDocument {
   return {
     machine: { node: process.version, cpu: processors[0]?.model.trim() ?? 'unknown', cores: processors.length },
     commands,
-    targets: commandAims.flatMap((aim) => commandTarget(aim, commands)),
+    ratios: pairs.flatMap((pair) => ratioOf(pair, commands)),
   };
 }
 
-function commandTarget(aim: (typeof commandAims)[number], commands: readonly CommandTime[]): Target[] {
-  const [one, other] = [aim.of, aim.over].map((wanted) => commands.find(({ name }) => name === wanted)?.[aim.time]);
+function ratioOf(pair: (typeof pairs)[number], commands: readonly CommandTime[]): Ratio[] {
+  const [one, other] = [pair.of, pair.over].map((wanted) => commands.find(({ name }) => name === wanted)?.[pair.time]);
   if (one === undefined || other === undefined) return [];
-  const time = aim.time === 'wallS' ? 'wall' : 'processor';
-  return [target(`${time} time of ${aim.of} / ${aim.over}`, one / other, aim.atLeast)];
-}
-
-function target(name: string, ratio: number, atLeast: number): Target {
-  return { name, ratio: rounded(ratio), atLeast, reached: ratio >= atLeast };
+  const time = pair.time === 'wallS' ? 'wall' : 'processor';
+  return [{ name: `${time} time of ${pair.of} / ${pair.over}`, ratio: rounded(one / other) }];
 }
 
 function rounded(value: number): number {

@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
-import { type GateCost, gateArguments, gateTable } from './gate.ts';
+import { gateArguments, gateTable } from './gate.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn } from './usage.ts';
 
@@ -25,13 +25,9 @@ test('a tree counts grandchildren and processes that have ended, and no stranger
   expect([tree.ownS, tree.totalS, tree.peakBytes]).toEqual([3, 10, 111 * 1024]);
 });
 
-test('each aim is judged by itself, and only for five minutes on two cores', () => {
+test('the table has commands, memory and the share of the kit', () => {
   const cost = { seconds: 300, cores: 2, exitCode: 0, commands: 30_000, peakGib: 3, processorS: 590, kitShare: 0.25 };
-  const verdicts = (change: Partial<GateCost>) => gateTable({ ...cost, ...change }).match(/\b(yes|no)\b/g);
-  expect(verdicts({ commands: 29_999 })).toEqual(['no', 'yes', 'yes']);
-  expect(verdicts({ peakGib: 4, kitShare: 0.26 })).toEqual(['yes', 'no', 'no']);
-  expect(verdicts({ cores: 8 })).toBeNull();
-  expect(verdicts({ seconds: 600 })).toBeNull();
+  expect(gateTable(cost)).toMatch(/commands +30000\n.*GiB +3\.00\n.*% +25\.0/);
 });
 
 test('a gate with a base is a comparison, whose commands are counted too', () => {

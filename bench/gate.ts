@@ -26,8 +26,6 @@ export interface GateCost {
   readonly kitShare: number;
 }
 
-/** What the gate should reach, and in which time on how many cores. */
-export const gateAims = { seconds: 300, cores: 2, commands: 30_000, peakGib: 4, kitShare: 0.25 } as const;
 const SAMPLE_MS = 1_000;
 
 /** Which gate is measured. */
@@ -76,26 +74,15 @@ export async function gateCost(gate: Gate, clone = thisClone): Promise<GateCost>
   return { seconds: gate.seconds, cores: usableCores(), exitCode, commands, ...usage };
 }
 
-/** The figures beside their aims, which are not judged for another gate, time or number of cores. */
-export function gateTable(
-  { seconds, cores, exitCode, commands, peakGib, processorS, kitShare }: GateCost,
-  hasAims = true,
-): string {
-  const isComparable = hasAims && seconds === gateAims.seconds && cores === gateAims.cores;
-  const rows = [
-    ['commands', String(commands), `at least ${gateAims.commands}`, commands >= gateAims.commands],
-    ['peak memory of all processes, GiB', peakGib.toFixed(2), `under ${gateAims.peakGib}`, peakGib < gateAims.peakGib],
-    [
-      "the kit's share of processor time, %",
-      (100 * kitShare).toFixed(1),
-      `at most ${100 * gateAims.kitShare}`,
-      kitShare <= gateAims.kitShare,
-    ],
-  ] as const;
-  const verdictOf = (isReached: boolean): string => (isReached ? 'yes' : 'no');
+/** The figures as a table for a terminal. */
+export function gateTable({ seconds, cores, exitCode, commands, peakGib, processorS, kitShare }: GateCost): string {
   const table = alignedTable(
-    ['figure', ...numeric('is'), `aim for ${gateAims.seconds} s on ${gateAims.cores} cores`, 'reached'],
-    rows.map(([name, is, aim, isReached]) => [name, is, aim, isComparable ? verdictOf(isReached) : 'not judged']),
+    ['figure', ...numeric('is')],
+    [
+      ['commands', String(commands)],
+      ['peak memory of all processes, GiB', peakGib.toFixed(2)],
+      ["the kit's share of processor time, %", (100 * kitShare).toFixed(1)],
+    ],
   );
   return `time ${seconds} s, cores ${cores}, processor time ${processorS.toFixed(0)} s, exit code ${exitCode}\n\n${table}`;
 }

@@ -8,7 +8,7 @@ import { type Format, integerValue, seedValue } from '../cli/values.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { backendRate } from './backends.ts';
 import { documentOf } from './document.ts';
-import { type GateCost, gateAims, gateCost, gateTable } from './gate.ts';
+import { type GateCost, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
 import { tablesOf } from './tables.ts';
 import { thisClone, usageOf } from './usage.ts';
@@ -76,7 +76,7 @@ function commandFor(io: Io): Command {
       '--gate-seconds <n>',
       'how long that gate runs, and each run of --history',
       integerValue('--gate-seconds', 1, 86_400),
-      gateAims.seconds,
+      300,
     )
     .option(
       '--history <folder>',
@@ -111,10 +111,9 @@ async function measureGate(frontend: string, options: Options, io: Io): Promise<
   const gate = { frontend, seconds, suite, base };
   const cost = await gateCost(gate);
   const earlier = against === undefined ? undefined : await gateCost(gate, against);
-  const table = (each: GateCost): string => gateTable(each, suite === undefined && base === undefined);
   const beside = (other: GateCost): string =>
-    `\nearlier: ${table(other)}\n${(cost.commands / other.commands).toFixed(2)} times the earlier commands\n`;
-  print(io, format, { ...cost, ...(earlier && { earlier }) }, () => table(cost) + (earlier ? beside(earlier) : ''));
+    `\nearlier: ${gateTable(other)}\n${(cost.commands / other.commands).toFixed(2)} times the earlier commands\n`;
+  print(io, format, { ...cost, ...(earlier && { earlier }) }, () => gateTable(cost) + (earlier ? beside(earlier) : ''));
   if (![cost, earlier].some((each) => each?.exitCode === exits.violates)) return exits.conforms;
   io.stderr.write('bench: the frontend has failed, so some of the time went into shrinking\n');
   return exits.violates;

@@ -1,22 +1,17 @@
 import { alignedTable, numeric } from '../cli/table.ts';
-import type { BenchDocument, Target } from './document.ts';
+import type { BenchDocument, Ratio } from './document.ts';
 import type { CommandTime } from './wholeCommands.ts';
 
 /** The document as aligned tables for a terminal. */
-export function tablesOf({ machine, commands, targets }: BenchDocument): string {
+export function tablesOf({ machine, commands, ratios }: BenchDocument): string {
   const head = `Node ${machine.node}, ${machine.cores} x ${machine.cpu}`;
-  return [head, commandTable(commands), targetTable(targets)].join('\n\n');
+  return [head, commandTable(commands), ratioTable(ratios)].join('\n\n');
 }
 
-function targetTable(targets: readonly Target[]): string {
+function ratioTable(ratios: readonly Ratio[]): string {
   return alignedTable(
-    ['ratio', ...numeric('is', 'at least'), 'reached'],
-    targets.map(({ name, ratio, atLeast, reached }) => [
-      name,
-      ratio.toFixed(2),
-      atLeast.toFixed(2),
-      reached ? 'yes' : 'no',
-    ]),
+    ['ratio', ...numeric('is')],
+    ratios.map(({ name, ratio }) => [name, ratio.toFixed(2)]),
   );
 }
 
