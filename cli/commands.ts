@@ -76,7 +76,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'generate',
-    description: 'write test vectors: cases with expected results, which a test suite in any language can run',
+    description: 'write regression fixtures: cases with expected results, which a test suite in any language can run',
     group: groups.keeping,
     load: async () => (await import('./commands/generate.ts')).defineGenerate,
   },
@@ -94,7 +94,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'serve',
-    description: `run the reference as a server that speaks the MySQL protocol; set the password of root in ${PASSWORD_VARIABLE}`,
+    description: `run the reference as a server that speaks the MySQL protocol, and optionally S3; set the password of root in ${PASSWORD_VARIABLE}`,
     group: groups.helping,
     load: async () => (await import('./commands/serve.ts')).defineServe,
   },

@@ -53,7 +53,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 async function programFor(args: readonly string[], context: Context): Promise<Command> {
   const program = new Command('tabletproof')
     .description(
-      'Tests whether a system keeps replicated tablets and cluster snapshots as the StarRocks documentation specifies.\n\n' +
+      'Tests whether a system keeps its data under faults: StarRocks, another replicated store, a backup job or a simulator. ' +
+        'It checks write quorum, replica repair, repair slots, balancing and snapshot retention.\n\n' +
         'Start with `tabletproof certify --target TARGET`. Without a target it tests the built-in reference, in under a minute.',
     )
     .version(version)

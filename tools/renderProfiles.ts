@@ -9,7 +9,7 @@ documentation says.
 
 | profile | describes |
 | --- | --- |
-| \`documented-3.4\` (default) | the documentation to the letter. Where it leaves something open, [interpretations.md](../reference/interpretations.md) says what the reference does |
+| \`documented-3.4\` (default) | the documentation to the letter. Where it leaves something open, [interpretations.md](../contributing/interpretations.md) says what the reference does |
 | \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](../reference/properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |

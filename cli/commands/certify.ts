@@ -63,8 +63,21 @@ type CertifyOptions = ReportingOptions &
   CustomOptions &
   SelectOptions & { readonly list?: true };
 
+const otherDefaults = `
+Some targets have other defaults:
+  system:    --runs 5 (2 for a sharded store), --length 10, --shrink 30,
+             --time 15m
+  backend:   --runs unlimited, --time 5m
+  cluster:   --runs unlimited, --time 570s
+  frontend:  a fixed list of scenarios, unless --runs or --seed is given;
+             --shrink 5000; --jobs 2 if the machine allows
+  module:, stdio:, mysql:  --jobs 1
+--runs lifts a default time limit. On a running StarRocks, --time without --runs
+searches for all of that time.`;
+
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
+  command.addHelpText('after', otherDefaults);
   withCertifyOptions(command).action(async (options: CertifyOptions) => {
     const entry = caseTargetFor(options.target);
     if (entry !== undefined) {

@@ -120,7 +120,7 @@ async function capabilitiesFor(
   const spec = parseTarget(target, env);
   if (spec.harm !== undefined)
     throw new UsageError(
-      `test vectors are for programs that answer lines of JSON. For ${spec.name}, choose with --without`,
+      `generated fixtures are for programs that answer lines of JSON. For ${spec.name}, choose with --without`,
     );
   const opened = await openTarget(spec, profile, false);
   await opened.close();

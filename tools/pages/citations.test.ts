@@ -78,7 +78,7 @@ test('every page that a comment, a fault or a known deviation refers to exists',
 
 test('every interpretation that a comment refers to exists', () => {
   const known = new Set(
-    [...fileText('docs/reference/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number),
+    [...fileText('docs/contributing/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number),
   );
   const cited = files
     .filter((path) => path.endsWith('.ts'))

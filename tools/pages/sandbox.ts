@@ -10,6 +10,9 @@ const root = join(import.meta.dirname, '..', '..');
 /** Ports that pages use. Others may run on this machine at the same time, so that free ones take their places. */
 const shownPorts = [9030, 8031, 9031, 9051, 9464];
 
+/** What README's commands leave in a clone. */
+const written = ['tabletproof-report', 'conformance', 'vectors'];
+
 /** How a command ended and everything that it said. */
 export interface Ending {
   readonly code: number | null;
@@ -31,8 +34,7 @@ export interface Sandbox {
 
 export async function openSandbox(): Promise<Sandbox> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-samples-'));
-  for (const name of readdirSync(root))
-    if (name !== 'tabletproof-report') symlinkSync(join(root, name), join(folder, name));
+  for (const name of readdirSync(root)) if (!written.includes(name)) symlinkSync(join(root, name), join(folder, name));
   const tools = join(folder, '.tools');
   mkdirSync(tools);
   const npx = join(tools, 'npx');
