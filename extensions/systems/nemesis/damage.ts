@@ -60,11 +60,11 @@ function placeOf(
   const most = all.reduce((count, { records }) => Math.max(count, records.length), 0);
   // Any binary file has a few bytes that look like a record.
   const chosen = at(
-    all.filter(({ used, records }) => used.length > 0 && (pick % 3 === 2 || records.length >= most / 10)),
+    all.filter(({ used, records }) => used.length > 0 && (pick % 3 === 1 || records.length >= most / 10)),
     ofFiles,
   );
   return (
-    chosen && { file: chosen.file, offset: at(pick % 3 === 0 && most > 0 ? chosen.records : chosen.used, ofBytes) ?? 0 }
+    chosen && { file: chosen.file, offset: at(pick % 3 === 2 && most > 0 ? chosen.records : chosen.used, ofBytes) ?? 0 }
   );
 }
 
