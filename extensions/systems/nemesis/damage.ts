@@ -1,6 +1,6 @@
 /** Damages a file where it holds data. Most bytes of a fresh store are preallocated zeros, which nothing reads. */
 import { createReadStream, lstatSync, readdirSync } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { chmod, open, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { unlessGone } from '../support/processTree.ts';
 
@@ -79,14 +79,15 @@ export async function damage(
   for (const file of files) all.push(await contentsOf(file, pick));
   const place = placeOf(all, pick);
   if (place === undefined) return undefined;
+  const { size, mode, atime, mtime } = await stat(place.file);
+  // Some stores make their finished files read-only.
+  await chmod(place.file, mode | 0o600);
   const [{ offset }, name, handle] = [place, relative(folder, place.file), await open(place.file, 'r+')];
   try {
-    const [{ size, atime, mtime }, { buffer }] = [
-      await handle.stat(),
-      await handle.read(Buffer.alloc(1), 0, 1, offset),
-    ];
+    const { buffer } = await handle.read(Buffer.alloc(1), 0, 1, offset);
     if (how === 'truncate') await handle.truncate(offset);
     else await handle.write(Buffer.of(buffer.readUInt8() ^ (1 << (pick % 8))), 0, 1, offset);
+    await handle.chmod(mode);
     await handle.utimes(atime, mtime);
     await handle.sync();
     return how === 'truncate'

@@ -20,6 +20,7 @@ const nodesOf = ({ nodes }: Members): readonly string[] => (Array.isArray(nodes)
 
 /** A further server, such as `a-sentinel`, is on the side of the node that its name mentions. */
 function nodeOf(server: string, driver: Members): string {
+  if (server.startsWith('client')) return server;
   const mentioned = nodesOf(driver).filter((node) => `-${server}-`.includes(`-${node}-`));
   return mentioned.toSorted((one, other) => other.length - one.length)[0] ?? server;
 }

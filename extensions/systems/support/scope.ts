@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { Host } from './host.ts';
 import { noteSecrets, redact } from './secrets.ts';
+import { shared } from './shared.ts';
 
 /** A server that has ended although nobody stopped it, and was not started again. */
 export interface Exit {
@@ -33,12 +34,13 @@ export interface Resource {
   logs?(): Promise<readonly ProgramLog[]>;
 }
 
-const current = new AsyncLocalStorage<Scope>();
+const current = shared('scope', new AsyncLocalStorage<Scope>());
 
 /** Collects the resources of one driver, so that the kit can close them even if the driver throws or hangs. */
 export class Scope implements Resource {
-  readonly #resources: Resource[] = [];
-  #isClosed = false;
+  // A second copy of this class could not read fields with a `#`.
+  private readonly resources: Resource[] = [];
+  private isClosed = false;
 
   constructor(private readonly host?: Host) {}
 
@@ -55,8 +57,8 @@ export class Scope implements Resource {
   static adopt(resource: Resource): void {
     const scope = current.getStore();
     if (scope === undefined) return;
-    if (scope.#isClosed) throw new Error('the system has been closed');
-    scope.#resources.push(resource);
+    if (scope.isClosed) throw new Error('the system has been closed');
+    scope.resources.push(resource);
   }
 
   /** Gives a test of whether waiting is in vain: the server that the caller has just launched has failed, or else all have. */
@@ -65,7 +67,7 @@ export class Scope implements Resource {
     if (scope === undefined) return () => false;
     const all = scope.launches();
     const awaited = all.some(({ isNew }) => isNew) ? all.filter(({ isNew }) => isNew) : all;
-    return () => scope.#isClosed || (awaited.length > 0 && awaited.every((each) => each.hasFailed()));
+    return () => scope.isClosed || (awaited.length > 0 && awaited.every((each) => each.hasFailed()));
   }
 
   /** Those of the scope in which the caller runs. */
@@ -90,15 +92,15 @@ export class Scope implements Resource {
   }
 
   exits(): readonly Exit[] {
-    return this.#resources.flatMap((resource) => resource.exits?.() ?? []);
+    return this.resources.flatMap((resource) => resource.exits?.() ?? []);
   }
 
   commands(): readonly Command[] {
-    return this.#resources.flatMap((resource) => resource.commands?.() ?? []);
+    return this.resources.flatMap((resource) => resource.commands?.() ?? []);
   }
 
   launches(): readonly Launch[] {
-    return this.#resources.flatMap((resource) => resource.launches?.() ?? []);
+    return this.resources.flatMap((resource) => resource.launches?.() ?? []);
   }
 
   /** Removes the secrets of the kit's environment, and those that were given to programs. */
@@ -107,12 +109,12 @@ export class Scope implements Resource {
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
-    return (await Promise.all(this.#resources.map((resource) => resource.logs?.() ?? []))).flat();
+    return (await Promise.all(this.resources.map((resource) => resource.logs?.() ?? []))).flat();
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
-    await Promise.allSettled(this.#resources.map((resource) => resource.close()));
-    this.#resources.length = 0;
+    this.isClosed = true;
+    await Promise.allSettled(this.resources.map((resource) => resource.close()));
+    this.resources.length = 0;
   }
 }

@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { checkSystem } from '../check.ts';
 import { Processes, retry } from './index.ts';
 import { lastLines } from './output.ts';
+import { Scope } from './scope.ts';
 import { noteSecrets, redact, secret } from './secrets.ts';
 
 test.each([
@@ -25,6 +26,15 @@ test('other settings stay readable, and no URL keeps its password', () => {
   noteSecrets({ PWD: '/scratch' }, args);
   expect(args.map(redact)).toEqual(args);
   expect(redact('redis://:p@w@127.0.0.1:1/0')).toBe('redis://:***@127.0.0.1:1/0');
+});
+
+test('a second copy of the kit has the same scope and secrets', async () => {
+  const copyOf = (name: string) => import(`${import.meta.dirname}/${name}.ts?copy`);
+  const [scopes, secrets] = [await copyOf('scope'), await copyOf('secrets')];
+  expect([scopes.Scope === Scope, secrets.secret === secret]).toEqual([false, false]);
+  const scope = new Scope();
+  scope.run(() => scopes.Scope.adopt({ exits: () => [{ text: secrets.secret('of-the-copy') }] }));
+  expect(scope.crashes().map(redact)).toEqual(['***']);
 });
 
 test('shortening leaves no half of a secret', () => {

@@ -2,6 +2,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { LEAST_SECRET, redactor, secretsIn } from '../../../reports/redactor.ts';
 import type { Redact } from '../../../reports/text.ts';
+import { shared } from './shared.ts';
 
 /** A long search opens thousands of systems, each with a new password. Those that were used last are kept. */
 const MOST_SECRETS = 500;
@@ -13,16 +14,21 @@ const SETTING = new RegExp(
 );
 const IN_URL = /(:\/\/[^\s:/@]*:)([^\s/]+)(?=@)/g;
 
-const known = new Set<string>();
-let removeKnown: Redact | undefined;
-let listener: ((value: string) => void) | undefined;
+interface State {
+  /** Made from the known secrets when it is needed. */
+  remove?: Redact | undefined;
+  listener?: (value: string) => void;
+}
+
+const known = shared('secrets', new Set<string>());
+const state = shared<State>('redaction', {});
 
 /** Keeps a value of six or more characters out of all reports and messages, and returns it. */
 export function secret(value: string): string {
   if (value.length < LEAST_SECRET) return value;
   if (!known.delete(value)) {
-    removeKnown = undefined;
-    listener?.(value);
+    state.remove = undefined;
+    state.listener?.(value);
   }
   const [oldest = ''] = known.add(value);
   if (known.size > MOST_SECRETS) known.delete(oldest);
@@ -31,7 +37,7 @@ export function secret(value: string): string {
 
 /** Tells another process each secret, the known ones first. */
 export function forwardSecrets(tell: (value: string) => void): void {
-  listener = tell;
+  state.listener = tell;
   for (const value of known) tell(value);
 }
 
@@ -63,6 +69,6 @@ export function noteSecrets(env: NodeJS.ProcessEnv = process.env, args: readonly
 export function redact(text: string): string {
   // Logs are often JSON, and messages quote single lines of them.
   const formsOf = (value: string) => [value, JSON.stringify(value).slice(1, -1), ...value.split('\n')];
-  removeKnown ??= redactor([...known].flatMap(formsOf).filter(({ length }) => length >= LEAST_SECRET));
-  return removeKnown(text).replace(IN_URL, '$1***');
+  state.remove ??= redactor([...known].flatMap(formsOf).filter(({ length }) => length >= LEAST_SECRET));
+  return state.remove(text).replace(IN_URL, '$1***');
 }
