@@ -1,18 +1,10 @@
+import type { FaultStep } from '../faults/fault.ts';
+import { tookEffect, wasMet } from '../faults/proofs.ts';
 import type { Bug } from '../kind.ts';
+import { keys } from '../workloads/keys.ts';
 import type { Sharded } from './driver.ts';
-import type { ShardStep } from './steps.ts';
-
-/** What the answers of a driver can show. */
-export const situations = {
-  caughtUp: 'a node came back after writes, and every replica was read',
-  copiedBack: 'a node came back after writes, and a copy to one of its old replicas ended',
-  rebuilt: 'the replicas of a lost node were complete on other nodes',
-  queue: 'slow copies ran on a node that had more to copy than its limit',
-  move: 'a move was under way',
-  evened: 'an empty node received its share of the replicas',
-  brokenRepair: 'a node crashed during one of its repairs',
-  brokenMove: 'a node crashed during one of its moves',
-} as const;
+import { situations } from './situations.ts';
+import { faultsOf, placesOf, type ShardStep } from './steps.ts';
 
 type ShardBug = Bug<Sharded, ShardStep>;
 type Scenario = ShardBug['scenarios'][number];
@@ -22,6 +14,7 @@ const [write, start, addNode] = [{ do: 'write' }, { do: 'start' }, { do: 'addNod
 const [throttle, watch, settle] = [{ do: 'throttle' }, { do: 'watch' }, { do: 'settle' }] as const;
 
 const outage = { name: 'a node misses writes', steps: [crash, write] };
+const busyOutage = { name: 'a node crashes under load', steps: [{ do: 'startWriters' }, crash, write] } as const;
 const loss = { name: 'a node is lost', steps: [throttle, lose, watch, settle] };
 const replacement = { name: 'a node is replaced at once', steps: [throttle, lose, start, watch] };
 const refill = { name: 'a lost node comes back empty', steps: [lose, settle, throttle, start, watch] };
@@ -39,78 +32,102 @@ export function rebuildsElsewhere({ replicas, notPromised }: Sharded, nodes: num
   return nodes > replicas && notPromised?.['SC-11'] === undefined;
 }
 
-/** The bugs that the fixed scenarios look for in this cluster. */
-export function bugsOf(driver: Sharded): readonly ShardBug[] {
+function outageBugs(driver: Sharded): readonly ShardBug[] {
+  const missed = {
+    properties: ['SC-24'],
+    situation: situations.caughtUp,
+    needs: ['readNode'],
+    scenarios: [outage],
+  } as const;
+  const crashed = { properties: ['WQ-6'], situation: situations.readAfterCrash, scenarios: [busyOutage] };
+  const oldKeys = { ...missed, title: 'a replica never gets the deletions or overwrites that it has missed' };
+  return [
+    { ...missed, title: 'a replica never gets the writes that it has missed', proof: [situations.gotWrite] },
+    ...(keys.needs.every((name) => driver[name])
+      ? [{ ...oldKeys, proof: [situations.gotDeletion, situations.gotOverwrite] }]
+      : []),
+    {
+      ...{ title: 'a short outage costs a full copy', properties: ['CL-1'] },
+      ...{ situation: situations.copiedBack, needs: ['copies'], scenarios: [outage] },
+    },
+    { ...crashed, title: `writes are always lost when ${busyOutage.name}`, properties: ['DU-1'] },
+    { ...crashed, title: 'after every crash, reads return something that nobody wrote' },
+    { ...crashed, title: 'every write that is answered as failed is stored', proof: [situations.refused] },
+  ];
+}
+
+const slow = ['copies', 'throttle'] as const;
+
+function moveBugs(driver: Sharded): readonly ShardBug[] {
   const rebuilds = rebuildsElsewhere(driver, driver.nodes.length);
   const [joining, join] = rebuilds && driver.replace ? ([refill, 'replace'] as const) : ([growth, 'addNode'] as const);
-  const slow = ['copies', 'throttle'] as const;
+  const moving = { situation: situations.move, needs: [...slow, join], scenarios: [joining] };
   const noRebuild: ShardBug = {
-    title: 'the replicas of a lost node are not rebuilt on the others',
-    properties: ['SC-11'],
-    situation: situations.rebuilt,
-    needs: ['replace'],
-    scenarios: [fitted(refill, driver)],
+    ...{ title: 'the replicas of a lost node are not rebuilt on the others', properties: ['SC-11'] },
+    ...{ situation: situations.rebuilt, needs: ['replace'], scenarios: [fitted(refill, driver)] },
   };
-  const movesInSlots: readonly ShardBug[] = [
+  const inSlots: readonly ShardBug[] = [
     {
-      title: 'moves ignore the limit of copies',
-      properties: ['SL-1'],
-      situation: situations.queue,
-      needs: ['limits', ...slow, join],
-      scenarios: [joining],
+      ...{ ...moving, title: 'moves ignore the limit of copies', properties: ['SL-1'] },
+      ...{ situation: situations.queue, proof: [situations.queuedMoves], needs: ['limits', ...moving.needs] },
     },
     {
-      title: 'moves do not resume after a crash',
-      properties: ['SL-4'],
+      ...{ ...moving, title: 'moves do not resume after a crash', properties: ['SL-4'] },
       situation: situations.brokenMove,
-      needs: [...slow, join],
       scenarios: [{ name: 'a move is interrupted', steps: [...joining.steps, interrupt] }],
     },
   ];
   return [
-    {
-      title: 'a replica that has missed writes never gets them, or is read without them',
-      properties: ['SC-24', 'DU-1'],
-      situation: situations.caughtUp,
-      needs: ['readNode'],
-      scenarios: [outage],
-    },
-    {
-      title: 'a short outage costs a full copy',
-      properties: ['CL-1'],
-      situation: situations.copiedBack,
-      needs: ['copies'],
-      scenarios: [outage],
-    },
     ...(rebuilds ? [noRebuild] : []),
     {
-      title: 'an empty node does not get its share, or moves never end',
-      properties: ['LB-10'],
-      situation: situations.evened,
-      needs: [join],
-      scenarios: [fitted(joining, driver)],
+      ...{ title: 'an empty node does not get its share, or moves never end', properties: ['LB-10'] },
+      ...{ situation: situations.evened, needs: [join], scenarios: [fitted(joining, driver)] },
     },
-    {
-      title: 'a move removes a replica before its copy is complete, or goes to a node that has the shard',
-      properties: ['LB-8', 'LB-14'],
-      situation: situations.move,
-      needs: [...slow, join],
-      scenarios: [joining],
-    },
-    ...(driver.notPromised?.['LB-10'] === undefined ? movesInSlots : []),
-    {
-      title: 'repairs ignore the limit of copies',
-      properties: ['SL-1'],
-      situation: situations.queue,
-      needs: ['limits', ...slow, 'replace'],
-      scenarios: [brokenRepair, replacement, loss],
-    },
-    {
-      title: 'repairs do not resume after a crash',
-      properties: ['SL-4'],
-      situation: situations.brokenRepair,
-      needs: [...slow, 'replace'],
-      scenarios: [brokenRepair],
-    },
+    { ...moving, title: 'moves remove the old replica before they copy', properties: ['LB-8'] },
+    { ...moving, title: 'filling an empty node always gives it one shard twice', properties: ['LB-14'] },
+    ...(driver.notPromised?.['LB-10'] === undefined ? inSlots : []),
   ];
+}
+
+const repairBugs: readonly ShardBug[] = [
+  {
+    ...{ title: 'repairs ignore the limit of copies', properties: ['SL-1'] },
+    ...{ situation: situations.queue, proof: [situations.queuedRepairs] },
+    ...{ needs: ['limits', ...slow, 'replace'], scenarios: [brokenRepair, replacement, loss] },
+  },
+  {
+    ...{ title: 'repairs do not resume after a crash', properties: ['SL-4'] },
+    ...{ situation: situations.brokenRepair, needs: [...slow, 'replace'], scenarios: [brokenRepair] },
+  },
+];
+
+function lossWhen(name: string, fault: FaultStep, ...rest: readonly ShardStep[]) {
+  const [title, scenarios] = [`writes are always lost when ${name}`, [{ name, steps: [fault, ...rest] }]];
+  return { fault: fault.do, title, properties: ['DU-1'], situation: tookEffect(fault.do), scenarios };
+}
+
+/** They are few, since the nodes of a sharded store tend to start slowly. Random scenarios take the other variants. */
+function nemesisBugs(driver: Sharded): readonly ShardBug[] {
+  const all = placesOf(driver);
+  const [first, last] = [all.slice(0, 1), all.slice(-1)];
+  const on = (name: string, nodes: readonly string[]): FaultStep => ({ do: name, nodes });
+  const [power, fill] = [on('power', all), on('disk-full', all)];
+  const withReplicas = [
+    lossWhen('a node is cut off', on('partition', first), write, settle, on('partition', last), write),
+    lossWhen('a bit flips in a file of one node', { ...on('corruption', last), pick: 3000 }),
+  ];
+  return [
+    {
+      ...lossWhen('all nodes lose power under load, and then one', power, settle, on('power', last), write),
+      title: 'no node syncs a write before it is acknowledged',
+    },
+    ...(driver.replicas > 1 ? withReplicas : []),
+    { ...lossWhen('disks are full', on('disk-full', first), write, fill, write), proof: [wasMet('disk-full')] },
+    lossWhen('the nodes are shut down in turn', on('rolling-restart', all)),
+  ].filter(({ fault }) => faultsOf(driver).some(({ name }) => name === fault));
+}
+
+/** The bugs that the fixed scenarios look for in this cluster. CL-1 comes before any load, which may excuse a full copy. */
+export function bugsOf(driver: Sharded): readonly ShardBug[] {
+  return [...outageBugs(driver), ...moveBugs(driver), ...repairBugs, ...nemesisBugs(driver)];
 }

@@ -29,6 +29,8 @@ export interface Sharded extends Store {
   readonly limits?: { readonly incoming?: number; readonly outgoing?: number };
   /** By how many replicas two nodes of a balanced cluster may differ. The default is 1. */
   readonly spread?: number;
+  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
+  readonly staleReads?: boolean;
   /** The replicas at one moment, without those on nodes that the system knows to be down. */
   placement(): Promise<readonly Replica[]>;
   /** The running copies, and at least the last successful one of each replica. */

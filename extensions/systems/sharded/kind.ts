@@ -1,9 +1,10 @@
 import type { Kind } from '../kind.ts';
-import { storeMembers } from '../store/kind.ts';
+import { notTriedOn, storeMembers } from '../store/kind.ts';
 import { bugsOf } from './bugs.ts';
+import { checkersOf } from './checkers/index.ts';
 import type { Sharded } from './driver.ts';
 import { ShardSession } from './session.ts';
-import { describeStep, lacking, randomStep, type ShardStep, stepSchema } from './steps.ts';
+import { describeStep, lacking, machineFaults, randomScenario, type ShardStep, stepSchema } from './steps.ts';
 
 /** Sharded stores, checked by their placement and by the copies under way. */
 export const sharded: Kind<Sharded, ShardStep> = {
@@ -14,6 +15,7 @@ export const sharded: Kind<Sharded, ShardStep> = {
     replicas: 'count',
     limits: 'object?',
     spread: 'count?',
+    staleReads: 'boolean?',
     placement: 'function',
     copies: 'function?',
     throttle: 'function?',
@@ -22,6 +24,7 @@ export const sharded: Kind<Sharded, ShardStep> = {
   },
   properties: [
     { id: 'DU-1', title: 'every read has all writes that were acknowledged before it', subjects: ['clones'] },
+    { id: 'WQ-6', title: 'a read returns no failed write, and nothing that nobody wrote', subjects: ['clones'] },
     {
       id: 'CL-1',
       title: 'after a short outage a replica receives only the writes that it missed',
@@ -49,8 +52,11 @@ export const sharded: Kind<Sharded, ShardStep> = {
   runs: 2,
   maxSteps: 6,
   bugs: bugsOf,
-  steps: randomStep,
-  describe: describeStep,
+  faults: machineFaults,
+  checkers: checkersOf,
+  notTried: (driver) => ['frozen nodes, and the loss of two disks at once', ...notTriedOn(driver)],
+  swarm: randomScenario,
+  describe: (step) => describeStep(step),
   attach: (driver, run) => new ShardSession(driver, run),
 };
 

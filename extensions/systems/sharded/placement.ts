@@ -1,11 +1,11 @@
 import { referenceBalancingRules } from '../../../model/balancing/rules.ts';
 import { countOf, grouped } from '../../../model/util/lists.ts';
-import { counted } from '../../../model/util/words.ts';
-import type { Violation } from '../run.ts';
-import type { Replica, Sharded } from './driver.ts';
+import type { Replica } from './driver.ts';
 
 /** Where the replicas are at one moment, and what follows from that. */
 export class Placement {
+  /** The shards with too few complete replicas. */
+  readonly degraded: readonly string[];
   readonly #byShard: ReadonlyMap<string, readonly Replica[]>;
 
   /**
@@ -13,12 +13,13 @@ export class Placement {
    * @param shards all that were ever listed.
    */
   constructor(
-    private readonly promised: Pick<Sharded, 'replicas' | 'spread'>,
+    private readonly promised: { readonly replicas: number; readonly spread: number },
     readonly nodes: readonly string[],
     readonly shards: readonly string[],
     listed: readonly Replica[],
   ) {
     this.#byShard = grouped(listed, ({ node, shard }) => (nodes.includes(node) ? shard : undefined));
+    this.degraded = shards.filter((shard) => this.holders(shard).length < promised.replicas);
   }
 
   #of(shard: string): readonly Replica[] {
@@ -40,9 +41,8 @@ export class Placement {
     return this.shardsOn(node).every((shard) => this.holders(shard).length > 1);
   }
 
-  /** The shards with too few complete replicas. */
-  get degraded(): readonly string[] {
-    return this.shards.filter((shard) => this.holders(shard).length < this.promised.replicas);
+  get isComplete(): boolean {
+    return this.shards.length > 0 && this.degraded.length === 0;
   }
 
   /** The shards that have more replicas than they need, complete or not. */
@@ -58,7 +58,7 @@ export class Placement {
       { before: most, after: most - 1 },
       { before: fewest, after: fewest + 1 },
     );
-    return improves && most - fewest > (this.promised.spread ?? 1);
+    return improves && most - fewest > this.promised.spread;
   }
 
   /** Such as `a has 4, b has 0`. */
@@ -66,24 +66,9 @@ export class Placement {
     return this.nodes.map((node) => `${node} has ${this.shardsOn(node).length}`).join(', ');
   }
 
-  /** A node with two replicas of one shard, as a violation of this property. */
-  doubled(property: string): readonly Violation[] {
-    const twice = [...this.#byShard.values()]
-      .flat()
-      .find(({ shard, node }) => countOf(this.#of(shard), (each) => each.node === node) > 1);
-    if (twice === undefined) return [];
-    return [
-      { property, kind: 'two replicas on one node', message: `${twice.node} has two replicas of shard ${twice.shard}` },
-    ];
-  }
-
-  /** A shard that had enough complete replicas in an earlier placement of the same nodes, and no longer has. */
-  removedSince(earlier: Placement): readonly Violation[] {
-    const shard = this.degraded.find((each) => earlier.holders(each).length >= this.promised.replicas);
-    if (shard === undefined) return [];
-    const left = counted(this.holders(shard).length, 'complete replica');
-    const message = `shard ${shard} was on ${earlier.holders(shard).join(' and ')}, and is down to ${left} although no node has failed`;
-    // On a slow machine the system may have taken a running node for dead.
-    return [{ property: 'LB-8', kind: 'replica removed too early', message, isLate: true }];
+  /** A replica whose node has another of the same shard. */
+  get doubled(): Replica | undefined {
+    const isTwice = ({ shard, node }: Replica): boolean => countOf(this.#of(shard), (each) => each.node === node) > 1;
+    return [...this.#byShard.values()].flat().find(isTwice);
   }
 }

@@ -1,55 +1,49 @@
-import { countOf } from '../../../model/util/lists.ts';
-import { words } from '../../../model/util/schema.ts';
-import { answerOf } from '../answers.ts';
-import { Client } from '../client.ts';
+import type { FaultStep } from '../faults/fault.ts';
+import { actionOf } from '../faults/steps.ts';
 import type { Session } from '../kind.ts';
-import { DriverError, type Run } from '../run.ts';
-import { rebuildsElsewhere, situations } from './bugs.ts';
-import { slotUses } from './copies.ts';
+import { type Run, Stopped } from '../run.ts';
+import { isWornOut } from '../store/load.ts';
+import { rebuildsElsewhere } from './bugs.ts';
+import { ShardedCluster } from './cluster.ts';
 import type { Sharded } from './driver.ts';
-import { Observer } from './observer.ts';
-import { Recovery } from './recovery.ts';
-import type { ShardStep } from './steps.ts';
+import { asAnswer } from './layout.ts';
+import { describeStep, faultsOf, nodesOf, type ShardStep } from './steps.ts';
 
-/** Enough for a batch to reach the shards of every node. */
-const WRITES_PER_NODE = 6;
-
-const asNode = answerOf('addNode', words);
-
-/** Plays scenarios on a sharded store. No fault takes the last complete replica of a shard, so no loss is excused. */
+/** Plays steps on a sharded store. No step takes the disk with the last complete replica of a shard, so no loss is excused. */
 export class ShardSession implements Session<ShardStep> {
-  readonly #observer: Observer;
-  readonly #client: Client;
-  #recovery: Recovery;
-  /** How many replicas the stopped node had, if its disk is lost. */
-  #lostReplicas: number | undefined;
+  readonly #cluster: ShardedCluster;
   #isForgotten = false;
-  #isThrottled = false;
 
   constructor(
     private readonly driver: Sharded,
     private readonly run: Run,
   ) {
-    this.#observer = new Observer(driver, run);
-    this.#client = new Client(driver, run);
-    this.#recovery = this.#newRecovery();
+    this.#cluster = new ShardedCluster(driver, run);
+  }
+
+  describe(step: ShardStep): string {
+    const node = step.do === 'interrupt' ? this.#destination : undefined;
+    return describeStep(step, this.driver.nodes) + (node === undefined ? '' : `, ${node}`);
   }
 
   apply(step: ShardStep): Promise<void> {
+    if ('nodes' in step) return this.#inject(step);
     switch (step.do) {
       case 'crash':
       case 'lose':
-        return this.#stop(this.#observer.nodes[step.node - 1], step.do === 'lose');
+        return this.#stop(this.driver.nodes[step.node - 1], step.do === 'lose');
       case 'interrupt':
-        return this.#stop(this.#observer.steady.find(({ to }) => this.#observer.placement.canSpare(to))?.to, false);
+        return this.#stop(this.#destination, false);
       case 'write':
-        return this.#write();
+        return this.#cluster.write();
+      case 'startWriters':
+        return this.#cluster.startLoad();
       case 'start':
-        return this.#start();
+        return this.#cluster.start();
       case 'addNode':
         return this.#addNode();
       case 'throttle':
-        return this.#throttle(true);
+        return this.#regainControl().then(() => this.#cluster.throttle(true));
       case 'watch':
         return this.#watch();
       case 'settle':
@@ -58,136 +52,88 @@ export class ShardSession implements Session<ShardStep> {
   }
 
   async heal(): Promise<void> {
-    await this.#throttle(false);
-    await this.#start();
-    const refused = {
-      property: 'SC-24',
-      kind: 'no write succeeds',
-      message: 'no write succeeds although all nodes are up',
-    };
-    await this.run.eventually(refused, async () => (await this.#client.write()) === 'ok');
-    await this.#write();
-    await this.#settle();
+    const [cluster, { nodes }, isNew] = [this.#cluster, this.driver, this.run.step < 0];
+    if (isNew) await cluster.liveness.ready();
+    await cluster.heal();
+    if (isNew) await cluster.nodes.syncDisks(nodes);
+    // An added node would bridge each partition, and outlive each power loss.
+    const hasGrown = cluster.layout.nodes.length > nodes.length && faultsOf(this.driver).length > 0;
+    if (hasGrown || isWornOut(cluster.client.data)) this.run.isReusable = false;
   }
 
-  #newRecovery(): Recovery {
-    return new Recovery(this.driver, this.run, this.#observer, this.#client);
+  get #destination(): string | undefined {
+    return this.#cluster.layout.steady.find(({ to }) => this.#cluster.canLose(to))?.to;
   }
 
-  /** Only a whole batch shows that a stopped node has missed writes: the refused ones may be just those for its shards. */
-  async #write(): Promise<void> {
-    const { outage } = this.#recovery;
-    const patienceMs = this.run.settleMs / 4;
-    let isWhole = await this.#writeBatch(patienceMs);
-    if (outage && this.#observer.down !== undefined) {
-      // The failover may still be under way.
-      for (let pauseMs = patienceMs / 8; !isWhole && pauseMs <= 2 * patienceMs; pauseMs *= 2)
-        isWhole = await this.run.sleep(pauseMs).then(() => this.#writeBatch(patienceMs));
-      outage.hasMissedWrites ||= isWhole;
-    }
-    await this.#client.read(patienceMs);
+  /** After a fault of the machines, a cluster may take no commands, and its placement tells nothing of which node it can spare. */
+  async #regainControl(): Promise<void> {
+    if (this.#cluster.layout.isUnreliable) await this.#cluster.settle();
   }
 
-  async #writeBatch(patienceMs: number): Promise<boolean> {
-    const length = WRITES_PER_NODE * this.#observer.nodes.length;
-    const answers = await Promise.all(Array.from({ length }, () => this.#client.write(patienceMs)));
-    const acknowledged = countOf(answers, (answer) => answer === 'ok');
-    this.run.log('client', `${acknowledged} of ${length} writes are acknowledged`);
-    return acknowledged === length;
+  /** No design survives the loss of a disk beside any other fault. */
+  async #inject(step: FaultStep): Promise<void> {
+    const cluster = this.#cluster;
+    if (cluster.lost !== undefined || cluster.layout.empty !== undefined) await cluster.settle();
+    await cluster.startLoad();
+    await actionOf(step).apply({ ...step, nodes: nodesOf(step, this.driver.nodes) }, cluster);
   }
 
   async #stop(node: string | undefined, losesDisk: boolean): Promise<void> {
-    const [{ driver, run }, observer] = [this, this.#observer];
-    if (node === undefined || observer.down !== undefined || !(await observer.until(() => true))) return;
-    if (!observer.placement.canSpare(node))
-      return run.log(node, 'stays up: it has the only complete replica of a shard');
-    this.#recovery.noteStop(node, losesDisk);
-    this.#lostReplicas = losesDisk ? observer.placement.shardsOn(node).length : undefined;
-    await run.call('stop', () => driver.stop(node));
-    observer.down = node;
-    run.log(node, losesDisk ? 'loses its disk' : 'crashes', 'begins');
-    // Until the system has noticed, its placement would pass for that of a node that has recovered.
-    if (!(await observer.until(() => !observer.listsStoppedNode)))
-      throw new DriverError('placement', `did not show that ${node} is down`);
+    const cluster = this.#cluster;
+    if (node === undefined || !cluster.nodes.outages.isFaultless) return;
+    await this.#regainControl();
+    if (losesDisk) await cluster.startLoad();
+    if (!(await cluster.liveness.until(() => true)) || !cluster.canLose(node)) return;
+    this.#isForgotten = false;
+    await cluster.stop(node, losesDisk);
   }
 
   /** Not before a step waits for the rebuild: a node that is replaced at once then gets the repairs itself. */
   async #forgetLostNode(): Promise<void> {
-    const node = this.#observer.down;
-    if (node === undefined || this.#lostReplicas === undefined || this.#isForgotten) return;
-    await this.run.retry('forget', () => this.driver.forget?.(node));
+    const node = this.#cluster.lost;
+    if (node === undefined || this.#isForgotten || this.driver.forget === undefined) return;
+    await this.run.retry({ method: 'forget', node }, () => this.driver.forget?.(node));
     this.#isForgotten = true;
   }
 
-  async #start(): Promise<void> {
-    const [{ driver, run }, observer, { outage }] = [this, this.#observer, this.#recovery];
-    const node = observer.down;
-    if (node === undefined) return;
-    await observer.poll();
-    if (outage) outage.shards = outage.shards.filter((shard) => observer.placement.degraded.includes(shard));
-    const method = this.#lostReplicas === undefined ? 'start' : 'replace';
-    if (method === 'replace') this.#recovery.emptyNode = node;
-    run.log(node, method === 'replace' ? 'starts with an empty disk' : 'starts', 'ends');
-    await run.call(method, () => driver[method]?.(node));
-    observer.down = undefined;
-    this.#isForgotten = false;
-  }
-
   async #addNode(): Promise<void> {
-    const node = asNode(await this.run.call('addNode', () => this.driver.addNode?.()));
-    this.#observer.nodes.push(node);
-    this.#recovery.emptyNode = node;
-    this.run.log(node, 'joins with an empty disk');
-  }
-
-  async #throttle(on: boolean): Promise<void> {
-    if (this.#isThrottled === on || this.driver.throttle === undefined) return;
-    await this.run.retry('throttle', () => this.driver.throttle?.(on));
-    this.#isThrottled = on;
+    await this.#regainControl();
+    await this.#cluster.startLoad();
+    const add = async (): Promise<string> => asAnswer.addNode(await this.driver.addNode?.());
+    await this.run.call({ method: 'addNode', kept: (value) => ({ value }) }, add);
   }
 
   async #watch(): Promise<void> {
-    const observer = this.#observer;
-    // A long outage under writers may rightly cost a full copy.
-    if (this.#recovery.outage || this.driver.copies === undefined) return this.#write();
+    const { layout, liveness, lost } = this.#cluster;
+    // Only a lost or an empty node causes full copies, which are the slow ones.
+    if (layout.isUnreliable || (lost ?? layout.empty) === undefined) return this.#cluster.write();
     await this.#forgetLostNode();
-    await this.#awaitCopies();
-    const copiesBefore = observer.ended.length;
-    this.#client.startWriters(this.run.settleMs);
-    await observer.until(() => false, 2 * observer.overlapMs);
-    this.#client.stopWriters();
-    await observer.until(() => observer.steady.length === observer.running.length, 2 * observer.overlapMs);
-    this.#recovery.watched = { uses: slotUses(observer.steady, this.driver.limits), copiesBefore };
-  }
-
-  async #awaitCopies(): Promise<void> {
-    const [observer, { emptyNode }] = [this.#observer, this.#recovery];
-    await observer.until(() => observer.running.length > 0 || !this.#areCopiesDue());
-    if (emptyNode === undefined || observer.down !== undefined) return;
+    await liveness.until(() => layout.running.length > 0 || !this.#areCopiesDue());
     // The empty node may not have joined yet. The wait is brief, since other copies may hold the slots of its sources.
-    const isFilling = (): boolean => observer.running.some(({ to }) => to === emptyNode);
-    await observer.until(() => isFilling() || observer.running.length === 0, this.run.settleMs / 6);
+    const isFilling = (): boolean => layout.running.some(({ to }) => to === layout.empty?.node);
+    if (lost === undefined)
+      await liveness.until(() => isFilling() || layout.running.length === 0, this.run.settleMs / 6);
+    await liveness.until(() => false, 2 * layout.overlapMs);
+    await liveness.until(() => layout.steady.length === layout.running.length, 2 * layout.overlapMs);
   }
 
   #areCopiesDue(): boolean {
-    const { down, placement } = this.#observer;
-    if (down !== undefined) return this.#mustRebuild() && placement.degraded.length > 0;
-    return placement.degraded.length > 0 || (placement.isUneven && this.driver.notPromised?.['LB-10'] === undefined);
+    const { placement } = this.#cluster.layout;
+    if (!this.#cluster.nodes.outages.isFaultless) return this.#mustRebuild() && !placement.isComplete;
+    return !placement.isComplete || (placement.isUneven && this.driver.notPromised?.['LB-10'] === undefined);
   }
 
   #mustRebuild(): boolean {
-    return this.#lostReplicas !== undefined && rebuildsElsewhere(this.driver, this.#observer.nodes.length);
+    return this.#cluster.lost !== undefined && rebuildsElsewhere(this.driver, this.#cluster.layout.nodes.length);
   }
 
   async #settle(): Promise<void> {
-    await this.#throttle(false);
-    if (this.#observer.down === undefined) {
-      await this.#recovery.awaitHealth();
-      this.#recovery = this.#newRecovery();
-    } else if (this.#mustRebuild()) {
-      await this.#forgetLostNode();
-      await this.#recovery.awaitRebuild();
-      if (this.#lostReplicas !== 0) this.run.saw(situations.rebuilt);
-    }
+    const cluster = this.#cluster;
+    if (cluster.layout.isUnreliable || cluster.nodes.outages.isFaultless) await cluster.settle();
+    await cluster.throttle(false);
+    if (!this.#mustRebuild()) return;
+    await this.#forgetLostNode();
+    if (await cluster.rest()) await cluster.startLoad();
+    else if (!this.run.isFailing) throw new Stopped(`the replicas of ${cluster.lost} are not rebuilt on other nodes`);
   }
 }

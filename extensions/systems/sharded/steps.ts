@@ -1,43 +1,77 @@
 import * as fc from 'fast-check';
-import { between, tagged } from '../../../model/util/schema.ts';
+import { between, type Cases, listOf, matching, type SchemaOf, unionOf } from '../../../model/util/schema.ts';
+import type { Action, Fault, FaultStep } from '../faults/fault.ts';
+import { faults } from '../faults/index.ts';
+import { actionOf, faultCases, LARGEST_PICK, lackingFor } from '../faults/steps.ts';
+import type { DrawnScenario } from '../kind.ts';
 import type { Sharded } from './driver.ts';
 
-/** A step of a scenario for a sharded store. Nodes are numbered from 1, and at most one is down at a time. */
-export type ShardStep =
+type OwnStep =
   | { readonly do: 'crash' | 'lose'; readonly node: number }
-  | { readonly do: 'write' | 'start' | 'addNode' | 'throttle' | 'watch' | 'interrupt' | 'settle' };
+  | { readonly do: 'write' | 'startWriters' | 'start' | 'addNode' | 'throttle' | 'watch' | 'interrupt' | 'settle' };
+
+/** A step of a scenario for a sharded store. Nodes are numbered from 1; a fault of the machines calls them `node1`. */
+export type ShardStep = OwnStep | FaultStep;
+
+/** Those that `--nemesis` selects. Without them, a driver may rely on at most one node being down. */
+export const machineFaults = faults.filter(({ title }) => title !== undefined);
 
 const node = between(1, 1000);
-
-export const stepSchema = tagged<ShardStep, 'do'>('do', {
-  crash: ['Kills a node, unless one is down or it has the only complete replica of a shard.', { node }],
+const ownCases: Cases<OwnStep, 'do'> = {
+  crash: ['Kills a node, unless a fault is in force or it has the only complete replica of a shard.', { node }],
   lose: ['The same, and its disk is lost.', { node }],
-  write: ['Writes a batch of ids, and reads all.', {}],
-  start: ['Starts the node that is down.', {}],
+  write: ['Writes a batch, and reads all.', {}],
+  startWriters: ['Starts writers and readers at full speed, as every fault but `crash` does.', {}],
+  start: ['Ends all faults, and starts the nodes that are down.', {}],
   addNode: ['Adds an empty node.', {}],
   throttle: ['Slows copies down until the next `settle`.', {}],
   watch: ['Waits for copies to run, and watches them beside concurrent writers.', {}],
   interrupt: ['Kills the destination of a running copy, as `crash` does.', {}],
-  settle: ['Ends the throttling, and waits for the repairs and moves that are due.', {}],
-});
+  settle: ['Ends the throttling and the faults of the machines, and waits for the repairs and moves that are due.', {}],
+};
+
+/** The schema of a step in a fixture. */
+export const stepSchema: SchemaOf<ShardStep> = unionOf('do', [
+  ...Object.entries(ownCases),
+  ...faultCases(machineFaults, listOf(matching('^node[1-9][0-9]{0,2}$'), 1000, 1)),
+]);
+
+/** The nodes as a fault's step names them. */
+export function placesOf({ nodes }: Sharded): readonly string[] {
+  return nodes.map((_, nth) => `node${nth + 1}`);
+}
+
+/** The faults of the machines that a driver has. */
+export function faultsOf(driver: Sharded): readonly Fault[] {
+  return machineFaults.filter((fault) => lackingFor(fault, driver).length === 0);
+}
+
+/** The nodes of a step by their names, or where there is none by their numbers. */
+export function nodesOf(step: ShardStep, names: readonly string[]): readonly string[] {
+  const places = 'nodes' in step ? step.nodes.map((ref) => Number(ref.slice('node'.length))) : [];
+  return [...new Set('node' in step ? [step.node] : places)].map((place) => names[place - 1] ?? `node ${place}`);
+}
 
 const words = {
   write: 'write and read',
-  start: 'start the stopped node',
+  startWriters: 'start concurrent writers',
+  start: 'end the faults, and start what is stopped',
   addNode: 'add an empty node',
   throttle: 'slow copies down',
   watch: 'watch the copies while clients write',
   interrupt: 'crash the destination of a copy',
-  settle: 'let the copies finish',
+  settle: 'let the cluster come to rest',
 };
 
 /** The step in words. */
-export function describeStep(step: ShardStep): string {
+export function describeStep(step: ShardStep, names: readonly string[] = []): string {
+  const nodes = nodesOf(step, names).join(', ');
+  if ('nodes' in step) return actionOf(step).describe(nodes, step.how);
   if (!('node' in step)) return words[step.do];
-  return step.do === 'crash' ? `crash node ${step.node}` : `lose node ${step.node} with its disk`;
+  return step.do === 'crash' ? `crash ${nodes}` : `lose ${nodes} with its disk`;
 }
 
-const methods: Partial<Record<ShardStep['do'], keyof Sharded>> = {
+const methods: Partial<Record<OwnStep['do'], keyof Sharded>> = {
   lose: 'replace',
   addNode: 'addNode',
   throttle: 'throttle',
@@ -47,21 +81,34 @@ const methods: Partial<Record<ShardStep['do'], keyof Sharded>> = {
 
 /** What the driver lacks to take a step. */
 export function lacking(step: ShardStep, driver: Sharded): readonly string[] {
-  if ('node' in step && step.node > driver.nodes.length) return [`node ${step.node}`];
+  const nodes = nodesOf(step, driver.nodes).filter((each) => !driver.nodes.includes(each));
+  if ('nodes' in step) return [...nodes, ...lackingFor(actionOf(step).fault, driver)];
   const method = methods[step.do];
-  return method !== undefined && driver[method] === undefined ? [method] : [];
+  return method !== undefined && driver[method] === undefined ? [...nodes, method] : nodes;
 }
 
-/** One random step that the driver can take. None adds a node, since the cluster serves further scenarios. */
-export function randomStep(driver: Sharded): fc.Arbitrary<ShardStep> {
-  const faults = driver.replace ? (['crash', 'lose'] as const) : (['crash'] as const);
+/** A fault that lasts is followed by writes, which give it time. */
+function episodeOf({ name, hits, ways, picks, endedBy }: Action, all: readonly string[]): fc.Arbitrary<ShardStep[]> {
+  const maxLength = { one: 1, some: Math.max(1, all.length - 1), any: all.length }[hits];
+  const nodes = fc.shuffledSubarray([...all], { minLength: 1, maxLength });
+  return fc
+    .tuple(nodes, fc.constantFrom(...(ways ?? [''])), fc.nat(LARGEST_PICK))
+    .map(([nodes, how, pick]) => ({ do: name, nodes, ...(ways && { how }), ...(picks && { pick }) }))
+    .map((step) => (endedBy ? [step, { do: 'write' }] : [step]));
+}
+
+/** Random steps under load. None adds a node, since the cluster serves further scenarios. */
+export function randomScenario(driver: Sharded, length: number): fc.Arbitrary<DrawnScenario<ShardStep>> {
   const slow = driver.throttle && driver.copies ? (['throttle', 'watch', 'interrupt'] as const) : [];
-  const others = ['write', 'start', 'settle', ...slow] as const;
-  return fc.oneof(
-    { weight: 3, arbitrary: fc.record({ do: fc.constantFrom(...others) }) },
-    {
-      weight: 2,
-      arbitrary: fc.record({ do: fc.constantFrom(...faults), node: fc.integer({ min: 1, max: driver.nodes.length }) }),
-    },
-  );
+  const plain = fc.record({ do: fc.constantFrom('write', 'start', 'settle', ...slow) });
+  const stops = fc.constantFrom('crash', ...(driver.replace ? (['lose'] as const) : []));
+  const stop = fc.record({ do: stops, node: fc.integer({ min: 1, max: driver.nodes.length }) });
+  const machines = faultsOf(driver)
+    .flatMap(({ actions }) => actions)
+    .map((action) => ({ weight: action.weight, arbitrary: episodeOf(action, placesOf(driver)) }));
+  const fault: fc.Arbitrary<ShardStep[]> = fc.oneof({ weight: 8, arbitrary: fc.tuple(stop) }, ...machines);
+  const rest = fc.array(fc.oneof(fault, fc.tuple(plain)), { minLength: length, maxLength: length });
+  return fc
+    .tuple(fault, rest)
+    .map((drawn) => ({ steps: [{ do: 'startWriters' } as const, ...drawn.flat(2)].slice(0, length) }));
 }

@@ -1,0 +1,102 @@
+/** CL-1, and what else the crash of one node in a cluster at rest shows. */
+import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
+import { Data } from '../../store/data.ts';
+import type { Write } from '../../store/dataset.ts';
+import { Outages } from '../../store/outages.ts';
+import { isSettled, Layout } from '../layout.ts';
+import { situations } from '../situations.ts';
+
+interface Crash {
+  readonly node: string;
+  readonly line: number;
+  readonly atMs: number;
+  /** The acknowledgement before it. */
+  readonly written: number;
+  /** The node's shards, without those that the system has rebuilt elsewhere. */
+  shards: readonly string[];
+  /** The line at which a whole batch was acknowledged without the node. */
+  batch?: number;
+  /** The writes without it: of new keys, and of those that it was seen to have. */
+  readonly missed: Write[];
+}
+
+class CatchUp {
+  #crash: Crash | undefined;
+  #loadEndedMs = Number.NEGATIVE_INFINITY;
+  readonly #layout: Layout;
+  readonly #data: Data;
+  readonly #outages: Outages;
+
+  constructor(private readonly context: CheckContext) {
+    [this.#layout, this.#data, this.#outages] = [context.view(Layout), context.view(Data), context.view(Outages)];
+  }
+
+  readonly follow: Follower = (event, line) => {
+    const [crash, { written }] = [this.#crash, this.#data];
+    if (written?.answer === 'failed') this.context.saw(situations.refused, written.called);
+    else if (event.type === 'observed' && event.what === 'load')
+      this.#loadEndedMs = event.value ? Number.POSITIVE_INFINITY : event.atMs;
+    else if (event.type === 'fault') this.#takeFault(event, line);
+    else if (crash && !this.#outages.isFaultless) this.#noteMissed(crash, event, line);
+    else if (crash && event.type === 'waited' && event.for === 'balance') this.#checkCopies(crash);
+    else if (crash && isSettled(event)) this.#noteContents(crash);
+  };
+
+  #takeFault({ edge, fault, nodes: [node = ''], atMs }: FaultEvent & HistoryEvent, line: number): void {
+    const [{ placement, isAtRest, empty }, written] = [this.#layout, this.#data.newest?.due];
+    const shards = placement.shardsOn(node);
+    const isPlain = fault === 'crash' && isAtRest && empty === undefined && !this.#layout.isUnreliable;
+    if (edge === 'begins')
+      this.#crash = isPlain && written ? { node, line, atMs, written, shards, missed: [] } : undefined;
+    else if (this.#crash) this.#crash.shards = this.#crash.shards.filter((shard) => placement.degraded.includes(shard));
+  }
+
+  #noteMissed(crash: Crash, event: HistoryEvent, line: number): void {
+    const { written, sets } = this.#data;
+    if (event.type === 'observed' && event.what === 'batch') crash.batch = line;
+    if (written?.answer !== 'ok' || written.called < crash.line) return;
+    if (!written.previous || sets.some((set) => set.copy(crash.node).held.has(written.key))) crash.missed.push(written);
+  }
+
+  #checkCopies({ node, line, atMs, shards, batch }: Crash): void {
+    const { context } = this;
+    // Later copies of a shard are moves.
+    const repairs = shards.flatMap(
+      (shard) => this.#layout.ended.find((each) => each.line > line && each.shard === shard) ?? [],
+    );
+    const inPlace = repairs.filter(({ to }) => to === node);
+    const full = inPlace.find((copy) => copy.full);
+    // A replica that is far behind, or not yet known to have the recent load, may rightly get a full copy.
+    if (inPlace[0] === undefined || (full && atMs - this.#loadEndedMs < context.header.settleMs)) return;
+    context.checked('CL-1');
+    if (batch) context.saw(situations.copiedBack, line, batch, inPlace[0].line);
+    if (full === undefined) return;
+    const message = `${node} came back with its data after a short outage, but received shard ${full.shard} in full`;
+    // On a slow machine the outage may have been a long one.
+    context.suspect({
+      property: 'CL-1',
+      kind: 'full copy after a short outage',
+      message,
+      isLate: true,
+      lines: [line, full.line],
+    });
+  }
+
+  #noteContents({ node, line, written, shards, batch, missed }: Crash): void {
+    const [{ context }, { ids, sets }] = [this, this.#data];
+    this.#crash = undefined;
+    if (ids.copy().called > line) context.saw(situations.readAfterCrash, written, line, ids.copy().answered);
+    if (batch) context.saw(situations.caughtUp, line, batch);
+    // A shard that has moved brings or takes its keys without any catching up.
+    if (shards.length === 0 || this.#layout.placement.shardsOn(node).join() !== shards.join()) return;
+    for (const write of missed) {
+      const copy = sets.find(({ latest }) => latest.get(write.key) === write)?.copy(node);
+      const got = write.previous ? situations[write.item ? 'gotOverwrite' : 'gotDeletion'] : situations.gotWrite;
+      if (copy?.shows(write)) context.saw(got, line, write.due, copy.answered);
+    }
+  }
+}
+
+/** Follows each crash until the cluster has settled. */
+export const catchUp: Checker = (context) => new CatchUp(context).follow;

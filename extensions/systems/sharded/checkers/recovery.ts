@@ -1,0 +1,73 @@
+/** SC-11, SC-24, LB-10 and SL-4: repairs and moves come to their end. */
+import type { Checker, Violation } from '../../history/checker.ts';
+import type { Waited } from '../../history/events.ts';
+import { seconds } from '../../run.ts';
+import { Data } from '../../store/data.ts';
+import { Outages } from '../../store/outages.ts';
+import type { Sharded } from '../driver.ts';
+import { isSettled, Layout } from '../layout.ts';
+import { situations } from '../situations.ts';
+
+/** Whether no repair or move is due or under way. */
+export function isBalanced({ notPromised }: Sharded, { isAtRest, placement }: Layout): boolean {
+  return isAtRest && (notPromised?.['LB-10'] !== undefined || !placement.isUneven);
+}
+
+const kind = 'replicas stay missing';
+const missing = {
+  property: 'SC-24',
+  kind,
+  message: 'shards stay short of complete replicas although all nodes are up',
+};
+const uneven = { property: 'LB-10', kind: 'no convergence', message: 'the replicas do not come to rest evenly spread' };
+const stuck = { property: 'SL-4', kind: 'copies do not resume' };
+
+/** Judges each wait for `replicas` and for `balance`. */
+export function recovery(driver: Sharded): Checker {
+  return (context) => {
+    const [layout, outages, data] = [context.view(Layout), context.view(Outages), context.view(Data)];
+    /** The situations of the copies that were interrupted since the cluster last settled, with their lines. */
+    const broken = new Map<string, readonly number[]>();
+    let hadReplicas = false;
+    const noteStop = (node: string, line: number): void => {
+      hadReplicas = layout.holders.includes(node);
+      for (const { shard } of layout.steady.filter(({ from, to }) => from === node || to === node))
+        broken.set(situations[layout.placement.degraded.includes(shard) ? 'brokenRepair' : 'brokenMove'], [
+          layout.lines.copies,
+          line,
+        ]);
+    };
+    const judge = ({ isLate, ms, since }: Waited, usual: Violation, wasBroken: boolean): void => {
+      const blamed =
+        wasBroken && context.isChecked('SL-4')
+          ? { ...stuck, message: `after a crash during a copy, ${usual.message}` }
+          : usual;
+      context.checked(blamed.property);
+      if (!isLate) return;
+      const thrown = data.thrownBy('placement') + data.thrownBy('copies');
+      const message = `${blamed.message}: ${layout.placement.counts} (waited ${seconds(ms)}${thrown})`;
+      context.suspect({ ...blamed, message, isLate, lines: [since, layout.lines.placement] });
+    };
+    const judgeRepairs = (wait: Waited, [lost] = outages.all): void => {
+      const message = `the replicas of the lost node ${lost?.node} are not rebuilt on other nodes`;
+      judge(wait, lost ? { property: 'SC-11', kind, message } : missing, !lost && broken.size > 0);
+      if (lost && hadReplicas && layout.placement.isComplete)
+        context.saw(situations.rebuilt, lost.line, layout.lines.placement);
+    };
+    const judgeMoves = (wait: Waited): void => {
+      const { empty, lines } = layout;
+      // Only a cluster that was seen to move replicas can be blamed for not resuming.
+      judge(wait, layout.placement.isComplete ? uneven : missing, broken.has(situations.brokenMove));
+      for (const [situation, cited] of broken) context.saw(situation, ...cited, lines.placement);
+      if (empty && isBalanced(driver, layout) && layout.holders.includes(empty.node))
+        context.saw(situations.evened, empty.line, lines.placement);
+    };
+    return (event, line) => {
+      if (isSettled(event) || layout.isUnreliable) broken.clear();
+      else if (event.type === 'fault' && event.edge === 'begins') noteStop(event.nodes[0] ?? '', line);
+      if (event.type !== 'waited') return;
+      if (event.for === 'replicas') judgeRepairs(event);
+      else if (event.for === 'balance' && outages.isFaultless) judgeMoves(event);
+    };
+  };
+}

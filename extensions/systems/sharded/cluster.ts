@@ -1,0 +1,148 @@
+/** What steps and faults do with a sharded store. */
+import type { Cluster } from '../faults/fault.ts';
+import { DriverError, type Run, Stopped } from '../run.ts';
+import { Client } from '../store/client.ts';
+import { Load } from '../store/load.ts';
+import { Nodes } from '../store/nodes.ts';
+import { isBalanced } from './checkers/recovery.ts';
+import type { Sharded } from './driver.ts';
+import { type Layout, LOSS } from './layout.ts';
+import { Liveness } from './liveness.ts';
+import { machineFaults } from './steps.ts';
+
+/** How many writes the load makes before a fault or in a step, unless that takes too long. */
+const WRITES_IN_A_STEP = 100;
+
+/** One open sharded store. */
+export class ShardedCluster implements Cluster {
+  readonly nodes: Nodes;
+  readonly client: Client;
+  readonly liveness: Liveness;
+  readonly layout: Layout;
+  readonly load: Load;
+  #isThrottled = false;
+
+  constructor(
+    private readonly driver: Sharded,
+    private readonly run: Run,
+  ) {
+    [this.nodes, this.client] = [new Nodes(driver, run), new Client(driver, run)];
+    this.liveness = new Liveness(driver, run, this.client);
+    this.layout = this.liveness.layout;
+    this.load = new Load(this.client, run);
+  }
+
+  /** The stopped node whose disk is gone. */
+  get lost(): string | undefined {
+    return this.nodes.outages.all.find(({ fault }) => fault === LOSS)?.node;
+  }
+
+  /** Starts the load, and lets it come up to speed. */
+  async startLoad(): Promise<void> {
+    if (this.load.isRunning) return;
+    this.run.observe('load', true);
+    this.load.start(Math.max(this.run.settleMs / 20, 4 * this.liveness.patienceMs));
+    await this.load.advance(WRITES_IN_A_STEP, this.run.settleMs / 30);
+  }
+
+  async write(): Promise<void> {
+    const [{ settleMs }, { nodes }] = [this.run, this];
+    if (nodes.running().length === 0) return;
+    const mayRefuse = this.layout.isUnreliable || nodes.outages.isFaultless;
+    const ms = mayRefuse ? settleMs / (nodes.outages.all.length > 1 ? 12 : 3) : settleMs;
+    if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, settleMs / 30);
+    if (!this.load.isRunning) await this.client.read(settleMs / 4);
+  }
+
+  async throttle(on: boolean): Promise<void> {
+    if (this.#isThrottled === on || this.driver.throttle === undefined) return;
+    await this.run.retry({ method: 'throttle', args: [on] }, () => this.driver.throttle?.(on));
+    this.#isThrottled = on;
+  }
+
+  /** Stops a node. Until the system has noticed, its placement would pass for that of a node that has recovered. */
+  async stop(node: string, losesDisk: boolean): Promise<void> {
+    await (losesDisk ? this.nodes.stop([node], LOSS, 'lost its disk') : this.nodes.stop([node]));
+    const isNoticed = (): boolean => !this.layout.listed.some((each) => each.complete && each.node === node);
+    if (!(await this.liveness.until(isNoticed)) && this.run.problemWith('placement') === undefined)
+      throw new DriverError('placement', `did not show that ${node} is down`);
+  }
+
+  /** Ends all faults, and starts the nodes that are down. */
+  async start(): Promise<void> {
+    const { nodes, lost, layout } = this;
+    for (const fault of machineFaults) await fault.end?.(nodes);
+    if (!layout.isUnreliable && !nodes.outages.isFaultless) await this.liveness.poll();
+    if (lost !== undefined) await nodes.replace(lost);
+    await nodes.start(nodes.outages.nodes('stopped')).catch(async (error: unknown) => {
+      // A `start` that waits for its node to join fails with the store. Only one that throws for no such reason is the driver's fault.
+      await this.run.sleep(this.liveness.patienceMs);
+      const hasThrown = nodes.lastStarted.some((node) => this.client.data.thrownBy('start', node) !== '');
+      if (hasThrown && nodes.outages.exited.size === 0) throw error;
+    });
+  }
+
+  /**
+   * Ends all faults and the load, waits for the copies that are due, and reads everything.
+   * @throws Stopped if the cluster is not healthy then.
+   */
+  async heal(): Promise<void> {
+    if (!this.layout.isUnreliable) await this.throttle(false);
+    await this.start();
+    if (!(await this.liveness.serve())) throw new Stopped('no write is acknowledged although all nodes were started');
+    await this.throttle(false);
+    const { empty } = this.layout;
+    if (!(await this.rest()) || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
+    if (empty !== undefined) await this.nodes.syncDisks([empty.node]);
+  }
+
+  /** Waits for repairs and moves, at first beside the load, and then reads. Says whether all is well. */
+  async rest(): Promise<boolean> {
+    const { run, liveness, layout, load } = this;
+    if (load.isRunning) await liveness.until(() => this.#isDone() || run.isFailing, run.settleMs / 6);
+    if (await load.stop(run.settleMs / 4)) run.observe('load', false);
+    const isComplete = !run.isFailing && (await this.#awaitCopies());
+    if (this.lost !== undefined) return isComplete && liveness.contents();
+    // Every shard has to take writes again, and that makes the system notice replicas which a fault has broken.
+    const isServing = isComplete && (await run.waitFor('batch', () => liveness.batch(run.settleMs / 4)));
+    const isStable = !isServing || !layout.isUnreliable || (await this.#awaitCopies());
+    return (await liveness.contents()) && isComplete && isStable;
+  }
+
+  async settle(): Promise<void> {
+    if (this.nodes.outages.disturbed.size === 0 && this.layout.empty === undefined) return;
+    const wasLoaded = this.load.isRunning;
+    await this.heal();
+    if (wasLoaded) await this.startLoad();
+  }
+
+  /** The node that has returned only gets time to serve, since another crash could leave it with the last replica of a shard. */
+  async failOver(): Promise<void> {
+    await this.liveness.until(() => this.layout.isAtRest || this.nodes.outages.exited.size > 0, this.run.settleMs / 6);
+    await this.write();
+  }
+
+  canLose(node: string): boolean {
+    return this.layout.placement.canSpare(node);
+  }
+
+  async replace(node: string): Promise<void> {
+    await this.liveness.until(() => this.canLose(node));
+    await this.stop(node, true);
+    await this.settle();
+  }
+
+  #isDone(): boolean {
+    return this.lost === undefined ? isBalanced(this.driver, this.layout) : this.layout.isAtRest;
+  }
+
+  /** Says whether all replicas are complete. */
+  async #awaitCopies(): Promise<boolean> {
+    const { liveness, layout } = this;
+    const [isComplete, repaired] = [() => layout.placement.isComplete, () => -layout.placement.degraded.length];
+    const fewest = (): number => Math.min(...layout.nodes.map((node) => layout.placement.shardsOn(node).length));
+    if (!(await liveness.copying('replicas', isComplete, repaired))) return false;
+    await liveness.copying('balance', () => this.#isDone(), fewest);
+    return true;
+  }
+}
