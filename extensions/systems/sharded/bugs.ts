@@ -39,7 +39,7 @@ function outageBugs(driver: Sharded): readonly ShardBug[] {
     needs: ['readNode'],
     scenarios: [outage],
   } as const;
-  const crashed = { properties: ['WQ-6'], situation: situations.readAfterCrash, scenarios: [busyOutage] };
+  const crashed = { properties: ['WQ-6'], situation: situations.read, scenarios: [busyOutage] };
   const oldKeys = { ...missed, title: 'a replica never gets the deletions or overwrites that it has missed' };
   return [
     { ...missed, title: 'a replica never gets the writes that it has missed', proof: [situations.gotWrite] },
@@ -50,8 +50,17 @@ function outageBugs(driver: Sharded): readonly ShardBug[] {
       ...{ title: 'a short outage costs a full copy', properties: ['CL-1'] },
       ...{ situation: situations.copiedBack, needs: ['copies'], scenarios: [outage] },
     },
-    { ...crashed, title: `writes are always lost when ${busyOutage.name}`, properties: ['DU-1'] },
-    { ...crashed, title: 'after every crash, reads return something that nobody wrote' },
+    {
+      ...crashed,
+      title: `writes are always lost when ${busyOutage.name}`,
+      properties: ['DU-1'],
+      situation: situations.readAfterCrash,
+    },
+    {
+      ...crashed,
+      title: 'after every crash, reads return something that nobody wrote',
+      proof: [situations.readAfterCrash],
+    },
     { ...crashed, title: 'every write that is answered as failed is stored', proof: [situations.refused] },
   ];
 }
@@ -118,7 +127,7 @@ function nemesisBugs(driver: Sharded): readonly ShardBug[] {
   ];
   return [
     {
-      ...lossWhen('all nodes lose power under load, and then one', power, settle, on('power', last), write),
+      ...lossWhen('one node loses power, and then all', on('power', last), write, power),
       title: 'no node syncs a write before it is acknowledged',
     },
     ...(driver.replicas > 1 ? withReplicas : []),

@@ -75,10 +75,10 @@ export class ShardedCluster implements Cluster {
     if (!layout.isUnreliable && !nodes.outages.isFaultless) await this.liveness.poll();
     if (lost !== undefined) await nodes.replace(lost);
     await nodes.start(nodes.outages.nodes('stopped')).catch(async (error: unknown) => {
-      // A `start` that waits for its node to join fails with the store. Only one that throws for no such reason is the driver's fault.
+      // A `start` that waits for its node fails with the store: if the server exits, or never joins after a machine's fault.
       await this.run.sleep(this.liveness.patienceMs);
       const hasThrown = nodes.lastStarted.some((node) => this.client.data.thrownBy('start', node) !== '');
-      if (hasThrown && nodes.outages.exited.size === 0) throw error;
+      if (nodes.outages.exited.size === 0 && (hasThrown || !layout.isUnreliable)) throw error;
     });
   }
 

@@ -79,8 +79,10 @@ export class Liveness extends Waits<Sharded> {
     const [{ driver, run, client, layout }, since] = [this, this.run.line];
     const isRead = (copy: Copy): boolean => copy.called > since;
     const isWhole = (): boolean =>
-      [...this.ownCopies(), ...this.nodeCopies()].every((copy) => isRead(copy) && copy.invented.size === 0) &&
-      this.ownCopies().every((copy) => copy.lacks(since).length === 0) &&
+      [...this.ownCopies(), ...this.nodeCopies()].every(
+        (copy) => isRead(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
+      ) &&
+      this.ownCopies().every((copy) => !run.isChecked('DU-1') || copy.lacks(since).length === 0) &&
       client.data.sets.every((set) => shortfallIn(set, driver, layout, since).length === 0);
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.poll();

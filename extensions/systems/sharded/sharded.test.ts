@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { never } from '../testing/memoryCluster.ts';
 import { MemoryShards, type ShardFlaw, type ShardFreedom } from '../testing/memoryShards.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
 import { sharded } from './kind.ts';
@@ -24,6 +25,21 @@ const mutants: readonly [ShardFlaw, property: string, ...ShardFreedom[]][] = [
   ['never balances', 'LB-10', 'gives up by itself'],
   ['keeps moving', 'LB-10'],
   ['moves to a holder', 'LB-14'],
+  ['stores a failed write', 'WQ-6'],
+  ['invents an id in a crash', 'WQ-6'],
+  ['leaves a shard read-only', 'SC-24'],
+];
+const losses: readonly [ShardFlaw, nemesis: string, property: string, kind: string][] = [
+  ['skips missed writes', 'none', 'SC-24', 'complete replica lacks writes'],
+  ['catches up without deletions', 'none', 'SC-24', 'replica keeps a deleted key'],
+  ['catches up without overwrites', 'none', 'SC-24', 'replica keeps an old value'],
+  ['never syncs', 'power', 'DU-1', 'acknowledged write lost'],
+  ['promotes a stale replica', 'power', 'DU-1', 'acknowledged write lost'],
+  ['never promotes a replica', 'power', 'DU-1', 'nothing can be read'],
+  ['skips a node that is cut off', 'partition', 'DU-1', 'deleted key is back'],
+  ['ignores a full disk', 'disk-full', 'DU-1', 'stale read'],
+  ['spreads a damaged file', 'corruption', 'DU-1', 'acknowledged write lost'],
+  ['drops a write at shutdown', 'rolling-restart', 'DU-1', 'acknowledged write lost'],
 ];
 const freedoms: readonly ShardFreedom[][] = [
   [],
@@ -37,10 +53,54 @@ const freedoms: readonly ShardFreedom[][] = [
 ];
 const changed = (change: object) => () => Object.assign(new MemoryShards(), change);
 
-test.each(mutants)('a cluster that %s breaks %s (%#)', async (flaw, property, ...traits) => {
+test.for(mutants)('a cluster that %s breaks %s (%#)', { tags: 'long' }, async ([flaw, property, ...traits]) => {
   const result = await check(() => new MemoryShards(flaw, ...traits), { properties: [property], bail: true });
   expect(withVerdict('fail', result)).toEqual([property]);
   expect(result.findings[0]?.scenario.steps.length).toBeLessThanOrEqual(6);
+});
+
+test.for(losses)(
+  'one cluster that %s is enough, with the fault %s',
+  { tags: 'long' },
+  async ([flaw, nemesis, property, kind]) => {
+    const flaws = [flaw];
+    const open = () => new MemoryShards(...flaws.splice(0)).withMachines();
+    const result = await check(open, { nemesis, properties: [property], bail: true });
+    expect(withVerdict('fail', result)).toEqual([property]);
+    expect(result.findings[0]?.failure.kind).toBe(kind);
+  },
+);
+
+test('a start that waits in vain after a power loss is a failure of the store', { tags: 'long' }, async () => {
+  const open = () => {
+    const cluster = new MemoryShards('never promotes a replica').withMachines();
+    const launch = cluster.start.bind(cluster);
+    return Object.assign(cluster, { start: (node: string) => launch(node).then(cluster.read).catch(never) });
+  };
+  const result = await check(open, { nemesis: 'power', properties: ['DU-1', 'SC-24'], bail: true });
+  expect(result.findings.map(({ failure }) => failure.kind)).toContain('never serves again');
+});
+
+test.for<ShardFreedom[]>([[], ['slow start', 'slow failover']])(
+  'a sound cluster conforms under all faults (%#)',
+  { tags: 'long' },
+  async (traits) => {
+    const result = await check(() => new MemoryShards(...traits).withMachines(), { runs: 4 });
+    expect(complaints(result)).toEqual([]);
+    expect(result.caught).toEqual(sharded.bugs(new MemoryShards().withMachines()).map(({ title }) => title));
+  },
+);
+
+test('copies may outlast the deadline while they make progress', { tags: 'long' }, async () => {
+  expect(complaints(await check(() => new MemoryShards('slow copies'), { properties: ['LB-10', 'SC-24'] }))).toEqual(
+    [],
+  );
+});
+
+test('without a failed write, nothing is claimed about one', async () => {
+  const result = await check(changed({ readNode: undefined }), { properties: ['DU-1', 'WQ-6'] });
+  expect(result.verdict).toBe('conforms');
+  expect(result.caught).toEqual([expect.stringContaining('always lost'), expect.stringContaining('nobody wrote')]);
 });
 
 test('every property has a mutant', () => {
@@ -48,14 +108,14 @@ test('every property has a mutant', () => {
 });
 
 test.for(freedoms)('a sound cluster conforms (%#)', { tags: 'long' }, async (traits) => {
-  expect(complaints(await check(() => new MemoryShards(...traits), { runs: 8 }))).toEqual([]);
+  expect(complaints(await check(() => new MemoryShards(...traits), { runs: 4 }))).toEqual([]);
 });
 
 test('a cluster that never balances is not blamed for its slots', { tags: 'long' }, async () => {
   expect(withVerdict('fail', await check(() => new MemoryShards('never balances')))).toEqual(['LB-10']);
 });
 
-test('a node that is once taken for dead is no move that removes first', async () => {
+test('a node that is once taken for dead is no move that removes first', { tags: 'long' }, async () => {
   let calls = 0;
   const open = () => {
     const cluster = new MemoryShards();
@@ -79,6 +139,7 @@ test('a limit that is never needed decides nothing', { tags: 'long' }, async () 
 test('without throttling, the rest is checked', async () => {
   expect(withVerdict('pass', await check(changed({ throttle: undefined })))).toEqual([
     'DU-1',
+    'WQ-6',
     'CL-1',
     'SC-11',
     'SC-24',

@@ -1,5 +1,6 @@
 /** What the history of a sharded store can show. Each completes "it was not seen that ...". */
 export const situations = {
+  read: 'a read was answered',
   readAfterCrash: 'a node crashed after an acknowledged write, and a later read was answered',
   refused: 'a write was answered as failed',
   caughtUp: 'a node came back after writes, and every replica was read',

@@ -1,4 +1,5 @@
 import { countOf } from '../../../model/util/lists.ts';
+import type { Answer, Store } from '../driver.ts';
 import type { Copy, Sharded } from '../sharded/driver.ts';
 
 /** What makes the cluster a mutant. */
@@ -17,7 +18,19 @@ export type ShardFlaw =
   | 'removes first'
   | 'never balances'
   | 'keeps moving'
-  | 'moves to a holder';
+  | 'moves to a holder'
+  | 'stores a failed write'
+  | 'invents an id in a crash'
+  | 'leaves a shard read-only'
+  | 'catches up without deletions'
+  | 'catches up without overwrites'
+  | 'never syncs'
+  | 'promotes a stale replica'
+  | 'never promotes a replica'
+  | 'skips a node that is cut off'
+  | 'ignores a full disk'
+  | 'spreads a damaged file'
+  | 'drops a write at shutdown';
 
 /** What a conforming cluster may do. */
 export type ShardFreedom =
@@ -28,13 +41,17 @@ export type ShardFreedom =
   | 'waits for a replacement'
   | 'gives up by itself'
   | 'slow failover'
-  | 'slow start';
+  | 'slow start'
+  | 'slow copies';
 
 interface Stored {
   readonly shard: string;
   readonly node: string;
   complete: boolean;
-  ids: readonly string[];
+  /** Whether it has missed a write. */
+  isStale?: boolean;
+  /** Ids have an empty value. */
+  data: Map<string, string>;
 }
 
 interface Transfer {
@@ -47,6 +64,12 @@ interface Transfer {
 
 const TICK_MS = 100;
 const shards = Array.from({ length: 13 }, (_, nth) => String(nth));
+
+const entriesOf = (replicas: readonly Stored[]) => replicas.flatMap(({ data }) => [...data]);
+const idsOf = (replicas: readonly Stored[]) =>
+  entriesOf(replicas)
+    .filter(([, value]) => !value)
+    .map(([id]) => id);
 
 /** A scheduler of repairs and moves in memory, for fake timers. */
 export class MemoryShards implements Sharded {
@@ -62,6 +85,10 @@ export class MemoryShards implements Sharded {
   readonly #leaked: Transfer[] = [];
   #stored: Stored[];
   #transfers: Transfer[] = [];
+  readonly #stopped = new Set<string>();
+  readonly #full = new Set<string>();
+  #cutOff: string | undefined;
+  #readOnly: string | undefined;
   #isThrottled = false;
   #electedAtMs = 0;
   #ticker = setTimeout(() => this.#tick(), TICK_MS);
@@ -77,18 +104,74 @@ export class MemoryShards implements Sharded {
     this.#up = new Set(this.nodes);
     this.#stored = shards
       .flatMap((shard) => Array.from({ length: this.replicas }, () => shard))
-      .map((shard, nth) => ({ shard, node: this.nodes[nth % this.nodes.length] ?? '', complete: true, ids: [] }));
+      .map((shard, nth) => ({
+        shard,
+        node: this.nodes[nth % this.nodes.length] ?? '',
+        complete: true,
+        data: new Map(),
+      }));
   }
 
-  async write(id: string) {
-    if (performance.now() < this.#electedAtMs) return 'failed';
-    const holders = this.#complete(String(Number(id.slice(1)) % shards.length));
-    for (const each of this.#has('writes to one replica') ? holders.slice(-1) : holders) each.ids = [...each.ids, id];
-    return holders.length > 0 ? 'ok' : 'failed';
+  /** Adds overwrites and deletions, and the faults of machines. */
+  withMachines(): Sharded {
+    const proven =
+      <Args extends unknown[]>(fault: (...args: Args) => unknown) =>
+      async (...args: Args) => {
+        fault(...args);
+        return 'it took effect';
+      };
+    const dropFirst = (node: string): void => {
+      const [id = ''] = idsOf(this.#on(node));
+      for (const { data } of this.#stored) data.delete(id);
+    };
+    const methods: Partial<Store> = {
+      putKey: (key, value) => this.#put(key, value),
+      deleteKey: (key) => this.#put(key, undefined),
+      readKeys: async (node) =>
+        Object.fromEntries(entriesOf(node ? this.#on(node) : this.#primaries()).filter(([, value]) => value)),
+      cutLinks: proven((links) => this.#cut(links[0]?.[0])),
+      cutPower: proven((nodes) => {
+        for (const node of nodes) this.#leave(node);
+        if (this.#has('never syncs')) for (const { data } of nodes.flatMap(this.#on)) data.clear();
+      }),
+      fillDisk: proven((node, on) => (on ? this.#full.add(node) : this.#full.delete(node))),
+      damageFile: proven((node) => this.#has('spreads a damaged file') && dropFirst(node)),
+      stopGracefully: proven((node) => this.#has('drops a write at shutdown') && dropFirst(node)),
+    };
+    return Object.assign(this, methods);
   }
 
-  read = async () => shards.flatMap((shard) => this.#complete(shard)[0]?.ids ?? []);
-  readNode = async (node: string) => this.#on(node).flatMap(({ ids }) => ids);
+  async #put(key: string, value: string | undefined): Promise<Answer> {
+    const shard = String(Number(key.slice(1)) % shards.length);
+    const holders = this.#complete(shard);
+    const isFull = holders.some(({ node }) => this.#full.has(node)) && !this.#has('ignores a full disk');
+    if (performance.now() < this.#electedAtMs || holders.length === 0 || isFull || shard === this.#readOnly)
+      return 'failed';
+    const reached = holders.filter(({ node }) => node !== this.#cutOff && !this.#full.has(node));
+    for (const { data } of this.#has('writes to one replica') ? reached.slice(-1) : reached) {
+      if (value === undefined) data.delete(key);
+      else data.set(key, value);
+    }
+    for (const each of this.#of(shard)) each.isStale = !each.complete;
+    return key === 'w3' && this.#has('stores a failed write') ? 'failed' : 'ok';
+  }
+
+  #primaries(): readonly Stored[] {
+    const primaries = shards.flatMap((shard) => this.#complete(shard).slice(0, 1));
+    if (primaries.length < shards.length) throw new Error('a shard has no primary');
+    return primaries;
+  }
+
+  #cut(node: string | undefined): void {
+    const former = this.#cutOff;
+    this.#cutOff = node;
+    if (former !== undefined) this.#join(former);
+    if (node !== undefined && !this.#has('skips a node that is cut off')) this.#leave(node);
+  }
+
+  write = (id: string) => this.#put(id, '');
+  read = async () => idsOf(this.#primaries());
+  readNode = async (node: string) => idsOf(this.#on(node));
   placement = async () => [...this.#up].flatMap((node) => this.#on(node).map((each) => ({ ...each })));
   copies = async () => [...this.#ended.values(), ...this.#transfers.map(({ copy }) => copy)];
   close = async () => clearTimeout(this.#ticker);
@@ -98,6 +181,17 @@ export class MemoryShards implements Sharded {
   }
 
   async stop(node: string) {
+    this.#stopped.add(node);
+    this.#leave(node);
+    if (this.#has('invents an id in a crash')) for (const { data } of this.#of('0')) data.set('garbage', '');
+    if (this.#has('leaves a shard read-only')) this.#readOnly = '0';
+  }
+
+  #join(node: string): void {
+    if (!this.#stopped.has(node) && node !== this.#cutOff) this.#up.add(node);
+  }
+
+  #leave(node: string): void {
     this.#up.delete(node);
     if (this.#has('slow failover')) this.#electedAtMs = performance.now() + 2000;
     for (const each of this.#on(node)) each.complete = false;
@@ -111,8 +205,9 @@ export class MemoryShards implements Sharded {
 
   async start(node: string) {
     clearTimeout(this.#givingUp);
-    if (this.#has('slow start')) setTimeout(() => this.#up.add(node), 1000);
-    else this.#up.add(node);
+    this.#stopped.delete(node);
+    if (this.#has('slow start')) setTimeout(() => this.#join(node), 1000);
+    else this.#join(node);
   }
 
   async forget(node: string) {
@@ -154,19 +249,41 @@ export class MemoryShards implements Sharded {
 
   #advance(transfer: Transfer): void {
     const { copy, source, target, isMove } = transfer;
-    transfer.progress += this.#isThrottled && copy.full ? 0.05 : 1;
+    transfer.progress += this.#isThrottled && copy.full ? 0.05 : this.#has('slow copies') ? 0.04 : 1;
     if (transfer.progress < 1) return;
-    if (copy.full || !this.#has('skips missed writes')) target.ids = source.ids;
-    target.complete = true;
+    Object.assign(target, {
+      data: copy.full ? new Map(source.data) : this.#caughtUp(target, source),
+      complete: true,
+      isStale: false,
+    });
     if (isMove) this.#remove([source]);
     this.#transfers = this.#transfers.filter((each) => each !== transfer);
     this.#ended.set(copy.shard + copy.to, { ...copy, endMs: performance.now() });
   }
 
+  #caughtUp({ data: old }: Stored, { data: current }: Stored): Stored['data'] {
+    if (this.#has('skips missed writes')) return old;
+    if (this.#has('catches up without deletions')) return new Map([...old, ...current]);
+    if (!this.#has('catches up without overwrites')) return new Map(current);
+    return new Map([...current].map(([key, value]) => [key, old.get(key) ?? value]));
+  }
+
+  #promote(shard: string): void {
+    const fit = this.#of(shard).filter(({ isStale }) => !isStale || this.#has('promotes a stale replica'));
+    const chosen = fit.findLast(({ node }) => this.#up.has(node));
+    if (chosen && !this.#has('never promotes a replica')) chosen.complete = true;
+  }
+
   #repair(shard: string): void {
+    if (this.#complete(shard).length === 0) this.#promote(shard);
     const [source] = this.#complete(shard);
     const stale = this.#of(shard).find(({ complete }) => !complete);
-    if (source === undefined || (stale && this.#has('never catches up'))) return;
+    if (
+      source === undefined ||
+      this.#complete(shard).length >= this.replicas ||
+      (stale && this.#has('never catches up'))
+    )
+      return;
     const candidates = this.#emptiestFirst().filter((node) => (stale ? node === stale.node : this.#lacks(node, shard)));
     const to = candidates.find((node) => this.#has('has no limit for repairs') || this.#hasSlots(source.node, node));
     if (to !== undefined) this.#begin(source, to, false, stale);
@@ -196,7 +313,7 @@ export class MemoryShards implements Sharded {
 
   #begin(source: Stored, to: string, isMove: boolean, stale?: Stored): void {
     const { shard, node: from } = source;
-    const target = stale ?? { shard, node: to, complete: false, ids: [] };
+    const target = stale ?? { shard, node: to, complete: false, data: new Map() };
     if (stale === undefined) this.#stored.push(target);
     const copy = { shard, from, to, full: !stale || this.#has('always copies in full'), startMs: performance.now() };
     this.#transfers.push({ copy, source, target, isMove, progress: 0 });

@@ -33,10 +33,11 @@ class CatchUp {
   }
 
   readonly follow: Follower = (event, line) => {
-    const [crash, { written }] = [this.#crash, this.#data];
+    const [crash, { written, read }] = [this.#crash, this.#data];
     if (written?.answer === 'failed') this.context.saw(situations.refused, written.called);
     else if (event.type === 'observed' && event.what === 'load')
       this.#loadEndedMs = event.value ? Number.POSITIVE_INFINITY : event.atMs;
+    else if (read && read.copy.node === undefined) this.context.saw(situations.read);
     else if (event.type === 'fault') this.#takeFault(event, line);
     else if (crash && !this.#outages.isFaultless) this.#noteMissed(crash, event, line);
     else if (crash && event.type === 'waited' && event.for === 'balance') this.#checkCopies(crash);
