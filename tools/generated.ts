@@ -10,6 +10,7 @@ import { renderRecognition, renderReleases } from './renderReleases.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
+import { backupJobSchema } from './schemas/backupJob.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
@@ -61,6 +62,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   backendFixtureSchema,
   systemFixtureSchema,
   historySchema,
+  backupJobSchema,
   fixtureSchema,
   lawSchema,
   lawTypesSchema,

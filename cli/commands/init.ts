@@ -1,4 +1,4 @@
-import { lstatSync, readFileSync } from 'node:fs';
+import { chmodSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Command } from 'commander';
@@ -19,12 +19,17 @@ const invitation = /^ *\/\/ To see the test fail.*\r?\n/m;
 export function defineInit(command: Command, context: Context): void {
   const drivers = driverNames(examples('systems'));
   withFormat(command)
-    .argument('[subject]', `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}`, 'quorum')
+    .argument(
+      '[subject]',
+      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; or backup, for a script`,
+      'quorum',
+    )
     .option('--to <dir>', 'folder of the files (default: conformance/SUBJECT)')
     .action((name: string, { to, format }: InitOptions) => {
+      if (name === 'backup') return initBackup(to ?? join('conformance', name), context, format);
       const subject = subjectNames.find((each) => each === name);
       if (subject === undefined && !drivers.includes(name))
-        throw unknownName('subject', name, [...subjectNames, ...drivers]);
+        throw unknownName('subject', name, [...subjectNames, ...drivers, 'backup']);
       const folder = to ?? join('conformance', name);
       const adapter = join(folder, `${name}.ts`);
       const path = relative('.', adapter).replaceAll(sep, '/');
@@ -39,6 +44,22 @@ export function defineInit(command: Command, context: Context): void {
       ];
       print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
     });
+}
+
+/** A job file with the scripts that it names. */
+function initBackup(folder: string, context: Context, format: InitOptions['format']): void {
+  const example = examples('systems/backup');
+  const files = writeNew(
+    folder,
+    readdirSync(example).map((name) => [name, readFileSync(join(example, name), 'utf8')]),
+  );
+  for (const script of files.filter((file) => file.endsWith('.sh'))) chmodSync(script, 0o755);
+  const next = [
+    'it needs bash, tar and curl',
+    `check it with: npx tabletproof certify --target system:${join(folder, 'job.yaml')}`,
+    'then put your own commands into job.yaml. They can reach your files, so remove paths to real data first',
+  ];
+  print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
 }
 
 function examples(folder: string): string {

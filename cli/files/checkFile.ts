@@ -94,8 +94,10 @@ function noFlaws(): readonly [] {
   return [];
 }
 
-function checkYaml(path: string, text: string, options: ReadOptions): CheckedFile {
+async function checkYaml(path: string, text: string, options: ReadOptions): Promise<CheckedFile> {
   const top = topOfYaml(text);
+  if (['keep', 'backup', 'list', 'restore'].filter((key) => top.has(key)).length > 1)
+    return checkedAs((await import('../../extensions/systems/backups/job/file.ts')).jobFile, text, 'backup job');
   if (top.get('kind') === 'tabletproof-accepted') return checkedAs(acceptedFile, text, 'accepted changes');
   const missing = missingRestoreFile(text, top);
   if (missing !== undefined) return missing;

@@ -2,6 +2,7 @@
 export { Budget, type EarlyEnd, type Interruption, interruption } from './budget.ts';
 export type { Claim, UnprovenClaim } from './cases/claims.ts';
 export type { CaseOptions, CasePlace } from './cases/context.ts';
+export { addCell, type GridCell } from './cases/grid.ts';
 export {
   addChecked,
   addSummaries,

@@ -1,5 +1,5 @@
 // restic as a cron job that keeps one snapshot on S3.
-// Needs restic and weed (SeaweedFS) on the PATH.
+// Needs restic 0.18 or later and weed (SeaweedFS) on the PATH.
 import { createHash, randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { type Backups, Processes, s3Proxy, startSeaweed } from 'tabletproof/systems';
@@ -42,7 +42,8 @@ export default async function open(): Promise<Backups> {
         restorable: (await restic(`--no-lock dump ${id} /data`).catch(String)) === tags[0],
       }));
       // The dry run fails if a snapshot is damaged, which its restore shows too.
-      const plan = await restic('--no-lock prune --dry-run --max-unused 0').catch(String);
+      const isWhole = (await Promise.all(snapshots)).every(({ restorable }) => restorable);
+      const plan = isWhole ? await restic('--no-lock prune --dry-run --max-unused 0') : '';
       const remains = /total prune:.*[1-9]/.test(plan) ? [{ id: 'unused data', restorable: false, partial: true }] : [];
       return [...(await Promise.all(snapshots)), ...remains];
     },

@@ -1,5 +1,6 @@
 /** `tabletproof/systems`: what the driver of a real system needs. */
 export type { Backups, Snapshot, StoreFaults, StoreRequest } from './backups/driver.ts';
+export { backupJob } from './backups/job/open.ts';
 export { checkHistory, checkSystem, type SystemOptions, type SystemResult } from './check.ts';
 export type { Answer, MachineFaults, OpenSystem, Replicated, Store, SystemDriver } from './driver.ts';
 export type { Copy, Replica, Sharded } from './sharded/driver.ts';

@@ -24,6 +24,8 @@ export interface SystemRun extends Played {
 export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
   /** The index of its step: -1 before the first, and the number of steps during the final healing. */
   readonly step: number;
+  /** What stands for a step that has tried many faults in turn. */
+  readonly steps?: SystemScenario['steps'];
   readonly events: readonly TimelineEvent[];
   readonly logs?: readonly ProgramLog[] | undefined;
   /** The steps that were begun, with the names of their nodes. */
@@ -36,7 +38,13 @@ export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: Syste
   const { events, steps, crashes, logs, account, played = [], before = [] } = run;
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
     ...{ ...violation, message: [message, ...crashes].join('; '), mustRecur: isLate },
-    ...{ events, logs, played, stepTexts: account?.stepTexts, proof: account?.proofs[nth] },
+    ...{
+      events,
+      logs,
+      played,
+      stepTexts: violation.steps ? undefined : account?.stepTexts,
+      proof: account?.proofs[nth],
+    },
   }));
   // Of several alternatives, a sound system may be unable to show the situation in one.
   const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.name === name));
@@ -57,8 +65,10 @@ export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: Syste
  * The part of a scenario that has led to a failure, which may have come in one of its earlier scenarios. It keeps the
  * user's selection, so that its test does not stay red for another property.
  */
-export function cutAt({ scope }: Plan, given: SystemScenario, { step, played = [] }: SystemFailure): SystemScenario {
+export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFailure): SystemScenario {
+  const { step, played = [], steps: narrowed } = failure;
   const { earlier, name: _, ...rest } = given;
+  if (narrowed && !earlier) return { ...rest, ...scope, steps: narrowed };
   const { name, steps } = (earlier && played.at(-1)) ?? given;
   return {
     ...{ ...rest, ...scope, ...(name !== undefined && { name }) },

@@ -8,6 +8,9 @@ import type { SystemFailure, SystemRun } from './outcome.ts';
 /** `system:` as a kind of target. */
 export type SystemKind = CaseKind<SystemScenario, SystemRun, SystemFailure>;
 
+/** A step that tries many faults in turn has failed by its last. */
+const SWEEP_EVENTS = 60;
+
 function describe(
   { system, steps, earlier, nodes }: SystemScenario,
   failure?: SystemFailure,
@@ -16,6 +19,7 @@ function describe(
   const kind = kinds.find(({ name }) => name === system);
   const events = (failure ?? played)?.events ?? [];
   const answer = (nth: number): string => {
+    if (failure?.steps) return nth === steps.length - 1 ? `${failure.property} fails` : '';
     if (failure !== undefined && nth > failure.step) return 'not reached';
     const own = events.filter(({ step, lane }) => step === nth && lane === 'client').map(({ text }) => text);
     return [...own.slice(-2), ...(nth === failure?.step ? [`${failure.property} fails`] : [])].join('; ');
@@ -32,7 +36,7 @@ function describe(
     earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
     proof: failure?.proof,
     setup: setup.filter(Boolean).join(' '),
-    timeline: events,
+    timeline: failure?.steps ? events.slice(-SWEEP_EVENTS) : events,
     logs: failure?.logs,
   };
 }

@@ -4,6 +4,7 @@ import { listOverview } from '../html/overview.ts';
 import { pageOf } from '../html/page.ts';
 import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
+import { gridSection } from './grid.ts';
 import {
   claimList,
   errorSection,
@@ -27,7 +28,7 @@ export function casePage(report: CaseReport): string {
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
     html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => html`<p>${line}</p>`)}</header>
-    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${overviewPlot(summaries)}${lists}${claimList(report)}
+    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${gridSection(summaries)}${overviewPlot(summaries)}${lists}${claimList(report)}
     ${listOverview('Subjects', subjectLines(report))}${propertySection(report)}${scenarioSection(report)}${totals && errorSection(totals)}</main>`,
   );
 }

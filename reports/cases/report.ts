@@ -15,6 +15,7 @@ import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
 import { countLines, dateLine, notTriedIn } from './figures.ts';
+import { gridFacts } from './grid.ts';
 import type { CaseKind } from './kind.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
 
@@ -80,7 +81,9 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     ...{ ...verdict, properties, record, out, complete },
     verdictLine: verdictLine(verdict, record),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
-    facts: result.totals ? [dateLine(result.totals, record), ...countLines(result.totals)] : [],
+    facts: result.totals
+      ? [dateLine(result.totals, record), ...countLines(result.totals), ...gridFacts(result.summaries)]
+      : [],
     notTried: notTriedIn(record, result),
     subjects: subjectVerdicts(record, properties),
     findings: reportedFindings(record, out, stepNoun),

@@ -5,6 +5,7 @@ import {
   callOutcomes,
   type Evidence,
   type FaultBand,
+  type GridCell,
   purposes,
   type RunPlot,
   type RunSummary,
@@ -36,6 +37,15 @@ export const historyName = matching(historyPath.source);
 const counted = listOf(open<Counted>({ name: words, count }));
 const citation = { file: historyName, lines: listOf(count) };
 
+const cell = open<GridCell>({
+  row: count,
+  request: words,
+  example: words,
+  fault: words,
+  outcome: oneOf(['untried', 'passes', 'fails']),
+  detail: optional(words),
+});
+
 const plot = open<RunPlot>({
   ms: number,
   series: listOf(
@@ -56,7 +66,13 @@ export const totalsSchema = open<Totals>({
 const listedRunMembers = { name: words, purpose: oneOf(purposes), outcome: oneOf(runOutcomes), ...citation };
 
 /** See {@link RunSummary}. */
-export const summarySchema = open<RunSummary>({ ...listedRunMembers, isFixed: flag, totals: totalsSchema, plot });
+export const summarySchema = open<RunSummary>({
+  ...listedRunMembers,
+  isFixed: flag,
+  totals: totalsSchema,
+  plot,
+  cells: optional(listOf(cell)),
+});
 
 /** See {@link FailureProof}. */
 export const proofSchema = open<FailureProof>({

@@ -1,4 +1,5 @@
 /** What a target that records histories tells of its runs, as plain JSON. Sums stay small however long a search takes. */
+import type { GridCell } from './grid.ts';
 
 /** Why a case is run. To `confirm` a failure that must recur, or to `replay` any other, it starts on a fresh target. */
 export const purposes = ['search', 'shrink', 'confirm', 'replay'] as const;
@@ -78,6 +79,8 @@ export interface RunSummary extends Citation {
   readonly outcome: (typeof runOutcomes)[number];
   readonly totals: Totals;
   readonly plot: RunPlot;
+  /** If it tries faults at single requests. */
+  readonly cells?: readonly GridCell[];
 }
 
 const MOST_NAMES = 50;

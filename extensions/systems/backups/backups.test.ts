@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { gridFacts } from '../../../reports/cases/grid.ts';
 import { type BackupFlaw, type BackupFreedom, memoryBackups } from '../testing/memoryBackups.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
 import { backups } from './kind.ts';
@@ -10,6 +11,7 @@ const mutants: readonly [BackupFlaw, property: string, ...BackupFreedom[]][] = [
   ['deletes first', 'SN-2', 'keeps three'],
   ['deletes first', 'SN-2', 'retries'],
   ['deletes first', 'SN-2', 'takes a lock'],
+  ['deletes before the manifest', 'SN-2'],
   ['deletes the newer', 'SN-2', 'keeps three'],
   ['ignores a failed upload', 'SN-2'],
   ['never deletes', 'SN-4'],
@@ -17,40 +19,127 @@ const mutants: readonly [BackupFlaw, property: string, ...BackupFreedom[]][] = [
   ['leaves partial uploads', 'SN-5'],
   ['ignores a failed deletion', 'SP-3'],
 ];
+/** These need the faults of a job file. Each comes with what its finding must say. */
+const subtleMutants: readonly [BackupFlaw, property: string, words: string, ...BackupFreedom[]][] = [
+  ['hides failures', 'SN-25', 'reports success'],
+  ['cleans up after a failure', 'SN-2', 'deny all uploads', 'keeps a week'],
+  ['expires too early', 'SN-2', 'before it was 7 days old', 'keeps a week'],
+  ['takes a failed listing for an empty one', 'SN-2', 'refused request 3, `LIST manifests`'],
+  ['takes a failed listing for an empty one', 'SN-2', 'refused every try of request 3', 'retries once'],
+  ['reads one page', 'SN-25', 'short pages'],
+  ['rolls back blindly', 'SP-3', 'lost the answer to request 2'],
+  ['sorts as text', 'SN-25', 'run 10 reports success'],
+  ['has no mutex', 'SP-3', 'a second run overlapped at request 2'],
+  ['leaves its mutex', 'SN-1', 'the job fails: locked'],
+  ['leaves its mutex', 'SN-1', 'the job does not end', 'waits for its mutex'],
+  ['saves a failed dump', 'SP-3', 'a file of the source cannot be read'],
+  ['deletes by prefix', 'SP-10', 'belongs to a neighbour'],
+  ['moves its source', 'SP-10', 'changed its source'],
+];
 const freedoms: readonly BackupFreedom[][] = [
   [],
   ['keeps three'],
   ['one object'],
   ['retries'],
-  ['hides failures'],
+  ['waits for its mutex'],
+  ['retries once'],
   ['sweeps late'],
   ['takes a lock'],
   ['expires before it uploads'],
 ];
 const changed = (change: object) => () => ({ ...memoryBackups(), ...change });
 
-test.each(mutants)('a job that %s breaks %s, called or scheduled (%#)', async (flaw, property, ...traits) => {
-  for (const all of [traits, [...traits, 'scheduled' as const]])
-    expect(withVerdict('fail', await check(() => memoryBackups(flaw, ...all), { bail: true }))).toContain(property);
+test.for(mutants)(
+  'a job that %s breaks %s, called or scheduled (%#)',
+  { tags: 'long' },
+  async ([flaw, property, ...traits]) => {
+    const only = { bail: true, properties: [property] };
+    for (const all of [traits, [...traits, 'scheduled' as const]])
+      expect(withVerdict('fail', await check(() => memoryBackups(flaw, ...all), only))).toContain(property);
+  },
+);
+
+test.for(subtleMutants)('a job that %s breaks %s: %s', { tags: 'long' }, async ([flaw, property, words, ...traits]) => {
+  const open = () => memoryBackups(flaw, 'controlled', ...traits);
+  const { findings } = await check(open, { bail: true });
+  const found = findings.find(({ failure }) => failure.property === property);
+  expect(found).toMatchObject({ status: 'violation', failure: { message: expect.stringContaining(words) } });
+  expect(found?.scenario.steps.map((step) => step.do)).not.toContain('sweep');
+});
+
+test('a sample of a large job has its last upload, and counts what it leaves out', { tags: 'long' }, async () => {
+  const open = () => ({ ...memoryBackups('rolls back blindly', 'many objects', 'controlled'), sweepMs: 1 });
+  const { findings, summaries } = await check(open, { bail: true });
+  expect(findings[0]?.failure.message).toContain('lost the answer to request 22');
+  expect(gridFacts(summaries)[0]).toContain('kill 3 of 45');
+});
+
+test('the last upload is found by denials alone', { tags: 'long' }, async () => {
+  const open = () => {
+    const job = memoryBackups('deletes before the manifest', 'many objects');
+    const denySome: typeof job.denySome = async (request, ...rest) =>
+      request === 'put' && job.denySome?.('put', ...rest);
+    return { ...job, denySome, sweepMs: 1 };
+  };
+  expect((await check(open, { bail: true })).findings[0]?.failure.message).toContain('allow 21 uploads');
+});
+
+test('a counter that starts at 10 is followed until it has three digits', { tags: 'long' }, async () => {
+  const { findings } = await check(() => memoryBackups('sorts as text', 'starts at ten'), { bail: true });
+  expect(findings[0]?.scenario.steps).toEqual([{ do: 'nights', until: 91 }]);
+});
+
+test('what a job declares is respected', { tags: 'long' }, async () => {
+  expect(
+    complaints(await check(() => ({ ...memoryBackups('controlled', 'has no mutex'), overlaps: false }), { runs: 9 })),
+  ).toEqual([]);
+  expect(complaints(await check(() => memoryBackups('controlled', 'leaves its mutex', 'can be unlocked')))).toEqual([]);
+  expect(complaints(await check(() => memoryBackups('controlled', 'keeps a week'), { runs: 9 }))).toEqual([]);
+});
+
+test('expiry by age that is never seen does not pass', async () => {
+  const open = () => memoryBackups('controlled', 'keeps a week', 'never deletes');
+  expect(complaints(await check(open, { properties: ['SN-4'] }))).toEqual([
+    expect.stringContaining('clock cannot be moved'),
+  ]);
+});
+
+test('a repository that can no longer be read has failed, though only one ever does', async () => {
+  let opened = 0;
+  const open = () => {
+    const [job, isFirst] = [memoryBackups(), ++opened === 1];
+    return {
+      ...job,
+      sweepMs: 1,
+      list: () => (isFirst && job.denied() ? Promise.reject(new Error('corrupt')) : job.list()),
+    };
+  };
+  const { findings } = await check(open, { bail: true });
+  expect(findings).toMatchObject([{ status: 'violation', failure: { kind: 'repository cannot be read' } }]);
 });
 
 test('every property has a mutant', () => {
-  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(backups.properties.map(({ id }) => id)));
+  expect(new Set([...mutants, ...subtleMutants].map(([, id]) => id))).toEqual(
+    new Set(backups.properties.map(({ id }) => id)),
+  );
 });
 
 test.for(freedoms)('a sound job conforms, called or scheduled (%#)', { tags: 'long' }, async (traits) => {
   expect(complaints(await check(() => memoryBackups(...traits), { runs: 20 }))).toEqual([]);
-  expect(complaints(await check(() => memoryBackups(...traits, 'scheduled', 'racy listing'), { runs: 3 }))).toEqual([]);
+  expect(complaints(await check(() => memoryBackups(...traits, 'controlled'), { runs: 20 }))).toEqual([]);
+  expect(complaints(await check(() => memoryBackups(...traits, 'scheduled', 'racy listing'), { runs: 1 }))).toEqual([]);
 });
 
-test('a restore that needs to write is no loss while uploads are denied, and hides none', async () => {
+test('a restore that needs to write is no loss while uploads are denied, and hides none', {
+  tags: 'long',
+}, async () => {
   expect(complaints(await check(() => memoryBackups('locks for a restore')))).toEqual([]);
   expect(withVerdict('fail', await check(() => memoryBackups('locks for a restore', 'deletes first')))).toEqual([
     'SN-2',
   ]);
 });
 
-test('a listing beside a running job may fail now and then', async () => {
+test('a listing beside a running job may fail now and then', { tags: 'long' }, async () => {
   const open = () => {
     const job = memoryBackups('scheduled');
     let calls = 0;
@@ -67,7 +156,7 @@ test('keepAtMost excuses no job that never deletes', async () => {
 
 test('a fault that the job never meets decides nothing', async () => {
   const result = await check(changed({ deny: async () => {}, denySome: undefined }));
-  expect(withVerdict('unknown', result)).toEqual(['SN-1', 'SN-2', 'SN-5']);
+  expect(withVerdict('unknown', result)).toEqual(['SN-1', 'SN-2', 'SN-5', 'SP-3', 'SN-25']);
 });
 
 test.each([

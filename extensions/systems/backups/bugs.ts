@@ -1,81 +1,167 @@
 import type { Bug } from '../kind.ts';
 import type { Backups } from './driver.ts';
-import type { BackupStep } from './steps.ts';
+import { type BackupStep, describeStep, isOffered, nouns, type RequestFault, storeRequests } from './steps.ts';
 
-/** What the answers of a driver can show. */
+/** A counter has gained a digit after so many runs, whether it starts at 0 or at 1. */
+export const NIGHTS = 12;
+
+/** What a history can show. */
 export const situations = {
   rotation: 'a new snapshot was finished while the store held all that it keeps',
   put: 'an upload was refused while deletions worked',
   delete: 'a deletion was refused while uploads worked',
+  outage: 'uploads were refused in more runs in a row than snapshots are kept',
+  unreadable: 'the job ran while a file of its source could not be read',
+  missing: 'the job ran without its source',
+  pages: 'a listing came in several pages',
+  neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
+  source: 'the source was compared after a run',
+  expiry:
+    'a snapshot expired by age: the job never deletes, or its clock cannot be moved (use $NOW, or declare `clock: real`)',
+  multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
+  nights: `${NIGHTS} snapshots were finished`,
+  digit: 'the ids had a counter, and it gained a digit',
+  swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,
 } as const;
 
 type BackupBug = Bug<Backups, BackupStep>;
 
 const backup = { do: 'backup' } as const;
+const only = (name: string, ...steps: readonly BackupStep[]): BackupBug['scenarios'] => [{ name, steps }];
 
-const outages: readonly BackupBug[] = [
-  {
-    title: 'the job stops making snapshots, or never deletes old ones',
-    properties: ['SN-1', 'SN-4', 'SP-3'],
-    situation: situations.rotation,
-    scenarios: [{ name: 'a rotation', steps: [backup] }],
-  },
-  {
-    title: 'the old snapshot is deleted before the new one is safe, or a failed job is the last',
-    properties: ['SN-1', 'SN-2'],
-    situation: situations.put,
-    scenarios: [{ name: 'uploads are denied', steps: [{ do: 'deny', request: 'put' }, backup, backup] }],
-  },
-  {
-    title: 'a failed deletion is never tried again',
-    properties: ['SN-5'],
-    situation: situations.delete,
-    scenarios: untilMet('deletions are denied', { do: 'deny', request: 'delete' }, 1),
-  },
-];
+/** More runs than snapshots are kept. */
+export const outageRuns = ({ keep, keepAtMost = keep }: Backups): number => keepAtMost + 1;
 
-/** A job goes on after these faults, or has already changed the store when it meets them. */
-const partialFaults: readonly BackupBug[] = [
-  partialFault('a job ignores a failed upload', 'one upload is denied', ['SN-2', 'SP-3'], {
-    request: 'put',
-    after: 0,
-    count: 1,
-  }),
-  partialFault('a clean-up ignores a failed deletion', 'one deletion is denied', ['SN-5', 'SP-3'], {
-    request: 'delete',
-    after: 0,
-    count: 1,
-  }),
-  partialFault('half an upload stays, or displaces a snapshot', 'an upload breaks off', ['SN-2', 'SN-5'], {
-    request: 'put',
-    after: 1,
-  }),
-  partialFault('half a deletion is never completed', 'a deletion breaks off', ['SN-5', 'SP-3'], {
-    request: 'delete',
-    after: 1,
-  }),
-];
+/** Whether the job expires by age, and the kit cannot let that time pass. */
+export const cannotExpire = ({ keepDays, without }: Backups): boolean => Boolean(keepDays && without?.clock);
 
-function partialFault(
-  title: string,
-  name: string,
-  properties: readonly string[],
-  fault: Omit<Extract<BackupStep, { do: 'denySome' }>, 'do'>,
-): BackupBug {
-  const scenarios = untilMet(name, { do: 'denySome', ...fault }, fault.after + 1);
-  return { title, properties, situation: situations[fault.request], scenarios };
+/** Whether the kit sees each request of each run. */
+export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolean(backup && intercept);
+
+function withoutFaults(driver: Backups): readonly BackupBug[] {
+  const { keepDays = 0, sourceDamage } = driver;
+  const rotation = only('a rotation', backup);
+  const until = Math.max(NIGHTS, cannotExpire(driver) ? 0 : keepDays + 2);
+  const nights = only('night after night', { do: 'nights', until });
+  const inNights = { properties: ['SN-1', 'SN-2'], isOptional: true, scenarios: nights };
+  const seenInRotation = (title: string, situation: string, ...properties: string[]) => ({
+    ...{ title, situation, properties, scenarios: rotation },
+  });
+  return [
+    seenInRotation('the job stops making snapshots', situations.rotation, 'SN-1', 'SP-3'),
+    seenInRotation('the job never deletes old snapshots', keepDays ? situations.expiry : situations.rotation, 'SN-4'),
+    ...(sourceDamage ? [seenInRotation('the job changes its source', situations.source, 'SP-10')] : []),
+    { ...inNights, title: `the job confuses the order of its first ${NIGHTS} snapshots`, situation: situations.nights },
+    { ...inNights, title: 'a counter is sorted as text', situation: situations.digit },
+  ];
 }
 
-/** A job that does not clean up in every run meets the fault only in the longer scenario. */
-function untilMet(name: string, fault: BackupStep, runs: number): BackupBug['scenarios'] {
-  const stepsOf = (length: number) => [fault, ...Array.from({ length }, () => backup)];
+function denials(driver: Backups): readonly BackupBug[] {
+  const outage = only(
+    'uploads are denied',
+    { do: 'deny', request: 'put' },
+    { ...backup, times: driver.backup ? outageRuns(driver) : 2 },
+  );
+  // A job that overwrites its snapshots deletes nothing. Where all requests are seen, the sweeps decide instead.
+  const deletion = (title: string, name: string, fault: BackupStep, times = 1): BackupBug => ({
+    ...{ title, properties: ['SN-5', 'SP-3'], situation: situations.delete, isOptional: isIntercepted(driver) },
+    // A job that does not clean up in every run meets the fault only in the longer scenario.
+    scenarios: [
+      ...only(name, fault, { ...backup, times }),
+      ...only(`${name}, with five runs`, fault, { ...backup, times: 5 }),
+    ],
+  });
+  const some = { do: 'denySome', request: 'delete' } as const;
+  const underOutage = { situation: situations.put, scenarios: outage };
+  const ofCalledJobs = [
+    { ...underOutage, title: 'failed runs count as snapshots', properties: ['SN-2'], proof: [situations.outage] },
+    { ...underOutage, title: 'the job reports success although nothing was uploaded', properties: ['SN-25'] },
+  ];
+  const byAge = {
+    ...underOutage,
+    title: 'the last good snapshot expires by age',
+    properties: ['SN-2'],
+    proof: [situations.expiry],
+  };
   return [
-    { name, steps: stepsOf(runs) },
-    { name: `${name}, with five runs`, steps: stepsOf(5) },
+    {
+      ...underOutage,
+      title: 'the old snapshot is deleted before the first upload, or a failed job is the last',
+      properties: ['SN-1', 'SN-2'],
+    },
+    ...(driver.backup ? ofCalledJobs : []),
+    ...(driver.keepDays && !cannotExpire(driver) ? [byAge] : []),
+    deletion('a failed deletion is never tried again', 'deletions are denied', { do: 'deny', request: 'delete' }),
+    deletion('a clean-up ignores that its first deletion failed', 'one deletion is denied', {
+      ...some,
+      after: 0,
+      count: 1,
+    }),
+    deletion('half a deletion is never completed', 'a deletion breaks off', { ...some, after: 1 }, 2),
+  ];
+}
+
+function surroundings(driver: Backups): readonly BackupBug[] {
+  const times = outageRuns(driver);
+  return [
+    {
+      title: 'a failed dump is saved as a snapshot',
+      properties: ['SN-2', 'SN-25', 'SP-3'],
+      situation: situations.unreadable,
+      scenarios: only('a file cannot be read', { do: 'breakSource', fault: 'unreadable' }),
+    },
+    {
+      title: 'empty snapshots replace the good ones',
+      properties: ['SN-2', 'SN-25', 'SP-3'],
+      situation: situations.missing,
+      scenarios: only('the source is missing', { do: 'breakSource', fault: 'missing', times }),
+    },
+    {
+      title: 'the clean-up deletes the backups of a neighbour',
+      properties: ['SP-10'],
+      situation: situations.neighbour,
+      isOptional: true,
+      scenarios: only('a neighbour has a similar prefix', { do: 'neighbour' }, { ...backup, times }),
+    },
+    {
+      title: 'the job takes the first page of a listing for all of it',
+      properties: ['SN-2', 'SP-3'],
+      situation: situations.pages,
+      isOptional: true,
+      scenarios: only('listings come in short pages', { do: 'shortPages' }),
+    },
+  ];
+}
+
+function sweeps(driver: Backups): readonly BackupBug[] {
+  const sweep = (title: string, name: string, step: BackupStep, isOptional: boolean): BackupBug => ({
+    title: `${title}, at a request that was tried`,
+    properties: ['SN-1', 'SN-2', 'SN-5', 'SP-3', ...(driver.backup ? ['SN-25'] : [])],
+    ...{ situation: situations.swept(name), isOptional, scenarios: only(describeStep(step), step) },
+  });
+  if (!isIntercepted(driver))
+    return storeRequests.map((request) =>
+      sweep(`a failed ${nouns[request]} costs a snapshot`, `deny ${request}`, { do: 'sweepObjects', request }, true),
+    );
+  // Only a run shows whether the job of a driver is a process that the kit can reach.
+  const each = (fault: RequestFault, title: string, needsProcess = false) =>
+    sweep(title, fault, { do: 'sweep', fault }, needsProcess && !driver.kill);
+  const refusals = each('refuse', 'the job ignores an error');
+  return [
+    each('kill', 'a killed job leaves a broken snapshot, or a lock that stops the next', true),
+    refusals,
+    { ...refusals, title: 'the job ignores an error in a multipart upload', proof: [situations.multipart] },
+    each('refuse-rest', 'the old snapshot is deleted before the new one is safe'),
+    each('lose-answer', 'the job takes a request without an answer for one that had no effect'),
+    each('overlap', 'two runs at once destroy a snapshot', true),
   ];
 }
 
 /** The bugs that the fixed scenarios look for in this job. */
 export function bugsOf(driver: Backups): readonly BackupBug[] {
-  return driver.denySome ? [...outages, ...partialFaults] : outages;
+  const undecidable = cannotExpire(driver) ? ['SN-4', 'SN-5'] : [];
+  const isAboutCleanUp = ({ properties: [first = ''] }: BackupBug): boolean => undecidable.includes(first);
+  return [...withoutFaults(driver), ...denials(driver), ...surroundings(driver), ...sweeps(driver)]
+    .filter((bug) => !isAboutCleanUp(bug) && bug.scenarios[0]?.steps.every((step) => isOffered(step, driver)))
+    .map((bug) => ({ ...bug, properties: bug.properties.filter((id) => !undecidable.includes(id)) }));
 }

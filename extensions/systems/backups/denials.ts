@@ -18,13 +18,18 @@ export class Denials {
     denied: () => this.#denied,
   };
 
-  /** Notes a request. One for several keys is refused as a whole if any of them is denied. */
-  refuses(request: StoreRequest, keys: readonly string[]): boolean {
+  /** Notes a request, and gives those of its keys that are denied. */
+  deniedOf(request: StoreRequest, keys: readonly string[]): readonly string[] {
     const rule = this.#rules.get(request);
-    if (rule === undefined) return false;
+    if (rule === undefined) return [];
     rule.keys.push(...keys.filter((key) => !rule.keys.includes(key)));
-    const isRefused = rule.keys.slice(rule.after, rule.after + rule.count).some((key) => keys.includes(key));
-    if (isRefused) this.#denied += 1;
-    return isRefused;
+    const denied = rule.keys.slice(rule.after, rule.after + rule.count).filter((key) => keys.includes(key));
+    if (denied.length > 0) this.#denied += 1;
+    return denied;
+  }
+
+  /** Notes a request, and says whether any of its keys is denied. */
+  refuses(request: StoreRequest, keys: readonly string[]): boolean {
+    return this.deniedOf(request, keys).length > 0;
   }
 }

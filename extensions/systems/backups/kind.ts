@@ -1,10 +1,31 @@
 import type { Kind } from '../kind.ts';
-import { bugsOf } from './bugs.ts';
+import { bugsOf, isIntercepted } from './bugs.ts';
+import { coverage } from './checks/coverage.ts';
+import { cleanUp, progress } from './checks/progress.ts';
+import { ownership, readability, safety, success } from './checks/safety.ts';
 import type { Backups } from './driver.ts';
 import { BackupSession } from './session.ts';
-import { type BackupStep, describeStep, randomStep, stepSchema } from './steps.ts';
+import { type BackupStep, describeStep, lackingFor, randomStep, stepSchema } from './steps.ts';
 
 const subjects = ['retention'] as const;
+
+const omissions = new Map([
+  ['clock', "the passing of time, and so expiry by age: the job's clock is not moved"],
+  ['fence', 'keeping the job from the network'],
+  ['leftovers', 'the clean-up of objects that belong to no listed snapshot'],
+]);
+
+function notTried(driver: Backups): readonly string[] {
+  const { prepare, overlaps, without = {} } = driver;
+  return [
+    !isIntercepted(driver) &&
+      'failed reads, lost answers, kills, overlaps and short pages (they need backup() and s3Proxy)',
+    !prepare && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
+    overlaps === false && 'overlapping runs (declared impossible)',
+    ...Object.entries(without).map(([name, why]) => `${omissions.get(name) ?? `the fault "${name}"`} (${why})`),
+    'a source that changes during a run, a full local disk, and damage to stored objects',
+  ].flatMap((each) => each || []);
+}
 
 /** Backup jobs, checked by what their store holds. */
 export const backups: Kind<Backups, BackupStep> = {
@@ -19,23 +40,50 @@ export const backups: Kind<Backups, BackupStep> = {
     deny: 'function',
     denySome: 'function?',
     denied: 'function',
+    intercept: 'function?',
+    unlock: 'function?',
+    overlaps: 'boolean?',
+    sweepMs: 'count?',
+    prepare: 'function?',
+    sourceDamage: 'function?',
+    neighbour: 'function?',
+    kill: 'function?',
+    keepDays: 'count?',
+    without: 'object?',
   },
   properties: [
-    { id: 'SN-1', title: 'while the store works, the job finishes new snapshots', subjects },
+    {
+      id: 'SN-1',
+      title: 'while the store works, the job finishes new snapshots, also after it failed or was killed',
+      subjects,
+    },
     { id: 'SN-2', title: 'a snapshot can be restored until newer ones replace it', subjects },
     { id: 'SN-4', title: 'old snapshots are deleted once newer ones are finished', subjects },
     { id: 'SN-5', title: 'what a failed upload or deletion leaves is cleaned up later', subjects },
     { id: 'SP-3', title: 'every listed snapshot can be restored', subjects },
+    { id: 'SN-25', title: 'a run that reports success has made a snapshot that can be restored', subjects },
+    { id: 'SP-10', title: 'the job touches nothing that is not its own', subjects },
   ],
   stepSchema,
   problems: ({ backup, intervalMs, keep, keepAtMost = keep }) => [
     ...((backup === undefined) === (intervalMs === undefined) ? ['it must have either backup() or intervalMs'] : []),
     ...(keepAtMost < keep ? ['keepAtMost must not be less than keep'] : []),
   ],
-  lacking: (step, driver) => (step.do === 'denySome' && !driver.denySome ? ['denySome'] : []),
+  lacking: lackingFor,
+  runs: 3,
   maxSteps: 6,
   bugs: bugsOf,
   steps: randomStep,
   describe: describeStep,
+  checkers: (promises) => [
+    coverage(promises),
+    safety(promises),
+    readability,
+    success,
+    ownership,
+    progress,
+    cleanUp(promises),
+  ],
+  notTried,
   attach: (driver, run) => new BackupSession(driver, run),
 };

@@ -1,56 +1,103 @@
-import { counted } from '../../../model/util/words.ts';
 import type { Session } from '../kind.ts';
 import type { Run } from '../run.ts';
-import { situations } from './bugs.ts';
+import { CalledJob, type Job } from './calledJob.ts';
+import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
+import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
-import { CalledJob, type Job, ScheduledJob } from './jobs.ts';
-import type { BackupStep } from './steps.ts';
+import { observed } from './observations.ts';
+import { ScheduledJob } from './scheduledJob.ts';
+import type { BackupStep, Disturbance } from './steps.ts';
 import { WatchedStore } from './store.ts';
+import { RequestSweeps, sweepObjects } from './sweeps.ts';
+
+/** The most that is spent to let a counter gain a digit. */
+const forCounter = { runs: 100, ms: 240_000 };
 
 /** Plays scenarios on a backup job. Each begins with a store that holds all the snapshots that it keeps. */
 export class BackupSession implements Session<BackupStep> {
   readonly #store: WatchedStore;
   readonly #job: Job;
+  readonly #sweeps: RequestSweeps | undefined;
   /** Whether there was a fault since the last undisturbed run. */
   #isRecovering = false;
-  /** False once a fault has left something that no clean-up was demanded for. */
-  #wasClean = true;
+  #hasNeighbour = false;
 
-  constructor(driver: Backups, run: Run) {
+  constructor(
+    private readonly driver: Backups,
+    private readonly run: Run,
+  ) {
     this.#store = new WatchedStore(driver, run);
     const { intervalMs } = driver;
     this.#job = intervalMs === undefined ? new CalledJob(this.#store) : new ScheduledJob(this.#store, intervalMs);
+    this.#sweeps = this.#job instanceof CalledJob ? new RequestSweeps(this.#job, () => this.#recover()) : undefined;
   }
 
   async apply(step: BackupStep): Promise<void> {
-    if (step.do === 'backup') return this.#store.isFaulty ? this.#job.runUnderFault() : this.#rotate();
-    await this.#store.change(step);
-    this.#isRecovering ||= this.#store.isFaulty;
+    this.#isRecovering ||= !['backup', 'allow', 'neighbour', 'nights'].includes(step.do);
+    switch (step.do) {
+      case 'backup':
+        return this.#repeat(step.times);
+      case 'breakSource':
+      case 'shortPages':
+        return this.#repeat(step.times, step);
+      case 'interrupt':
+        return void (await this.#sweeps?.interrupt(step));
+      case 'interruptAfter':
+        return this.#sweeps?.interruptAfter(step.fault, step.percent);
+      case 'sweep':
+        return this.#sweeps?.sweep(step.fault);
+      case 'sweepObjects':
+        return sweepObjects(this.#store, step.request, (steps) => this.#play(steps));
+      case 'neighbour':
+        return this.#setNeighbour(true);
+      case 'nights':
+        return this.#nights(step.until);
+      default:
+        return this.#store.change(step);
+    }
   }
 
   async heal(): Promise<void> {
-    const { history } = this.#store;
-    await this.#store.allowAll();
-    if (this.#isRecovering) await this.#rotate();
-    while (history.finished < history.keepAtMost) await this.#job.runToSuccess();
+    const { repository } = this.#store;
+    if (this.#isRecovering) await this.#recover();
+    await this.#setNeighbour(false);
+    while (repository.finished < repository.keepAtMost) await this.#job.runToSuccess();
+    // Where nothing expires, each listing takes longer than the last.
+    if (!repository.hasExpired && repository.finished > repository.keepAtMost + 5) this.run.isReusable = false;
   }
 
-  async #rotate(): Promise<void> {
-    const { history, run } = this.#store;
-    const [property, kind] =
-      this.#isRecovering || !this.#wasClean ? ['SN-5', 'no clean-up after a fault'] : ['SN-4', 'old snapshots stay'];
-    await this.#job.runToSuccess();
-    if (history.finished > history.keepAtMost) run.saw(situations.rotation);
-    if (run.isChecked(property)) {
-      const wanted = counted(history.keepAtMost, 'snapshot');
-      await this.#job.awaitCleanUp(() => ({
-        property,
-        kind,
-        message: `the job should keep at most ${wanted}, but the store still holds ${history.contents}`,
-      }));
-      run.checked(property);
-    }
+  async #play(steps: readonly BackupStep[]): Promise<void> {
+    for (const step of steps) await this.apply(step);
+    await this.#recover();
+  }
+
+  async #repeat(times = 1, disturbance?: Disturbance): Promise<void> {
+    for (let runs = 0; runs < times; runs += 1)
+      await (disturbance || this.#store.isFaulty ? this.#job.runOnce(disturbance) : this.#recover());
+  }
+
+  /** Runs the job without faults until it has made a snapshot and cleaned up. */
+  async #recover(days?: number): Promise<void> {
+    await this.#store.allowAll();
+    await this.#job.runToSuccess(days);
+    if (this.run.isChecked('SN-4') || this.run.isChecked('SN-5')) await this.#job.awaitCleanUp();
     this.#isRecovering = false;
-    this.#wasClean = history.isClean;
+  }
+
+  async #nights(until: number): Promise<void> {
+    const [runs, { ids }] = [this.run.view(Runs), this.#store.repository];
+    const [first, beganMs] = [runs.count, performance.now()];
+    do await this.#recover(1);
+    while (runs.count < until);
+    const more = hasGainedDigit(ids) ? undefined : runsToNextDigit(ids);
+    const eachMs = (performance.now() - beganMs) / (runs.count - first);
+    if (more === undefined || more > forCounter.runs || more * eachMs > forCounter.ms) return;
+    for (let night = 0; night <= more; night += 1) await this.#recover(1);
+  }
+
+  async #setNeighbour(on: boolean): Promise<void> {
+    if (on === this.#hasNeighbour) return;
+    this.#hasNeighbour = on;
+    observed.neighbour.record(this.run, (await this.run.call('neighbour', () => this.driver.neighbour?.(on))) ?? []);
   }
 }

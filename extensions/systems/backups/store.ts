@@ -1,83 +1,80 @@
 import { flag, listOf, natural, open, optional, words } from '../../../model/util/schema.ts';
-import { counted } from '../../../model/util/words.ts';
 import { answerOf } from '../answers.ts';
-import type { Run, Violation } from '../run.ts';
-import { situations } from './bugs.ts';
+import { DriverError, type Run, Stopped } from '../run.ts';
+import { Repository } from './checks/repository.ts';
 import type { Backups, Snapshot, StoreRequest } from './driver.ts';
-import { SnapshotHistory } from './history.ts';
-import { type BackupStep, describeStep } from './steps.ts';
+import { observed, waits } from './observations.ts';
+import { type Denial, describeStep } from './steps.ts';
 
 const asListing = answerOf('list', listOf(open<Snapshot>({ id: words, restorable: flag, partial: optional(flag) })));
 const asCount = answerOf('denied', natural);
 
-type Change = Exclude<BackupStep, { do: 'backup' }>;
-
-/** The store of a backup job: its faults, and its listings, each of which is checked. */
+/** The store of a backup job: sets what it denies, and records its listings. */
 export class WatchedStore {
-  readonly history: SnapshotHistory;
-  readonly #denying = new Map<StoreRequest, Change>();
+  readonly repository: Repository;
+  /** How many requests of the job were denied so far. */
+  refusals = 0;
+  readonly #denying = new Map<StoreRequest, Denial>();
   #denied = 0;
 
   constructor(
     readonly driver: Backups,
     readonly run: Run,
   ) {
-    this.history = new SnapshotHistory(driver.keep, driver.keepAtMost);
+    this.repository = run.view(Repository);
   }
 
   get isFaulty(): boolean {
     return this.#denying.size > 0;
   }
 
-  async change(step: Change): Promise<void> {
+  async change(step: Denial): Promise<void> {
     const { driver, run } = this;
-    const [wasFaulty, isOn] = [this.isFaulty, step.do !== 'allow'];
-    await this.refusals();
-    if (step.do !== 'denySome') await run.call('deny', () => driver.deny(step.request, isOn));
+    const fault = { type: 'fault', fault: step.request, nodes: ['store'], text: describeStep(step) } as const;
+    await this.countRefusals();
+    if (this.#denying.delete(step.request)) run.record({ ...fault, edge: 'ends' });
+    if (step.do !== 'denySome') await run.call('deny', () => driver.deny(step.request, step.do === 'deny'));
     else await run.call('denySome', () => driver.denySome?.(step.request, step.after, step.count));
-    if (isOn) this.#denying.set(step.request, step);
-    else this.#denying.delete(step.request);
-    const edge = isOn ? 'begins' : 'ends';
-    run.log('store', describeStep(step), wasFaulty === this.isFaulty ? undefined : edge);
+    if (step.do === 'allow') return;
+    this.#denying.set(step.request, step);
+    run.record({ ...fault, edge: 'begins' });
   }
 
   async allowAll(): Promise<void> {
     for (const request of [...this.#denying.keys()]) await this.change({ do: 'allow', request });
   }
 
-  /** How many requests were refused since the last call. */
-  async refusals(): Promise<number> {
+  /** Records and gives how many requests were denied since the last call. */
+  async countRefusals(): Promise<number> {
     const count = await this.#newRefusals();
-    if (count === 0) return 0;
-    this.run.log('store', `refused ${counted(count, 'request')}`);
-    const [request, other] = this.#denying.keys();
-    if (request && !other && this.history.finished >= this.driver.keep) this.run.saw(situations[request]);
+    if (count > 0) observed.refusals.record(this.run, count);
+    this.refusals += count;
     return count;
   }
 
-  /** Checks the store while no job runs. If the listing itself meets a fault, as by taking a lock, it is made without the faults. */
-  async checkAtRest(): Promise<void> {
-    const listing = await this.run.attempt('list', () => this.driver.list());
-    if ((await this.#newRefusals()) === 0 && listing !== undefined) return this.run.fail(...this.#check(listing));
+  /** Lists the store while no job runs. If the listing itself meets a fault, as by taking a lock, it is made without the faults. */
+  async listAtRest(): Promise<void> {
+    const listing = this.isFaulty ? await this.#tryToList(this.run.settleMs) : undefined;
+    if ((await this.#newRefusals()) === 0 && listing !== undefined) return this.#record(listing, true);
     const faults = [...this.#denying.values()];
     await this.allowAll();
-    this.run.fail(...(await this.#list()));
+    this.#record(await this.#list(), true);
     for (const fault of faults) await this.change(fault);
   }
 
-  /** Checks the store beside a job. A listing is not atomic, so a violation must last, though not until the next run repairs it. */
-  async checkInMotion(): Promise<void> {
-    let lasting = await this.#list();
-    if (lasting.length === 0) return;
-    await this.run.until(
-      async () => {
-        const now = await this.#list();
-        lasting = now.filter(({ property }) => lasting.some((earlier) => earlier.property === property));
-        return lasting.length === 0;
-      },
-      (this.driver.intervalMs ?? this.driver.settleMs) / 4,
-    );
-    this.run.fail(...lasting.map((violation) => ({ ...violation, isLate: true })));
+  /** Lists the store beside a job. A listing is not atomic, so damage must last, though not until the next run repairs it. */
+  async listInMotion(): Promise<void> {
+    const broken = async (): Promise<readonly string[]> => {
+      this.#record(await this.#list(), false);
+      return this.repository.violations().map(({ property }) => property);
+    };
+    let lasting = await broken();
+    const isOver = async (): Promise<boolean> => {
+      lasting = (await broken()).filter((property) => lasting.includes(property));
+      return lasting.length === 0;
+    };
+    if (lasting.length > 0)
+      await this.run.waitFor(waits.soundListing, isOver, (this.driver.intervalMs ?? this.driver.settleMs) / 4);
   }
 
   async #newRefusals(): Promise<number> {
@@ -86,16 +83,32 @@ export class WatchedStore {
     return Math.max(0, this.#denied - before);
   }
 
-  async #list(): Promise<readonly Violation[]> {
-    return this.#check(await this.run.retry('list', () => this.driver.list()));
+  #tryToList(ms = 2 * this.run.settleMs): Promise<readonly Snapshot[] | undefined> {
+    return this.run.attempt('list', async () => asListing(await this.driver.list()), ms);
   }
 
-  #check(listing: unknown): readonly Violation[] {
-    const { history, run } = this;
-    const before = history.contents;
-    history.add(asListing(listing));
-    if (history.contents !== before) run.log('store', `holds ${history.contents}`);
-    if (history.finished > 0) for (const property of ['SN-2', 'SP-3']) run.checked(property);
-    return history.violations().filter(({ property }) => run.isChecked(property));
+  /** A store that has never had a snapshot, or whose fault may hinder the listing, is not to blame. */
+  async #list(): Promise<readonly Snapshot[]> {
+    const { run } = this;
+    let listing = await this.#tryToList();
+    const isListed = async (): Promise<boolean> => {
+      listing = await this.#tryToList();
+      return listing !== undefined;
+    };
+    if (listing === undefined && this.isFaulty && !(await run.until(isListed))) {
+      const problem = run.problemWith('list');
+      await this.allowAll();
+      if (await isListed()) throw new DriverError('list', `must work while requests are denied, but ${problem}`);
+    }
+    if (listing === undefined) await run.waitFor(waits.listing, isListed);
+    if (listing !== undefined) return listing;
+    if (this.repository.finished > 0) throw new Stopped('the store can no longer be listed');
+    throw new DriverError('list', run.problemWith('list') ?? 'failed');
+  }
+
+  /** Other members of a driver's snapshots are its own, whatever their names. */
+  #record(listing: readonly Snapshot[], isAtRest: boolean): void {
+    const plain = ({ id, restorable, partial }: Snapshot) => ({ id, restorable, ...(partial && { partial }) });
+    observed.listing.record(this.run, { snapshots: this.driver.prepare ? listing : listing.map(plain), isAtRest });
   }
 }

@@ -29,6 +29,9 @@ function throwRedacted(error: unknown): never {
  */
 export async function loadDriver(name: string): Promise<LoadedDriver> {
   if (name.startsWith('stdio:')) return loadProgram(name.slice('stdio:'.length));
+  if (/\.ya?ml$/i.test(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
+  if (/\.(ba)?sh$/.test(name))
+    throw new UsageError('a backup script needs a job file; `tabletproof init backup` writes one');
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
   const open: unknown = Reflect.get(await loadModule(source).catch(throwRedacted), exported);
   if (typeof open !== 'function')

@@ -1,4 +1,5 @@
 /** A checker is a fold over a history. It has no clock and calls no driver, so a stored history gives the same results. */
+import type { GridCell } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** A broken promise. */
@@ -15,6 +16,8 @@ export interface Violation {
   readonly lost?: readonly string[];
   /** The step in which it first showed; the current one when absent. */
   readonly step?: number;
+  /** Where a step tries many faults in turn: the steps that try only the one that has failed. */
+  readonly steps?: readonly { readonly do: string }[];
 }
 
 /** Takes the next event. An answer comes with its call. Values from a file are untrusted: validate them, or throw. */
@@ -47,6 +50,8 @@ export interface CheckContext {
   saw(situation: string, ...lines: readonly number[]): void;
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
+  /** Says what became of a fault at one request. */
+  cell(cell: GridCell): void;
 }
 
 /** Makes the follower for one history. */

@@ -1,4 +1,5 @@
 /** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
+import { addCell, type GridCell } from '../../../engine/search/index.ts';
 import type { CheckContext, Checker, Follower, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
@@ -23,11 +24,12 @@ export interface Observations {
   readonly situations: Map<string, readonly number[]>;
   /** How often each property was checked. */
   readonly checks: Map<string, number>;
+  readonly cells: Map<string, GridCell>;
 }
 
 /** The results of a scenario that has not begun. */
 export function noObservations(): Observations {
-  return { events: [], violations: [], situations: new Map(), checks: new Map() };
+  return { events: [], violations: [], situations: new Map(), checks: new Map(), cells: new Map() };
 }
 
 /** The check of one history. */
@@ -125,6 +127,10 @@ export class Checking implements CheckContext {
   note(lane: string, text: string, fault?: TimelineEvent['fault']): void {
     const atMs = Math.round(this.#nowMs - this.#beganMs);
     this.#seen.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
+  }
+
+  cell(cell: GridCell): void {
+    addCell(this.#seen.cells, cell);
   }
 
   #track(event: HistoryEvent): void {

@@ -83,7 +83,7 @@ export class Journal {
   }
 
   /** Tells the events that were not told yet. */
-  account({ violations }: Observations): Account {
+  account({ violations, cells }: Observations): Account {
     const [entries, first] = [this.#entries.slice(this.#told.entries), this.#told.line + 1];
     this.#told = { line: this.line, entries: this.#entries.length };
     const scenario = entries.find((each) => each.type === 'scenario');
@@ -115,6 +115,7 @@ export class Journal {
         purpose: scenario?.purpose ?? 'search',
       },
       ...{ outcome: outcomeOf(violations, entries.at(-1)), file: this.file, lines: [first, this.line], totals, plot },
+      ...(cells.size > 0 && { cells: [...cells.values()] }),
     };
     const stepTexts = entries.flatMap((each) => (each.type === 'step' ? each.text : []));
     const proofs = violations.map((each) => ({

@@ -1,0 +1,73 @@
+/** Which situations a history shows, and which points of the sweeps were tried. */
+import { counted } from '../../../../model/util/words.ts';
+import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import { NIGHTS, outageRuns, situations } from '../bugs.ts';
+import type { Backups } from '../driver.ts';
+import { observed } from '../observations.ts';
+import { hasGainedDigit } from './counter.ts';
+import { Repository } from './repository.ts';
+import { Runs } from './runs.ts';
+
+/** It must come before the checkers that mark a point as failed. */
+export const coverage =
+  (promises: Backups): Checker =>
+  (context) =>
+    new Coverage(context, promises).follow;
+
+class Coverage {
+  readonly #runs: Runs;
+  readonly #repository: Repository;
+  /** The runs in a row whose uploads were denied. */
+  #outage: number[] = [];
+  #neighbour: number | undefined;
+
+  constructor(
+    private readonly context: CheckContext,
+    private readonly promises: Backups,
+  ) {
+    [this.#runs, this.#repository] = [context.view(Runs), context.view(Repository)];
+  }
+
+  readonly follow: Follower = (event, line) => {
+    const { context } = this;
+    const { point, cause } = this.#runs;
+    const [refusals, listing] = [observed.refusals.in(event), observed.listing.in(event)];
+    const [swept, foreign] = [observed.swept.in(event), observed.neighbour.in(event)];
+    for (const each of observed.points.in(event) ?? []) context.cell({ ...each, outcome: 'untried' });
+    if (swept && point && cause) context.saw(situations.swept(swept), cause.line);
+    if (foreign) this.#neighbour = foreign.length > 0 ? line : undefined;
+    if (observed.source.in(event) !== undefined) context.saw(situations.source);
+    if (refusals) this.#refused(refusals);
+    if (listing) this.#listed(line);
+    if (listing?.isAtRest) this.#ran();
+  };
+
+  #refused(count: number): void {
+    const [request, other] = this.#runs.denying;
+    this.context.note('store', `refused ${counted(count, 'request')}`);
+    if ((request === 'put' || request === 'delete') && !other && this.#repository.finished >= this.promises.keep)
+      this.context.saw(situations[request], this.#repository.line);
+  }
+
+  #listed(line: number): void {
+    const { context } = this;
+    const { grownAt, finished, keepAtMost, hasExpired } = this.#repository;
+    if (this.#runs.point) context.cell({ ...this.#runs.point, outcome: 'passes' });
+    if (grownAt !== line) return;
+    if (finished > keepAtMost) context.saw(situations.rotation);
+    if (hasExpired && this.promises.keepDays) context.saw(situations.expiry);
+    if (this.#neighbour) context.saw(situations.neighbour, this.#neighbour);
+    if (finished >= NIGHTS) context.saw(situations.nights);
+    if (hasGainedDigit(this.#repository.ids.slice(-3, -1))) context.saw(situations.digit);
+  }
+
+  #ran(): void {
+    const { context } = this;
+    const { line, disturbance, requests, hit, wasDenied } = this.#runs.latest;
+    if (disturbance?.do === 'breakSource') context.saw(situations[disturbance.fault], line);
+    if (requests.some(({ isTruncated }) => isTruncated)) context.saw(situations.pages, line);
+    if (hit?.fault === 'refuse' && /\((part \d+|completion)\)$/.test(hit.text)) context.saw(situations.multipart, line);
+    this.#outage = wasDenied && !this.#repository.hasLatest ? [...this.#outage, line] : [];
+    if (this.#outage.length >= outageRuns(this.promises)) context.saw(situations.outage, ...this.#outage);
+  }
+}

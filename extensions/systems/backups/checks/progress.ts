@@ -1,0 +1,48 @@
+/** What a job must do once the store works. */
+import { counted } from '../../../../model/util/words.ts';
+import type { Checker } from '../../history/checker.ts';
+import { seconds } from '../../run.ts';
+import type { Backups } from '../driver.ts';
+import { observed, waits } from '../observations.ts';
+import { Repository } from './repository.ts';
+import { Runs } from './runs.ts';
+
+/** SN-1: new snapshots are finished. */
+export const progress: Checker = (context) => {
+  const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  const fail = (how: string, isLate: boolean, ...lines: number[]): void => {
+    const message = `no new snapshot is finished although the store works${how}`;
+    runs.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, lines });
+  };
+  return (event, line) => {
+    const { success, failure, disturbance, wasDenied } = runs.latest;
+    const isUndisturbed = observed.listing.in(event)?.isAtRest && !disturbance && !wasDenied;
+    if (isUndisturbed && success && !repository.hasLatest) fail('; the job reports success', false, success, line);
+    if (event.type !== 'waited') return;
+    const waited = ` (waited ${seconds(event.ms)})`;
+    if (event.for === waits.end) fail(`${waited}; the job does not end`, true, event.since, line);
+    if (event.for !== waits.snapshot) return;
+    if (repository.grownAt > event.since) context.checked('SN-1');
+    else fail(`${waited}${failure ? `; the job fails: ${failure}` : ''}`, event.isLate, event.since, line);
+  };
+};
+
+/** SN-4, and after a fault SN-5: the store comes down to what may stay. */
+export const cleanUp =
+  ({ keep, keepAtMost = keep, keepDays }: Backups): Checker =>
+  (context) => {
+    const [runs, repository] = [context.view(Runs), context.view(Repository)];
+    const wanted = `at most ${counted(keepAtMost, 'snapshot')}${keepDays ? `, or those of ${counted(keepDays, 'day')}` : ''}`;
+    let isAfterFault = false;
+    return (event, line) => {
+      isAfterFault ||= event.type === 'fault' || observed.run.in(event)?.disturbance !== undefined;
+      if (event.type !== 'waited' || event.for !== waits.cleanUp) return;
+      const [property, kind] = isAfterFault ? ['SN-5', 'no clean-up after a fault'] : ['SN-4', 'old snapshots stay'];
+      if (!keepDays || repository.hasExpired) context.checked(property);
+      isAfterFault &&= repository.needsCleanUp;
+      if (!repository.needsCleanUp) return;
+      const { failure } = runs.latest;
+      const message = `the job should keep ${wanted}, but the store still holds ${repository.contents}${failure ? `; the job fails: ${failure}` : ''}`;
+      runs.fail({ property, kind, message, isLate: event.isLate, lines: [repository.line, line] });
+    };
+  };

@@ -1,0 +1,157 @@
+import { isExpired } from '../../../../model/retention/rules.ts';
+import { counted } from '../../../../model/util/words.ts';
+import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
+import type { ComparedSnapshot } from '../driver.ts';
+import { observed } from '../observations.ts';
+import { Runs } from './runs.ts';
+
+/** A snapshot that could once be restored. */
+interface Finished {
+  readonly id: string;
+  /** The listing that first showed that. */
+  readonly line: number;
+  /** The version of its source, or else that line. Of two with one rank, either counts as newer. */
+  readonly rank: number;
+}
+
+/** Where the content is known it tells snapshots apart, since a job may rename them or use an id again. */
+const identityOf = ({ id, version }: ComparedSnapshot): string | number => version ?? id;
+
+/** The listings of the store, and what retention demands of the last. */
+export class Repository implements View {
+  /** That of the last listing. */
+  line = 0;
+  /** The line of the last listing that had a new snapshot. */
+  grownAt = 0;
+  /** Whether a snapshot has gone when it was allowed to. */
+  hasExpired = false;
+  /** Those of all finished snapshots, in their order. */
+  readonly ids: string[] = [];
+  readonly keep: number;
+  readonly keepAtMost: number;
+  readonly #keepDays: number;
+  readonly #runs: Runs;
+  readonly #finished = new Map<string | number, Finished>();
+  /** Those that are there, or should be. */
+  readonly #owed = new Map<string | number, Finished>();
+  /** The versions whose run has reported that it could not read everything. */
+  readonly #admitted = new Set<number | undefined>();
+  #last: readonly ComparedSnapshot[] = [];
+
+  constructor(private readonly context: CheckContext) {
+    const { keep, keepAtMost = keep, keepDays = 0 } = context.header.driver;
+    [this.keep, this.keepAtMost, this.#keepDays] = [Number(keep), Number(keepAtMost), Number(keepDays)];
+    this.#runs = context.view(Runs);
+  }
+
+  readonly follow: Follower = (event, line) => {
+    const listing = observed.listing.in(event);
+    if (listing === undefined) return;
+    const [before, { disturbance, success, version }] = [this.contents, this.#runs.latest];
+    if (disturbance?.do === 'breakSource' && success === undefined) this.#admitted.add(version);
+    [this.line, this.#last] = [line, listing.snapshots];
+    for (const snapshot of this.restorable) this.#add(snapshot);
+    for (const [identity, gone] of this.#gone()) {
+      if (this.#whyOwed(gone) !== undefined) continue;
+      this.#owed.delete(identity);
+      this.hasExpired = true;
+    }
+    if (this.contents !== before) this.context.note('store', `holds ${this.contents}`);
+  };
+
+  /** How many snapshots have been finished so far. */
+  get finished(): number {
+    return this.#finished.size;
+  }
+
+  get restorable(): readonly ComparedSnapshot[] {
+    return this.#last.filter(({ restorable, partial }) => restorable && !partial);
+  }
+
+  /** Whether the latest run has left a snapshot of its data. */
+  get hasLatest(): boolean {
+    const { version, line } = this.#runs.latest;
+    return version === undefined ? this.grownAt > line : this.restorable.some((each) => each.version === version);
+  }
+
+  /** Whether too much stays. By age, that is known only once the job has shown that it follows the kit's clock. */
+  get needsCleanUp(): boolean {
+    if (this.#keepDays > 0 && !this.hasExpired) return false;
+    if (this.#last.some(({ partial }) => partial)) return true;
+    const ranks = this.#last.map((each) => this.#rankOf(each)).sort((one, other) => other - one);
+    // Tools round ages to whole days, in either direction.
+    if (this.#keepDays > 0) return ranks.slice(this.keepAtMost).some((rank) => this.#ageOf(rank) > this.#keepDays + 1);
+    if (ranks.length > this.keepAtMost) return true;
+    // A job file promises only a number, so that it may keep weekly snapshots beside daily ones.
+    if (this.#runs.latest.version !== undefined) return false;
+    const newest = [...this.#finished.values()].slice(-this.keepAtMost).map(({ rank }) => rank);
+    return ranks.some((rank) => isExpired(rank, newest));
+  }
+
+  /** The last listing in words. */
+  get contents(): string {
+    const told = this.#last.map(({ id, restorable, partial }) => {
+      if (partial) return `${id} (partial)`;
+      return restorable ? id : `${id} (not restorable)`;
+    });
+    const more = told.length > 10 ? ` and ${told.length - 10} more` : '';
+    return told.sort().slice(0, 10).join(', ') + more || 'nothing';
+  }
+
+  /** What must not be so at any moment. */
+  violations(): readonly Violation[] {
+    return [...this.#lost(), ...this.#damaged()].filter(({ property }) => this.context.isChecked(property));
+  }
+
+  #add(snapshot: ComparedSnapshot): void {
+    const { line } = this;
+    if (this.#finished.has(identityOf(snapshot))) return;
+    const finished = { id: snapshot.id, line, rank: snapshot.version ?? line };
+    for (const known of [this.#finished, this.#owed]) known.set(identityOf(snapshot), finished);
+    this.ids.push(snapshot.id);
+    this.grownAt = line;
+  }
+
+  #rankOf(snapshot: ComparedSnapshot): number {
+    return snapshot.version ?? this.#finished.get(snapshot.id)?.rank ?? 0;
+  }
+
+  #ageOf(rank: number): number {
+    return (this.#runs.latest.version ?? Number.POSITIVE_INFINITY) - rank;
+  }
+
+  #gone(): readonly (readonly [string | number, Finished])[] {
+    const present = new Set(this.restorable.map(identityOf));
+    return [...this.#owed].filter(([identity]) => !present.has(identity));
+  }
+
+  #whyOwed({ rank }: Finished): string | undefined {
+    const newer = this.restorable.filter((each) => this.#rankOf(each) >= rank);
+    if (newer.length < this.keep) return `${counted(this.keep, 'newer snapshot')} could be restored`;
+    return this.#ageOf(rank) < this.#keepDays ? `it was ${counted(this.#keepDays, 'day')} old` : undefined;
+  }
+
+  #lost(): readonly Violation[] {
+    const [, gone] = this.#gone().at(-1) ?? [];
+    if (gone === undefined) return [];
+    const loss =
+      this.restorable.length === 0
+        ? `no backup can be restored: snapshot ${gone.id} was lost`
+        : `snapshot ${gone.id} was lost before ${this.#whyOwed(gone)}`;
+    const message = `${loss}, and the store holds ${this.contents}`;
+    return [{ property: 'SN-2', kind: 'snapshot lost too early', message, lines: [gone.line, this.line] }];
+  }
+
+  /** A job may save what it can read, if it reports the failure. Such a snapshot replaces no other. */
+  #damaged(): readonly Violation[] {
+    const isAdmitted = ({ lacksUnreadable, version }: ComparedSnapshot) =>
+      lacksUnreadable && this.#admitted.has(version);
+    const damaged = this.#last.find((each) => !each.restorable && !each.partial && !isAdmitted(each));
+    if (damaged === undefined) return [];
+    const once = [...this.#finished.values()].findLast(({ id }) => id === damaged.id);
+    const how = once ? 'can no longer' : 'cannot';
+    const message = `snapshot ${damaged.id} is listed, but ${how} be restored${damaged.problem ? `: ${damaged.problem}` : ''}`;
+    const lines = [...(once ? [once.line] : []), this.line];
+    return [{ property: 'SP-3', kind: `listed snapshot ${how} be restored`, message, lines }];
+  }
+}

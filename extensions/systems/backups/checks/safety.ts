@@ -1,0 +1,89 @@
+/** What a job must never do. */
+import type { Checker } from '../../history/checker.ts';
+import { seconds } from '../../run.ts';
+import type { Backups } from '../driver.ts';
+import { observed, waits } from '../observations.ts';
+import { Repository } from './repository.ts';
+import { Runs } from './runs.ts';
+
+/** Beside a running job a listing may be torn, but not so many in a row within a part of one interval. */
+const CERTAIN_LISTINGS = 4;
+
+/** SN-2 and SP-3: the snapshots that must stay, and all that are offered, can be restored. */
+export const safety =
+  ({ intervalMs }: Backups): Checker =>
+  (context) => {
+    const [runs, repository] = [context.view(Runs), context.view(Repository)];
+    let flawedListings = 0;
+    return (event) => {
+      const listing = observed.listing.in(event);
+      const hasLasted = event.type === 'waited' && event.for === waits.soundListing && event.isLate;
+      if (!listing && !hasLasted) return;
+      const violations = repository.violations();
+      if (listing) flawedListings = violations.length > 0 ? flawedListings + 1 : 0;
+      if (listing && repository.finished > 0) for (const property of ['SN-2', 'SP-3']) context.checked(property);
+      if (listing?.isAtRest === false) return;
+      // A called job is listed in motion only while it is stuck, and its fault may hinder a restore too.
+      const isLate = hasLasted && (intervalMs === undefined || flawedListings < CERTAIN_LISTINGS);
+      for (const violation of violations) runs.fail({ ...violation, ...(isLate && { isLate }) });
+    };
+  };
+
+/** SN-2: a repository that had a snapshot can still be read. */
+export const readability: Checker = (context) => {
+  const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  let last: { readonly isAnswered: boolean; readonly error?: string | undefined } = { isAnswered: true };
+  return (event, line, call) => {
+    if (event.type === 'call' && event.method === 'list') last = { isAnswered: false };
+    if (event.type === 'answer' && call?.method === 'list') last = { isAnswered: true, error: event.error };
+    if (event.type !== 'waited' || event.for !== waits.listing || repository.finished === 0) return;
+    if (last.isAnswered && last.error === undefined) return;
+    const message = `no backup can be restored: for ${seconds(event.ms)}, the listing ${last.isAnswered ? `failed: ${last.error}` : 'did not end'}`;
+    runs.fail({
+      property: 'SN-2',
+      kind: 'repository cannot be read',
+      message,
+      isLate: !last.isAnswered,
+      lines: [repository.line, line],
+    });
+  };
+};
+
+/** SN-25: success means a snapshot. */
+export const success: Checker = (context) => {
+  const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  return (event, line) => {
+    const { success: reported, hit } = runs.latest;
+    if (!observed.listing.in(event)?.isAtRest || reported === undefined || hit?.fault === 'kill') return;
+    context.checked('SN-25');
+    if (repository.hasLatest) return;
+    const message = `run ${runs.count} reports success, but has left no snapshot that can be restored; the store holds ${repository.contents}`;
+    runs.fail({ property: 'SN-25', kind: 'success without a snapshot', message, lines: [reported, line] });
+  };
+};
+
+/** SP-10: the job changes neither its source nor the objects of others. */
+export const ownership: Checker = (context) => {
+  const runs = context.view(Runs);
+  let foreign = { keys: new Set<string>(), line: 0 };
+  return (event, line) => {
+    const [keys, request, damage] = [
+      observed.neighbour.in(event),
+      observed.request.in(event),
+      observed.source.in(event),
+    ];
+    if (keys) foreign = { keys: new Set(keys), line };
+    if (damage !== undefined) context.checked('SP-10');
+    if (damage)
+      runs.fail({
+        property: 'SP-10',
+        kind: 'source changed',
+        message: `the job has changed its source: ${damage}`,
+        lines: [line],
+      });
+    const touched = request?.changed.find((key) => foreign.keys.has(key));
+    if (request === undefined || touched === undefined) return;
+    const message = `request ${request.number} ${request.kind === 'put' ? 'overwrites' : 'deletes'} ${touched}, which belongs to a neighbour`;
+    runs.fail({ property: 'SP-10', kind: "neighbour's object changed", message, lines: [foreign.line, line] });
+  };
+};

@@ -1,0 +1,126 @@
+/** The bucket of a job file. The kit signs each request anew, so the job may use any keys and any clock. */
+import { randomUUID } from 'node:crypto';
+import {
+  type BucketAccess,
+  type PlainReply,
+  type PlainRequest,
+  sendSigned,
+} from '../../../../adapters/objects/signedRequest.ts';
+import { decodeChunks } from '../../../server/s3/chunked.ts';
+import { startObjectEndpoint } from '../../../server/s3/endpoint.ts';
+import { parameter } from '../../../server/s3/request.ts';
+import { childText, readXml } from '../../../server/s3/xmlReader.ts';
+import type { Processes } from '../../support/processes.ts';
+import type { Upstream } from '../../support/s3Gate.ts';
+import type { S3Message } from '../../support/s3Messages.ts';
+import { Scope } from '../../support/scope.ts';
+import { accessTo, startSeaweed } from '../../support/seaweed.ts';
+import type { JobClock } from './clock.ts';
+import type { JobFile } from './file.ts';
+
+/** Encryption, tags, storage classes and further checksums change nothing that is checked, and not every store has them. */
+const passedHeaders =
+  /^(content-(type|md5|disposition|language)|cache-control|range|if-(none-)?match|x-amz-(meta|copy-source(-range|-if-(none-)?match)?$))/;
+const signatureParameters = /^(x-amz-.*|AWSAccessKeyId|Signature|Expires)$/i;
+
+/** Starts the store that a job file names. It ends with the scope. */
+export async function startStore({ store, bucket = 'backups' }: JobFile, processes: Processes): Promise<BucketAccess> {
+  const seaweed = store === 'seaweed' && accessTo((await startSeaweed(processes, bucket)).endpoint);
+  if (seaweed) return seaweed;
+  const keys = { accessKey: 'tabletproof', secretKey: randomUUID() };
+  const endpoint = await startObjectEndpoint({ ...keys, buckets: [bucket] });
+  Scope.adopt(endpoint);
+  return { endpoint: endpoint.url, bucket, region: 'us-east-1', style: 'path', timeoutMs: 60_000, ...keys };
+}
+
+/** Passes requests on, and tells the times of objects by the job's clock. */
+export class JobBucket implements Upstream {
+  /** How many runs are under way. Faults are for those, and not for the commands by which the kit looks. */
+  runs = 0;
+  /** Each gets every request that the store has answered. */
+  readonly watchers: ((message: S3Message) => void)[] = [];
+  /** When each object was written. */
+  readonly objects = new Map<string, number>();
+
+  /** @param expiresByAge hides the time of the uploaded file, which rclone prefers to the object's, and which may be a real one. */
+  constructor(
+    private access: BucketAccess,
+    private readonly clock: JobClock,
+    private readonly expiresByAge: boolean,
+  ) {}
+
+  spares(): boolean {
+    return this.runs === 0;
+  }
+
+  forward(message: S3Message): Promise<PlainReply> {
+    const { method, key = '', header, headerNames } = message;
+    const body = header('x-amz-content-sha256')?.startsWith('STREAMING')
+      ? decodeChunks(message.body).bytes
+      : message.body;
+    const headers = headerNames.filter((name) => passedHeaders.test(name)).map((name) => [name, header(name) ?? '']);
+    const query = message.query.filter(([name]) => !signatureParameters.test(name));
+    return this.replace(message, { method, key, query, headers: Object.fromEntries(headers), body });
+  }
+
+  async replace(message: S3Message, request: PlainRequest): Promise<PlainReply> {
+    const access = { ...this.access, bucket: message.bucket ?? '' };
+    const reply = await sendSigned(access, request);
+    if (message.kind === 'put' && reply.status < 300) {
+      // A job may have created a bucket of its own.
+      this.access = access;
+      this.objects.set(request.key, this.clock.nowMs);
+    }
+    for (const watch of this.watchers) watch(message);
+    if (!this.clock.isMoved || reply.status >= 300) return reply;
+    return message.kind === 'list' ? this.#datedListing(message, reply) : this.#datedObject(request.key, reply);
+  }
+
+  /** The keys in the bucket, at most a thousand. */
+  async keys(): Promise<readonly string[]> {
+    const { children } = readXml((await this.#send({ method: 'GET', key: '' })).body, 'ListBucketResult');
+    return children.flatMap((entry) => childText(entry, 'Key') ?? []);
+  }
+
+  /** The copy is as old as the original. */
+  async copy(from: string, key: string): Promise<void> {
+    await this.#send({ method: 'PUT', key, body: (await this.#send({ method: 'GET', key: from })).body });
+    this.objects.set(key, this.objects.get(from) ?? this.clock.nowMs);
+  }
+
+  async remove(key: string): Promise<void> {
+    await this.#send({ method: 'DELETE', key });
+  }
+
+  async #send(request: PlainRequest): Promise<PlainReply> {
+    const reply = await sendSigned(this.access, request);
+    if (reply.status >= 300)
+      throw new Error(`the store answered ${request.method} /${request.key} with ${reply.status}`);
+    return reply;
+  }
+
+  #timeOf(key: string): Date | undefined {
+    const writtenMs = this.objects.get(key);
+    return writtenMs === undefined ? undefined : this.clock.shown(writtenMs);
+  }
+
+  #datedObject(key: string, reply: PlainReply): PlainReply {
+    const time = this.#timeOf(key);
+    if (time === undefined || reply.headers['last-modified'] === undefined) return reply;
+    const { 'x-amz-meta-mtime': _, ...others } = reply.headers;
+    return {
+      ...reply,
+      headers: { ...(this.expiresByAge ? others : reply.headers), 'last-modified': time.toUTCString() },
+    };
+  }
+
+  #datedListing(message: S3Message, reply: PlainReply): PlainReply {
+    const isEncoded = parameter(message, 'encoding-type') === 'url';
+    const dated = reply.body.toString().replace(/<Contents>.*?<\/Contents>/gs, (entry) => {
+      const key = childText(readXml(Buffer.from(entry), 'Contents'), 'Key') ?? '';
+      const time = this.#timeOf(isEncoded ? decodeURIComponent(key.replaceAll('+', ' ')) : key);
+      return time ? entry.replace(/(?<=<LastModified>)[^<]*/, time.toISOString()) : entry;
+    });
+    return { ...reply, body: Buffer.from(dated) };
+  }
+}

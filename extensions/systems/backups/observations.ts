@@ -1,0 +1,95 @@
+/** What the history of a backup job has beside calls and faults. */
+import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
+import {
+  flag,
+  listOf,
+  natural,
+  oneOf,
+  open,
+  optional,
+  record,
+  type SchemaOf,
+  texts,
+  words,
+} from '../../../model/util/schema.ts';
+import type { HistoryEvent } from '../history/events.ts';
+import type { Run } from '../run.ts';
+import type { ComparedSnapshot, JobRequest, Served } from './driver.ts';
+import { type BackupStep, type RequestFault, requestFaults, stepSchema } from './steps.ts';
+
+/** A run of the job is about to begin. */
+export interface RunBegins {
+  /** That of the source, if the kit owns it. */
+  readonly version?: number;
+  /** How far the clock was moved. */
+  readonly days: number;
+  readonly disturbance?: BackupStep;
+}
+
+/** A request, once the store has dealt with it. */
+export interface SeenRequest extends Served, Omit<JobRequest, 'serve'> {
+  /** In the order of arrival, from 1. */
+  readonly number: number;
+  readonly fault?: RequestFault;
+}
+
+function observation<T>(what: string, schema: SchemaOf<T>) {
+  const validate = validatorOf(schema, what);
+  return {
+    record: (run: Run, value: T): void => run.observe(what, value),
+    /** @throws RangeError for a value of another form. */
+    in(event: HistoryEvent): T | undefined {
+      if (event.type !== 'observed' || event.what !== what) return undefined;
+      const checked = validate(event.value);
+      if ('value' in checked) return checked.value;
+      throw new RangeError(checked.malformed);
+    },
+  };
+}
+
+const snapshotsSchema = listOf(
+  open<ComparedSnapshot>({
+    ...{ id: words, restorable: flag, partial: optional(flag) },
+    ...{ problem: optional(words), version: optional(natural), lacksUnreadable: optional(flag) },
+  }),
+);
+
+const point = record({ row: natural, request: words, example: words, fault: words });
+
+/** Each can be recorded, and read from an event. */
+export const observed = {
+  run: observation(
+    'run',
+    open<RunBegins>({ version: optional(natural), days: natural, disturbance: optional(stepSchema) }),
+  ),
+  request: observation(
+    'request',
+    open<SeenRequest>({
+      ...{ number: natural, text: words, kind: oneOf(['put', 'delete', 'read', 'list']), status: natural },
+      ...{ changed: texts, isTruncated: optional(flag), fault: optional(oneOf(requestFaults)) },
+    }),
+  ),
+  /** How many requests of the job were denied since the last such event. */
+  refusals: observation('refusals', natural),
+  /** A listing at rest ends a run. */
+  listing: observation('listing', record({ snapshots: snapshotsSchema, isAtRest: flag })),
+  /** The keys that are not the job's. */
+  neighbour: observation('neighbour', texts),
+  /** What the job has done to its source; empty if nothing. */
+  source: observation('source', words),
+  /** All the points of a sweep. */
+  points: observation('points', listOf(point)),
+  /** The sweep turns to a point, which these steps try. */
+  point: observation('point', record({ point, steps: listOf(stepSchema) })),
+  /** The sweep of a fault has come to its end. */
+  swept: observation('swept', words),
+};
+
+/** What the kit waits for. */
+export const waits = {
+  snapshot: 'a new snapshot',
+  end: 'the end of the job',
+  cleanUp: 'the clean-up',
+  listing: 'a listing',
+  soundListing: 'a listing without damage',
+} as const;
