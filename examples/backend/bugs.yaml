@@ -3,6 +3,7 @@
 
 - report: backend/deleted-row-stays-after-a-migration
   harm: lost for good
+  listedAs: wrong rows
   needs: a compaction that races with a disk migration, then a restart before the next trash sweep
   seenOn: 3.4.3
   on41: reproduced
@@ -34,6 +35,7 @@
 
 - report: backend/old-clone-fills-the-trash
   harm: stuck
+  listedAs: leftover
   needs: a source that lacks the version which the frontend has recorded
   seenOn: 3.4.3
   onCluster: true
@@ -43,6 +45,7 @@
 
 - report: backend/migrated-and-dropped-copy-stays
   harm: stuck
+  listedAs: leftover
   needs: no trash sweep between the two. No fault
   seenOn: 3.4.3
   on41: reproduced

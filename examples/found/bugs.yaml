@@ -38,6 +38,7 @@
   needs: a clone and a leader change in that time. Rows can be lost if `replication_num` is then lowered
   unconfirmed: '3.4.3 refuses that commit, and a leader change just after it was only simulated'
   on41: reproduced
+  sharedCause: TransactionState.tabletCommitInfos
   cause: loads.md#prepared-loads
   fixtures:
     - { name: SC-15-prepared-load-lost-with-its-leader, harm: lost for good }
@@ -48,6 +49,7 @@
   needs: '`tablet_sched_always_force_decommission_replica` (off by default), and a single replica that moves'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
+  sharedCause: DatabaseTransactionMgr.commitPreparedTransaction
   cause: tables.md#removals-that-do-not-wait
   fixtures:
     - { name: CP-1-forced-removal-under-a-load, harm: lost for good, onCluster: stuck }
@@ -55,6 +57,7 @@
 - title: A replica that replaces another on the same backend is recorded with a load that it lacks
   needs: a replacement between write and commit. Rows can be lost with `replication_num` 1
   on41: reproduced
+  sharedCause: TransactionState.tabletCommitInfos
   cause: loads.md#commit
   fixtures:
     - { name: SC-15-successor-outlives-the-only-copy, harm: lost for good }
@@ -83,6 +86,7 @@
 - title: A two-phase load stays `COMMITTED` and blocks later loads, while all replicas look healthy
   needs: two replicas, one replaced between prepare and commit
   on41: reproduced
+  sharedCause: DatabaseTransactionMgr.commitPreparedTransaction
   cause: loads.md#prepared-loads
   fixtures:
     - { name: WQ-21-prepared-load-stuck, harm: stuck, onCluster: stuck }
@@ -117,6 +121,7 @@
   needs: '`DROP PARTITION`, a schema change, `RECOVER`'
   alsoSeenOn: [2025-12]
   on41: reproduced
+  sharedCause: LocalMetastore.recoverPartition
   cause: tables.md#a-partition-that-misses-an-alter
   fixtures:
     - { name: EX-1-partition-recovered-after-alter, harm: stuck, onCluster: stuck }
@@ -125,6 +130,8 @@
   needs: '`mv_rewrite_staleness_second`, and `ALTER ... REFRESH`'
   alsoSeenOn: [3.4.3, 3.5.2, 2025-12]
   on41: reproduced
+  listedAs: wrong rows
+  fixedIn: '[#78467](https://github.com/StarRocks/starrocks/pull/78467), by its description; not yet merged'
   cause: metadata.md#time-of-the-last-refresh
   fixtures:
     - { name: JR-1-empty-view-answers-queries, harm: stuck }
@@ -237,6 +244,7 @@
   needs: '`DROP TABLE` during a schema change, then `RECOVER`'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
+  sharedCause: SchemaChangeJobV2.cancelInternal
   cause: tables.md#a-drop-during-an-alter
   fixtures:
     - { name: CP-4-table-dropped-under-alter, harm: stuck, onCluster: stuck }
@@ -245,6 +253,7 @@
   needs: '`RECOVER PARTITION` during the job'
   alsoSeenOn: [2025-12]
   on41: reproduced
+  sharedCause: LocalMetastore.recoverPartition
   cause: tables.md#a-partition-that-misses-an-alter
   fixtures:
     - { name: EX-1-partition-recovered-under-alter, harm: stuck, onCluster: stuck }
@@ -279,6 +288,7 @@
   needs: '`DROP PARTITION` without `FORCE`'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
+  sharedCause: TabletChecker.checkOneTable
   cause: tables.md#partitions-that-are-not-checked
   fixtures:
     - { name: CP-4-recycled-partition-not-checked, harm: stuck, onCluster: stuck }
@@ -288,6 +298,7 @@
   unconfirmed: '3.4.3 does not have this bug'
   alsoSeenOn: [2026-04]
   on41: reproduced
+  sharedCause: TabletChecker.checkOneTable
   cause: tables.md#partitions-that-are-not-checked
   fixtures:
     - { name: CP-4-temporary-partition-not-checked, harm: stuck }
@@ -312,6 +323,7 @@
   needs: '`colocate_with` while a removal waits for a load'
   unconfirmed: the fixture passes on a simulated 3.4.3
   on41: reproduced
+  listedAs: leftover
   cause: scheduler.md#waiting-for-loads
   fixtures:
     - { name: CP-4-colocated-replica-stays-marked, harm: stuck }
@@ -320,6 +332,7 @@
   needs: a backend that has just crashed
   alsoSeenOn: [3.4.3, 2026-04]
   on41: reproduced
+  listedAs: leftover
   cause: tables.md#tablets-of-no-table
   fixtures:
     - { name: CP-4-tablets-of-a-failed-creation-leak, harm: stuck }
@@ -329,6 +342,8 @@
   needs: '`DROP TABLE` just after the `ALTER`'
   alsoSeenOn: [3.4.3, 3.5.2, 2026-04]
   on41: reproduced
+  listedAs: leftover
+  sharedCause: SchemaChangeJobV2.cancelInternal
   cause: tables.md#tablets-of-no-table
   fixtures:
     - { name: CP-4-tablets-of-an-alter-leak, harm: stuck }
@@ -347,6 +362,7 @@
   unconfirmed: needs shared data
   alsoSeenOn: [3.5.2, 2025-12, 2026-04]
   on41: cannot be staged
+  listedAs: leftover
   cause: snapshots.md#failed-deletions
   fixtures:
     - { name: SN-10-not-deleted-after-OFF, harm: stuck }
@@ -356,6 +372,7 @@
   unconfirmed: needs shared data
   fixedIn: '2025-12'
   alsoSeenOn: [3.5.2]
+  listedAs: leftover
   cause: storage.md#old-volumes
   fixtures:
     - { name: SJ-9-deleted-on-another-volume, harm: stuck }
@@ -365,6 +382,7 @@
   unconfirmed: needs shared data
   alsoSeenOn: [2025-12]
   on41: cannot be staged
+  listedAs: leftover
   cause: snapshots.md#off-during-a-job
   fixtures:
     - { name: SN-8-finished-though-OFF, harm: stuck }
@@ -372,6 +390,7 @@
 - title: '`ALTER VIEW ... SET SECURITY` is not journaled'
   needs: a restart or leader change
   fixedIn: '3.5.2'
+  listedAs: leftover
   cause: metadata.md#older-releases
   fixtures:
     - { name: JR-1-security-of-view-lost, harm: stuck }
@@ -380,6 +399,7 @@
   needs: a restart or leader change
   fixedIn: '2026-04'
   alsoSeenOn: [3.4.3, 3.5.2]
+  listedAs: leftover
   cause: metadata.md#properties-of-materialized-views
   fixtures:
     - { name: JR-1-location-of-view-lost, harm: stuck }
@@ -388,6 +408,7 @@
   needs: '`ALTER ... REFRESH`, then a restart or leader change'
   fixedIn: '2025-12'
   alsoSeenOn: [3.5.2]
+  listedAs: leftover
   cause: metadata.md#older-releases
   fixtures:
     - { name: JR-1-deferred-refresh-lost, harm: stuck }
@@ -396,6 +417,7 @@
   needs: a restart or leader change
   alsoSeenOn: [3.4.3, 3.5.2, 2025-12]
   on41: reproduced
+  listedAs: leftover
   cause: metadata.md#empty-comments
   fixtures:
     - { name: JR-1-removed-comment-returns, harm: stuck }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseYaml } from '../../adapters/documents/yaml.ts';
 import { harmLevels } from '../../engine/index.ts';
 import { backendFixtureFile } from '../../extensions/cluster/backend/fixture.ts';
-import { replayResults } from '../../fixtures/bugs.ts';
+import { listedHarms, replayResults } from '../../fixtures/bugs.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { closed, flag, listOf, oneOf, optional, words } from '../../model/util/schema.ts';
@@ -18,6 +18,8 @@ export interface BackendBug {
   readonly report: string;
   /** What it does to a replica that no frontend repairs. Wrong rows count as lost. */
   readonly harm?: (typeof harmLevels)[number];
+  /** Replaces that harm in the list. */
+  readonly listedAs?: (typeof listedHarms)[number];
   /** What must happen for it to show. */
   readonly needs: string;
   readonly seenOn: string;
@@ -34,6 +36,7 @@ export interface BackendBug {
 const entry = closed<BackendBug>({
   report: words,
   harm: optional(oneOf(harmLevels)),
+  listedAs: optional(oneOf(listedHarms)),
   needs: words,
   seenOn: words,
   fixedIn: optional(words),
@@ -57,7 +60,8 @@ export function backendRow(bug: BackendBug): BugRow {
   return {
     part: 'BE',
     title: heading.replace('# ', ''),
-    harm: bug.harm,
+    harm: bug.listedAs ?? bug.harm,
+    cause: bug.report,
     needs: bug.needs,
     seenOn: bug.seenOn,
     fixedIn: bug.fixedIn,

@@ -29,7 +29,19 @@ test('every bug was seen on some build', () => {
   expect(bugs.filter((bug) => bug.seenOn === '')).toEqual([]);
 });
 
-test.each(bugs.filter(isSevere))('$title: its conditions are given, and its report can be filed', (bug) => {
+test.each(knownBugs().filter(({ sharedCause }) => sharedCause))(
+  '$title: its report names the cause that it shares',
+  (bug) => {
+    const { cause, report = '' } = frontendRow(bug);
+
+    expect(bugs.filter((each) => each.cause === cause).length).toBeGreaterThan(1);
+    expect(readFileSync(join(root, report), 'utf8')).toContain(cause);
+  },
+);
+
+const lasting = bugs.filter((bug) => isSevere(bug) || bug.harm === 'leftover');
+
+test.each(lasting)('$title: its conditions are given, and its report can be filed', (bug) => {
   const report = readFileSync(join(root, bug.report ?? expect.fail('it has no report')), 'utf8');
 
   expect(bug.needs).toBeDefined();
@@ -40,8 +52,8 @@ test.each(bugs.filter(isSevere))('$title: its conditions are given, and its repo
   expect(report, 'a relative link breaks in an issue').not.toMatch(/\]\((?!https:)/);
 });
 
-test('every severe bug without a known fix has a result on 4.1, and a reason unless it was reproduced', () => {
-  const open = bugs.filter((bug) => isSevere(bug) && bug.fixedIn === undefined);
+test('every lasting bug without a known fix has a result on 4.1, and a reason unless it was reproduced', () => {
+  const open = lasting.filter((bug) => bug.fixedIn === undefined);
   expect(open.filter(({ on41, cluster }) => on41 === undefined || cluster === 'not tried')).toEqual([]);
 });
 

@@ -16,7 +16,8 @@ export function frontendRow(bug: KnownBug): BugRow {
   return {
     part: 'FE',
     title: bug.upstream === undefined ? bug.title : `${bug.title}. ${bug.upstream}`,
-    harm: worstOf(bug, 'harm'),
+    harm: bug.listedAs ?? worstOf(bug, 'harm'),
+    cause: bug.sharedCause ?? bug.title,
     needs: bug.needs,
     seenOn: builds.length === searchedBuilds.length ? 'all' : builds.join(', '),
     fixedIn: bug.fixedIn,

@@ -4,7 +4,9 @@ import type { BugFixture, KnownBug } from '../../fixtures/bugs.ts';
 export interface BugRow {
   readonly part: 'FE' | 'BE';
   readonly title: string;
-  readonly harm: BugFixture['harm'];
+  readonly harm: BugFixture['harm'] | KnownBug['listedAs'];
+  /** Equal for findings that count as one bug. */
+  readonly cause: string;
   readonly needs: string | undefined;
   readonly seenOn: string;
   readonly fixedIn: string | undefined;
@@ -21,7 +23,17 @@ export interface BugRow {
   readonly links: readonly string[];
 }
 
-/** Whether a bug loses rows or leaves something stuck. */
+/** Whether a bug loses rows, returns wrong ones or blocks something. */
 export function isSevere({ harm }: BugRow): boolean {
-  return harm === 'lost for good' || harm === 'stuck';
+  return harm === 'lost for good' || harm === 'wrong rows' || harm === 'stuck';
+}
+
+/** Whether a bug counts in the headline: it is severe, has no known fix, and a real cluster of 4.1 has shown it. */
+export function isHeadline(bug: BugRow): boolean {
+  return isSevere(bug) && bug.fixedIn === undefined && bug.isConfirmedOn41;
+}
+
+/** The distinct causes of findings, in their order. */
+export function causesOf(bugs: readonly BugRow[]): readonly string[] {
+  return [...new Set(bugs.map(({ cause }) => cause))];
 }

@@ -47,8 +47,8 @@ test('the README begins with how to start', () => {
 });
 
 test('the README counts the bugs as their generated list does', () => {
-  const [, severe, confirmed] = /(\d+) of these .* has confirmed (\d+)/.exec(textOf('docs/reference/bugs.md')) ?? [];
-  expect(textOf('README.md')).toMatch(new RegExp(`\\b${severe} bugs .* has confirmed ${confirmed}\\b`));
+  const [headline] = /\d+ bugs without .* lose rows/.exec(textOf('docs/reference/bugs.md')) ?? [];
+  expect(textOf('README.md')).toContain(`[${headline}]`);
 });
 
 test('the index of each part links all its pages', () => {
