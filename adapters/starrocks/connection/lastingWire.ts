@@ -43,7 +43,10 @@ export function lastingWire(first: Wire, reopen: () => Promise<Wire>): Wire {
           throw error;
         }
       };
-      return reading.test(sql) ? unlessLost(ask) : ask();
+      if (!reading.test(sql)) return ask();
+      const answer = await unlessLost(ask);
+      const wasMalformed = answer.kind === 'ok' && !wire.isOpen();
+      return wasMalformed ? unlessLost(ask) : answer;
     },
     isOpen: () => wire.isOpen(),
     close: () => wire.close(),

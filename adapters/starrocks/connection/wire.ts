@@ -134,6 +134,8 @@ async function askOn(line: Line, gauge: RowGauge, sql: string, widths: RowWidths
   if (!line.isOpen) throw lostWire(line.target, sql);
   try {
     const answer = await answerTo(line.connection, line.target, sql);
+    // A result set without columns reads as OK, and its rows would answer the next statement (statements.md#a-path-that-appears).
+    if (answer.kind === 'ok' && /^SHOW PROC\b/i.test(sql)) closeLine(line);
     return withOddRows(sql, answer, gauge.takeOddRows(), widths);
   } catch (error) {
     closeLine(line);

@@ -4,6 +4,7 @@ import type { BackendRow } from '../../../model/views/replication.ts';
 import { type AsyncSession, TargetError } from '../../adapter.ts';
 import { zoneEastMs } from '../../observing/timeZone.ts';
 import { mustDo } from '../connection/ask.ts';
+import { lastingWire } from '../connection/lastingWire.ts';
 import { closingOnError } from '../connection/pool.ts';
 import type { Wire } from '../connection/wire.ts';
 import { Names } from '../names.ts';
@@ -43,7 +44,9 @@ export async function openLiveSession(
 ): Promise<AsyncSession> {
   // Before any wait, so that databases are numbered like the runs of a recording even if several begin at once.
   const home = site.homes.next();
-  const wire = await patiently(() => site.pool.take());
+  const first = await patiently(() => site.pool.take());
+  const connection = new LiveConnection(site, first, company.config);
+  const wire = lastingWire(first, () => connection.open());
   return closingOnError(wire, async () => {
     await company.prepare(() => makeReady(site, wire, topology, commands, company));
     await mustDo(wire, `CREATE DATABASE ${quoted(home)}`);
@@ -55,7 +58,7 @@ export async function openLiveSession(
     // Where others have tablets, the configuration and the slots are theirs as well.
     const isInOrder = site.leftovers.noteLook({ ...look, slots: site.isAlone ? look.slots : [] }, site.clock());
     const ownPart = new OwnPart(startMs - EPOCH_MS + zoneMs, site.isAlone, isInOrder);
-    return new LiveSession(site, new LiveConnection(site, wire, company.config), company, reader, names, ownPart);
+    return new LiveSession(site, connection, company, reader, names, ownPart);
   });
 }
 

@@ -61,6 +61,18 @@ function holdersIn({ tablets, backends }: Observation): readonly string[] {
 }
 
 describe('a StarRocks that runs', () => {
+  test('may answer SHOW PROC once without columns while a scenario begins', { tags: 'long' }, async () => {
+    const malformed: { kind: 'ok' }[] = [];
+    const proxy = await faultyTarget(server, (sql) => (sql.startsWith('SHOW PROC') && malformed.pop()) || 'pass');
+    opened.push(proxy);
+    const adapter = await adapterAt(proxy);
+    malformed.push({ kind: 'ok' });
+    const session = await sessionOn(adapter);
+
+    expect(malformed).toEqual([]);
+    expect(await does(session, createTable, load)).toMatchObject({ status: 'VISIBLE' });
+  });
+
   test('is judged as it is, and says what that means', { tags: 'long' }, async () => {
     const told: string[] = [];
     const adapter = await adapterAt(server, (line) => told.push(line));
