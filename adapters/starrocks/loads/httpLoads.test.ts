@@ -28,11 +28,13 @@ test('a page in the place of JSON is no outcome', () => {
 
 /** One server stands in for all hosts. As the frontend it redirects to the coordinator; the cluster lists only be1. */
 async function redirectingTo(coordinator: string) {
-  const state = { isAway: false, received: [] as string[] };
+  const state = { isAway: false, hasNewLeader: false, received: [] as string[] };
   const server = createServer(async (request, response) => {
     const [{ url, headers }, body] = [request, await text(request)];
     const isForBackend = url?.startsWith('/api/transaction/') === true;
-    if (isForBackend && headers.host === 'fe:8030')
+    if (state.hasNewLeader && headers.host === 'fe:8030')
+      response.end('{"Status":"FAILED","Message":"No transaction found with db[d1] and label[l1]"}');
+    else if (isForBackend && headers.host === 'fe:8030')
       response.writeHead(307, { location: `http://${coordinator}:8040${url}` }).end();
     else if (isForBackend && state.isAway) response.destroy();
     else response.end(`{"Status":"OK","TxnId":${state.received.push(`${url?.split('/').at(-1)} ${body}`.trim())}}`);
@@ -65,6 +67,19 @@ test('a load whose coordinator is away is cancelled at the frontend', async () =
   expect(await loads.endLoad('l1', 'commitLoad')).toMatchObject({ kind: 'indefinite' });
 
   expect(state.received).toEqual(['begin', 'load 0,0,l1\n0,1,l1', '_cancel?label=l1']);
+});
+
+test.each([
+  ['commit', (loads: HttpLoads) => loads.endLoad('l1', 'commitLoad')],
+  ['abort', (loads: HttpLoads) => loads.endLoad('l1', 'abortLoad')],
+  ['prepare', (loads: HttpLoads) => loads.prepareLoad('l1')],
+])('the %s of a load that a new leader has forgotten rolls it back on its coordinator', async (_, end) => {
+  const { state, loads } = await redirectingTo('be1');
+  await loads.beginLoad(load);
+  state.hasNewLeader = true;
+
+  expect(await end(loads)).toMatchObject({ kind: 'refused' });
+  expect(state.received.slice(2)).toEqual(['rollback']);
 });
 
 test('the password follows no redirection out of the cluster', async () => {

@@ -14,6 +14,8 @@ type Transaction = Pick<TwoStepLoad, 'database' | 'table' | 'label'> & { readonl
 const MOST_REDIRECTIONS = 2;
 /** So long the commit of a prepared load waits for its publication. */
 const COMMIT_SECONDS = 5;
+/** A new leader says this of a load that was not prepared, and passes nothing on to its coordinator. */
+const FORGOTTEN = /No transaction found/;
 
 /** Loads in several steps by `/api/transaction`, as the connectors of Flink and Kafka make them. */
 export class HttpLoads {
@@ -22,6 +24,8 @@ export class HttpLoads {
   readonly #entrance: () => Endpoint;
   /** By their labels, which this interface does not keep apart by database. */
   readonly #open = new Map<string, Transaction>();
+  /** The backend that has taken the rows of each load, by its label. */
+  readonly #coordinators = new Map<string, Endpoint>();
   readonly #nodes = new Set<string>();
 
   /** @param entrance a frontend that runs */
@@ -65,6 +69,7 @@ export class HttpLoads {
         ? prepared
         : await this.#ask('commit', load, { timeout: String(COMMIT_SECONDS) });
     if (outcome.kind !== 'loaded') await this.#rollBack(load);
+    this.#coordinators.delete(label);
     return outcome;
   }
 
@@ -78,7 +83,16 @@ export class HttpLoads {
   /** A coordinator that is away or has restarted cannot. The frontend would keep the load open, and remove no replica meanwhile. */
   async #rollBack(load: Transaction): Promise<Outcome> {
     const outcome = await this.#ask('rollback', load);
+    if (outcome.kind === 'refused' && FORGOTTEN.test(outcome.message)) await this.#rollBackOnCoordinator(load);
+    this.#coordinators.delete(load.label);
     return outcome.kind === 'done' ? outcome : this.#ask('cancel', load);
+  }
+
+  /** The writers of a forgotten load stay open until its timeout, and no clone can replace a dropped replica that one of them holds. */
+  async #rollBackOnCoordinator({ database: db, table, label }: Transaction): Promise<void> {
+    const coordinator = this.#coordinators.get(label);
+    const call = { path: '/api/transaction/rollback', headers: { db, table, label }, body: undefined };
+    if (coordinator !== undefined) await send(this.#target, coordinator, call).catch(indefiniteAfter);
   }
 
   async #ask(
@@ -89,23 +103,23 @@ export class HttpLoads {
   ): Promise<Outcome> {
     try {
       // A frontend of 3.4 takes the label in the path of `_cancel` for a table, so the query repeats it.
-      const text = await this.#follow({
+      const { text, endpoint } = await this.#follow({
         path: operation === 'cancel' ? `/api/${db}/${label}/_cancel?label=${label}` : `/api/transaction/${operation}`,
         headers: { db, table, label, ...more },
         body,
       });
+      if (operation === 'load') this.#coordinators.set(label, endpoint);
       return outcomeOfReply(operation, text);
     } catch (error) {
-      if (!(error instanceof TargetError) || error instanceof GoneError || error.fault === 'nonsense') throw error;
-      return { kind: 'indefinite', message: error.message };
+      return indefiniteAfter(error);
     }
   }
 
-  async #follow(call: Call): Promise<string> {
+  async #follow(call: Call): Promise<{ readonly text: string; readonly endpoint: Endpoint }> {
     let endpoint = this.#entrance();
     for (let followed = 0; followed <= MOST_REDIRECTIONS; followed += 1) {
       const { location, text } = await send(this.#target, endpoint, call);
-      if (location === undefined) return text;
+      if (location === undefined) return { text, endpoint };
       endpoint = await this.#nodeAt(location, call);
     }
     throw unreadable(call.path, 'it is redirected again and again');
@@ -146,6 +160,12 @@ function fieldsOf(text: string): ReadonlyMap<string, string> {
   } catch {
     return new Map();
   }
+}
+
+/** The outcome of a call that had no answer. Any other error is thrown again. */
+function indefiniteAfter(error: unknown): Outcome {
+  if (!(error instanceof TargetError) || error instanceof GoneError || error.fault === 'nonsense') throw error;
+  return { kind: 'indefinite', message: error.message };
 }
 
 function notBegun(label: string): Outcome {
