@@ -29,13 +29,18 @@ const LATE_DROP_MS = 4_000;
 export class BackendLink {
   readonly switches = new Switches();
   readonly #tabletsByPartition: Map<number, number>;
+  readonly #alterMs: number;
   /** Type and signature of each task that is held. The frontend sends it again, since the backend does not report it. */
   readonly #held = new Set<string>();
   #life = newLife();
   #delays = 0;
 
-  /** @param tabletsByPartition one tablet of each partition, shared by all links: a publication names only partitions */
-  constructor(tabletsByPartition: Map<number, number>) {
+  /**
+   * @param tabletsByPartition one tablet of each partition, shared by all links: a publication names only partitions
+   * @param alterMs the least time that an alter task takes. That of a few rows would otherwise end before the next command
+   */
+  constructor(tabletsByPartition: Map<number, number>, alterMs = 0) {
+    this.#alterMs = alterMs;
     this.#tabletsByPartition = tabletsByPartition;
   }
 
@@ -70,11 +75,17 @@ export class BackendLink {
     if (task.create !== undefined) this.#tabletsByPartition.set(task.create.partitionId, task.create.tabletId);
     const key = `${task.type} ${task.signature}`;
     if (this.#held.has(key)) return true;
-    const due = this.#whenDue(task);
+    const due = this.#paced(task, this.#whenDue(task));
     if (due === undefined) return false;
     this.#held.add(key);
     void due.then(deliver, () => {}).finally(() => this.#held.delete(key));
     return true;
+  }
+
+  #paced({ alter }: Task, due: Promise<void> | undefined): Promise<void> | undefined {
+    if (alter === undefined || this.#alterMs === 0) return due;
+    const signal = this.killed;
+    return Promise.resolve(due).then(() => wait(this.#alterMs, undefined, { signal }));
   }
 
   /** Undefined for a task that goes on at once. */

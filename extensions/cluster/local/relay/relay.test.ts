@@ -16,8 +16,8 @@ const publication = (transactionId: number, partitionId: number): Task => ({
   publish: { transactionId, partitions: [{ partitionId, version: 2 }] },
 });
 
-function linked() {
-  const [link, late]: [BackendLink, number[]] = [new BackendLink(new Map()), []];
+function linked(alterMs = 0) {
+  const [link, late]: [BackendLink, number[]] = [new BackendLink(new Map(), alterMs), []];
   const signaturesIn = (body: Buffer) => decode(submitTasks.arguments, body).argument.map(({ signature }) => signature);
   const submit = (...argument: readonly Task[]) =>
     link
@@ -49,6 +49,15 @@ test('a backend that is killed does not get the tasks that were held for it', as
   await wait(0);
 
   expect([late, await submit(publication(1, 10))]).toEqual([[], [1]]);
+});
+
+test('an alter task is held for its time, and delivered once', async () => {
+  const { late, submit } = linked(5);
+  const alter: Task = { type: taskTypes.alter, signature: 12, alter: { baseTabletId: 11, tabletId: 12, version: 1 } };
+
+  expect([await submit(creation(12, 10), alter), await submit(alter)]).toEqual([[12], []]);
+  await expect.poll(() => late).toEqual([12]);
+  expect(await linked().submit(alter)).toEqual([12]);
 });
 
 test('only the answers to publications and clones are lost', async () => {

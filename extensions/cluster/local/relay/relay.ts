@@ -24,7 +24,7 @@ export class Relay {
   readonly #links = new Map<string, BackendLink>();
   readonly #tabletsByPartition = new Map<number, number>();
 
-  /** @param cloneMs the least time that a clone takes */
+  /** @param cloneMs the least time that a clone takes, and as in the simulation an alter task too */
   constructor(cloneMs: number) {
     this.#cloneMs = cloneMs;
   }
@@ -76,7 +76,7 @@ export class Relay {
   }
 
   #linkOf(host: string): BackendLink {
-    const link = this.#links.get(host) ?? new BackendLink(this.#tabletsByPartition);
+    const link = this.#links.get(host) ?? new BackendLink(this.#tabletsByPartition, this.#cloneMs);
     this.#links.set(host, link);
     return link;
   }
