@@ -77,7 +77,7 @@ export interface Residue {
   readonly needlessClones: Set<string>;
   /** When a clone was last seen to have succeeded, by tablet and backend. */
   readonly clonedMs: Map<string, number>;
-  /** The paths that have had clones ever since their slots were not listed. */
+  /** The paths that have had clones ever since their slots were not listed, or their disk was offline. */
   unlistedPaths: readonly string[];
   /** The sizes of each backend's disks, by its id, as a former leader knew them. A new one shows 1 TiB free until they are reported. */
   formerDisks?: ReadonlyMap<string, readonly { readonly totalBytes: number; readonly freeBytes: number }[]>;

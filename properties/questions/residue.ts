@@ -47,9 +47,14 @@ export function enterResidue(step: Step): void {
   if (command.do === 'changeLeader') enterLeader(residue, step);
 }
 
-function unlistedIn({ running, slots }: Observation, earlier: readonly string[]): readonly string[] {
+/** An offline disk loses its slots in the scheduler's next round, and can have new ones before the next observation. */
+function unlistedIn({ running, slots, backends }: Observation, earlier: readonly string[]): readonly string[] {
   const used = running.flatMap(({ SrcPath, DestPath }) => [SrcPath, DestPath]);
-  return used.filter((path) => earlier.includes(path) || !slots.some(({ PathHash }) => PathHash === path));
+  const isOffline = (path: string): boolean =>
+    backends.some(({ disks }) => disks.some(({ pathHash, online }) => pathHash === path && !online));
+  return used.filter(
+    (path) => earlier.includes(path) || isOffline(path) || !slots.some(({ PathHash }) => PathHash === path),
+  );
 }
 
 function enterVersions({ caughtUp }: Residue, { before, after }: Step): void {

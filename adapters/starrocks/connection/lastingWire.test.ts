@@ -2,7 +2,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { closeAfterTest } from '../../testing/cleanup.ts';
 import { startSqlServer } from '../../testing/sqlServer.ts';
 import { byteProxy } from '../../testing/targets.ts';
-import { rows } from '../../testing/wrongSessions.ts';
 import { lastingWire } from './lastingWire.ts';
 import { openWire } from './wire.ts';
 
@@ -10,7 +9,9 @@ import { openWire } from './wire.ts';
 const packets = ['0100000100', '05000002fe00000000', '020000030131', '05000004fe00000000'];
 
 test('a result set without columns is asked for again on a new connection', async () => {
-  const server = closeAfterTest(await startSqlServer(() => rows(['BeId'], [['1']])));
+  const server = closeAfterTest(
+    await startSqlServer(() => ({ kind: 'rows', columns: [{ name: 'BeId', type: 'string' }], rows: [['1']] })),
+  );
   const malformed = [Buffer.from(packets.join(''), 'hex')];
   const { host, port } = closeAfterTest(await byteProxy(server, /SHOW PROC/, (answer) => malformed.pop() ?? answer));
   const open = () => openWire({ host, port, user: 'root', password: '', timeoutMs: 60_000 });
