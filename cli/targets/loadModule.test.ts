@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
+import { loadModule } from './loadModule.ts';
 
 const folder = tempFolder();
 
@@ -49,3 +50,12 @@ it('the decisions of examples/typescript are judged, and nothing is wrong with t
   expect(said).toMatch(/\n(conforms|unknown): \d+ pass(, \d+ vacuous)?\nprofile .*\n.* checked my decisions\n/);
   expect(code).not.toBe(exits.violates);
 });
+
+it.each(['exports.default = open', 'module.exports = open', 'module.exports = { default: open }'])(
+  'CommonJS may say `%s`',
+  async (statement) => {
+    const file = join(mkdtempSync(join(folder, 'commonjs-')), 'driver.cjs');
+    writeFileSync(file, `const open = () => 'opened';\n${statement};\n`);
+    expect(Reflect.get(await loadModule(file), 'default')()).toBe('opened');
+  },
+);

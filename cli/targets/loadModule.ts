@@ -25,10 +25,10 @@ export async function loadModule(path: string): Promise<object> {
   }
 }
 
-/** CommonJS that was compiled from `export` statements comes as a whole under the name `default`. */
+/** CommonJS comes as a whole under the name `default`, also if it has a `default` of its own or was compiled from `export` statements. */
 function exportsOf(loaded: object): object {
   const inner: unknown = 'default' in loaded ? loaded.default : undefined;
-  return typeof inner === 'object' && inner !== null && '__esModule' in inner ? inner : loaded;
+  return typeof inner === 'object' && inner !== null && ('__esModule' in inner || 'default' in inner) ? inner : loaded;
 }
 
 /**
