@@ -19,7 +19,8 @@ describe('certify', () => {
     expect(text).toMatch(/\nWQ-1 +must +pass +\d+ +R03 +\w/);
     expect(text).toContain(`report: ${join(out, 'report.html')}`);
     // So few runs leave something vacuous.
-    expect([0, 2]).toContain(code);
+    expect(text).toMatch(/ must +vacuous /);
+    expect(code).toBe(2);
     expect(err).toBe('');
   });
 
