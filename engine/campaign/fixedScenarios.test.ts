@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts';
+import type { Adapter, Capability, Observation, SyncAdapter } from '../../adapters/adapter.ts';
 import { type Behaviour, memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { withFault, withSnapshotFault } from '../../adapters/mutants/mutant.ts';
@@ -7,11 +7,12 @@ import { overriding } from '../../adapters/testing/doubles.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { showingEndsLate } from '../../adapters/variants/lateViews.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
-import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
+import { type SubjectName, subjectNames, TaskMap } from '../../properties/questions/index.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { fixedScenarios } from '../scenarios/fixed/catalog.ts';
@@ -209,4 +210,41 @@ test('a balancer that fills only the newest backend does not pass', { tags: 'lon
   });
   const { of } = await judged('balancing', limited(memoryAdapter(profile, { rules }), minimum.balancing));
   expect(of('LB-10')).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('nothing was moved to b5') });
+});
+
+describe('a balancer whose moves all wait without their ends', { tags: 'long' }, () => {
+  const properties = propertiesOf(['balancing']).filter(({ id }) => id === 'LB-10' || id === 'LB-14');
+  const queueing = (behaviour: Behaviour = {}, more: Partial<Observation> = {}) =>
+    overriding(varied(memoryAdapter(profile, behaviour), 0), (session) => {
+      const [hide, known] = [showingEndsLate(), new TaskMap<true>()];
+      const observe = (): Observation => {
+        const seen = session.observe();
+        const held = seen.running.filter((task) => task.Type === 'BALANCE' && !known.put(task, true));
+        const pending = [...seen.pending, ...held.map((task) => ({ ...task, State: 'PENDING' as const }))];
+        return hide({ ...seen, pending, running: seen.running.filter((task) => !held.includes(task)), ...more });
+      };
+      return { observe };
+    });
+
+  test('passes', async () => {
+    const { of } = await judged('balancing', queueing(), { properties });
+    expect([of('LB-10')?.verdict, of('LB-14')?.verdict]).toEqual(['pass', 'pass']);
+  });
+
+  test.each([
+    ['moves-to-the-fuller-backend', 'LB-10'],
+    ['destination-already-holds-one', 'LB-14'],
+  ])('with the bug %s fails %s', async (mutant, id) => {
+    const { of } = await judged('balancing', queueing(mutantNamed(mutant)), { properties });
+    expect(of(id)?.verdict).toBe('fail');
+  });
+
+  test('is told to show its statistics, which only LB-10 needs', async () => {
+    const { of } = await judged('balancing', queueing({}, { load: { HDD: [], SSD: [] } }), { properties });
+    expect(of('LB-10')).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('in `load` the statistics'),
+    });
+    expect(of('LB-14')?.verdict).toBe('pass');
+  });
 });

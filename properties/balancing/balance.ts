@@ -16,10 +16,12 @@ import {
   withItsTablets,
 } from '../questions/index.ts';
 import { gapProperties } from './gaps.ts';
+import { watchLateDirections } from './lateEnds.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';
 import {
   bytesOfOne,
+  climbs,
   countedOn,
   describeMove,
   endsOf,
@@ -77,6 +79,7 @@ export const balanceProperties: readonly Property[] = [
       if (goesByScore(step)) judgeDirection(step, say, () => true, climbs);
       judgeDirection(step, say, isForDisks(step, say), fillsUp);
     },
+    watcher: watchLateDirections,
   },
   {
     ...common,
@@ -192,11 +195,6 @@ function surplusOf(
   const tablet = Cluster.tabletWithId(before, TabletId);
   const tablets = partitions.get(`${tablet?.table}/${tablet?.partition}`);
   return tablets === undefined ? undefined : countedOn(tablets, SrcBe) - surelyCountedOn(tablets, DestBe);
-}
-
-function climbs({ source, destination }: Ends): string | undefined {
-  if (source.Score > destination.Score) return undefined;
-  return `the scores are ${source.Score} and ${destination.Score}`;
 }
 
 function fillsUp({ source, destination }: Ends): string | undefined {

@@ -23,6 +23,9 @@ import {
 /** Shorter than any interval of load statistics. */
 const FRESH_MS = 20_000;
 
+/** What a task shows for a backend or path that it has not chosen yet. */
+export const UNSHOWN = '-1';
+
 export const mediums: readonly Medium[] = ['HDD', 'SSD'];
 
 /** What the moves of a step are, worked out once for all properties. */
@@ -163,6 +166,12 @@ export function endsOf(step: Step, task: TaskRow): Ends[] {
     const destination = all.find((row) => row.BeId === task.DestBe);
     return source === undefined || destination === undefined ? [] : [{ source, destination, all }];
   });
+}
+
+/** What is wrong with these ends by their load scores, if anything. */
+export function climbs({ source, destination }: Ends): string | undefined {
+  if (source.Score > destination.Score) return undefined;
+  return `the scores are ${source.Score} and ${destination.Score}`;
 }
 
 /** The medium whose load a move evens out: that of its table. Unknown when it ends on another one, for replicas may be counted under either. */

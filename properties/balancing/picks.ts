@@ -17,6 +17,7 @@ import {
   Tablets,
   Tasks,
 } from '../questions/index.ts';
+import { movesWithLateEnds } from './lateEnds.ts';
 import {
   describeMove,
   goesByScore,
@@ -28,6 +29,7 @@ import {
   newMoves,
   pathIn,
   tabletOf,
+  UNSHOWN,
 } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
@@ -143,12 +145,15 @@ function ailmentsOf({ profile }: Step, observation: Observation, row: ReplicaSta
 }
 
 function judgeSpread(step: Step, say: Say): void {
-  for (const task of newMoves(step)) {
+  const late = movesWithLateEnds(step);
+  for (const task of [...newMoves(step), ...late]) {
     const before = Cluster.tabletWithId(step.before, task.TabletId);
     const after = Cluster.tabletWithId(step.after, task.TabletId);
-    if (before === undefined || after === undefined) continue;
+    if (before === undefined || after === undefined || task.DestBe === UNSHOWN) continue;
     say.exercised();
     const held = Tablets.rowOn(before, task.DestBe);
+    // A move may list its own copy while it waits.
+    if (held?.State === 'CLONE' && late.includes(task)) continue;
     if (held !== undefined && Tablets.has(after, held.ReplicaId))
       about(say, task).violated(
         'backend holds the tablet',

@@ -13,7 +13,7 @@ import {
   Tablets,
   Tasks,
 } from '../questions/index.ts';
-import { isHalfEmpty } from './moves.ts';
+import { isHalfEmpty, UNSHOWN } from './moves.ts';
 
 /** Judges a move that waits through a round while repairs have all their slots at one of its ends (R31). */
 export function judgeWaitingMove(step: Step, say: Say, task: TaskRow): void {
@@ -41,8 +41,6 @@ interface WaitingMove extends Ends {
   readonly was: TaskRow;
   readonly tablet: TabletView;
 }
-
-const UNSHOWN = '-1';
 
 /** A task need not show its ends before it starts. Then it may read any replica, and write wherever there is none. */
 function possibleEnds({ after }: Step, task: TaskRow, tablet: TabletView): Ends {

@@ -171,6 +171,8 @@ interface AboutChanges {
   /** Called only after commands of these kinds; after every command when absent. */
   readonly only?: readonly CommandKind[];
   judge(step: Step, say: Say, before: TabletView | undefined, after: TabletView | undefined): void;
+  /** For the cases that span several of those steps; gives a fresh watcher for each run. */
+  readonly watcher?: () => Watcher;
 }
 
 /** Judges pure decisions, and clusters that keep replicated tablets. */

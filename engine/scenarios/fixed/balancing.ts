@@ -10,8 +10,14 @@ import { awaitTimeout, shortenTimeouts } from './timeouts.ts';
 
 const picked: Goal = {
   situation: 'moves are picked while the load statistics are uneven',
-  decides: ['LB-10', 'LB-14'],
+  decides: ['LB-10'],
   exposes: [bug('a move to the fuller backend', 'LB-10', 'moves-to-the-fuller-backend')],
+};
+
+const aimed: Goal = {
+  situation: 'a move shows its destination',
+  decides: ['LB-14'],
+  exposes: [],
 };
 
 const copying: Goal = {
@@ -41,6 +47,13 @@ const MOVE_LIMIT_MS = 260_000;
 
 /** LB-10 checks a move only by statistics that were seen shortly before or after it. */
 const CLOSE_MS = 5_000;
+
+const SHOW_ENDS = 'Show the SrcBe and DestBe of each move once it runs';
+const SHOW_STATISTICS = `${SHOW_ENDS}, its Create on the clock of nowMs, and in \`load\` the statistics that it was picked by`;
+
+function withRemedy(obstacle: string | undefined, remedy: string): string | undefined {
+  return obstacle && `${obstacle}. ${remedy}`;
+}
 
 /** A cluster that the kit has not made would keep an added backend. */
 function addsBackend({ capabilities, topology }: Setup): boolean {
@@ -147,7 +160,8 @@ function* balance(attempt: Attempt, adds: boolean): Script {
     reason: 'each move had ended before it was seen',
     ...(!attempt.can('stallClones') && { unable: ['stallClones' as const] }),
   };
-  attempt.conclude(picked, direction() ?? spread());
+  attempt.conclude(picked, withRemedy(direction(), SHOW_STATISTICS));
+  attempt.conclude(aimed, withRemedy(spread(), SHOW_ENDS));
   attempt.conclude(copying, wasCopying ? wholeness() : tooQuick);
   if (!adds || hasSecondRound(attempt)) attempt.conclude(nearlyAllHeld, spread());
 }
@@ -185,7 +199,7 @@ function* hangingMove(attempt: Attempt): Script {
 export const balancingScenarios: readonly FixedScenario[] = [
   {
     name: 'one backend is nearly empty',
-    goals: [picked, copying, nearlyAllHeld],
+    goals: [picked, aimed, copying, nearlyAllHeld],
     topology: plainCluster(3),
     needs: (setup) => [
       'createTable',
@@ -196,7 +210,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
   },
   {
     name: 'a backend was down while a table was created',
-    goals: [picked, copying, nearlyAllHeld],
+    goals: [picked, aimed, copying, nearlyAllHeld],
     topology: plainCluster(4),
     // Without `addBackend` the scenario above is this one.
     needs: () => ['createTable', 'advance', 'addBackend', 'crashBackend', 'restartBackend'],
