@@ -9,6 +9,7 @@ import {
   TargetError,
   type TargetFault,
 } from '../adapter.ts';
+import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';
 import { declared } from '../stdio/declared.ts';
@@ -52,7 +53,7 @@ export interface PlainSystem<Shown extends WireShown = WireObservation> {
 export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): AsyncAdapter {
   const checks = createChecks();
   const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
-  return {
+  return withSleep<AsyncAdapter>({
     mode: 'async',
     target: system.name,
     profile: profile.name,
@@ -62,7 +63,7 @@ export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): 
     open: async (topology) => sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,
-  };
+  });
 }
 
 function sessionOf(cluster: PlainCluster<WireShown>, checks: Checks): AsyncSession {

@@ -9,6 +9,7 @@ import {
   TargetError,
 } from '../adapter.ts';
 import { closeInTime, USER_CLOSE_MS } from '../closing.ts';
+import { withSleep } from '../sleeping.ts';
 import { SessionCloser } from './sessionCloser.ts';
 
 /**
@@ -16,7 +17,7 @@ import { SessionCloser } from './sessionCloser.ts';
  * no defect of the kit.
  */
 export function withUserCode(adapter: Adapter): Adapter {
-  return adapter.mode === 'sync' ? syncAdapter(adapter) : asyncAdapter(adapter);
+  return withSleep(adapter.mode === 'sync' ? syncAdapter(adapter) : asyncAdapter(adapter));
 }
 
 /** What the adapter says of itself; read field by field, because it may be an object of a class. */

@@ -3,6 +3,7 @@ import { isSnapshotCommand } from '../../model/commands/definitions.ts';
 import type { Profile } from '../../model/profile.ts';
 import { jsonIn } from '../../model/util/json.ts';
 import { type AsyncAdapter, allCapabilities, type Capability, type LawCall, TargetError } from '../adapter.ts';
+import { withSleep } from '../sleeping.ts';
 import { askText, askTexts, mustDo } from './connection/ask.ts';
 import { unreadable } from './connection/failures.ts';
 import { unlessLost } from './connection/lastingWire.ts';
@@ -61,7 +62,7 @@ export async function connect(url: string, options: ConnectOptions): Promise<Asy
   }
   const { capabilities, takesSkew } = declared;
   let opened = 0;
-  return {
+  return withSleep<AsyncAdapter>({
     mode: 'async',
     target: nameOfTarget(target),
     profile: options.profile.name,
@@ -77,7 +78,7 @@ export async function connect(url: string, options: ConnectOptions): Promise<Asy
     },
     law: (call) => unlessLost(() => askLaw(pool, call)),
     close: async () => pool.close(),
-  };
+  });
 }
 
 function bucketOf({ bucket }: ConnectOptions): TargetBucket {

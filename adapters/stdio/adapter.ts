@@ -3,6 +3,7 @@ import type { Profile } from '../../model/profile.ts';
 import type { Topology } from '../../model/scenario.ts';
 import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
 import { usableCores } from '../cores.ts';
+import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import { createChecks } from './checks.ts';
 import { Conversation } from './conversation.ts';
@@ -42,7 +43,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
   const { name, capabilities, config, takesSkew } = await conversation.ask('hello', hello, timeoutMs);
   const able = capabilitiesOf(capabilities);
   const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
-  return {
+  return withSleep<AsyncAdapter>({
     mode: 'async',
     target: `${target} (${name})`,
     profile: profile.name,
@@ -56,7 +57,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
       return answer ?? undefined;
     },
     close: () => program.close(),
-  };
+  });
 }
 
 async function openSession(connection: Connection, topology: Topology): Promise<AsyncSession> {
