@@ -5,7 +5,8 @@ export { isUnexcused } from './campaign/bail.ts';
 export { examineFailure } from './campaign/confirmed.ts';
 export { fits } from './campaign/earlier.ts';
 export { fittedToTarget } from './campaign/fitted.ts';
-export { tallyFixedScenarios } from './campaign/fixedScenarios.ts';
+export { type FixedOutcome, type FixedRun, tallyFixedScenarios } from './campaign/fixedScenarios.ts';
+export { forecastOf } from './campaign/forecast.ts';
 export { jobsOf, judgedOf } from './campaign/jobs.ts';
 export {
   type AsyncModelCommands,

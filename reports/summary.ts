@@ -5,6 +5,7 @@ import {
   situationsLacking,
   unconfirmedIn,
 } from '../engine/index.ts';
+import { grouped } from '../model/util/lists.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
 import type { Findings } from './findings.ts';
@@ -98,7 +99,7 @@ function tally(properties: readonly PropertyResult[]): string {
 export function warningsOf(
   result: Pick<
     CampaignResult,
-    'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations' | 'baseline'
+    'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations' | 'baseline' | 'goals'
   >,
 ): readonly string[] {
   const { verdict, bailed, interrupted, deviations } = result;
@@ -116,6 +117,20 @@ export function warningsOf(
           `too little was covered: a certificate needs ${counted(lacking, 'more coverage goal')}; give it more --time or --runs`,
         ]),
     ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
+    ...blockedLines(result),
     ...unconfirmedLines(result),
   ];
+}
+
+/** For each fixed scenario that neither the target nor its baseline gets through, the promises and the bugs that this hides. */
+function blockedLines({ goals = [] }: Pick<CampaignResult, 'goals'>): readonly string[] {
+  const blocked = goals.filter(({ missedByBaseline }) => missedByBaseline);
+  return [...grouped(blocked, ({ scenario }) => scenario)].map(([scenario, own]) => {
+    const failed = own[0]?.missedByBaseline?.failed ?? [];
+    const cause = failed.length === 0 ? own[0]?.reason : `old failures of ${failed.join(', ')}`;
+    const promises = [...new Set(own.flatMap(({ decides }) => decides))];
+    const bugs = own.flatMap(({ exposes }) => exposes.map(({ name }) => name));
+    const examples = bugs.length === 0 ? '' : `, such as: ${bugs.join('; ')}`;
+    return `both builds fall short in the scenario "${scenario}" (${cause}). That may hide new bugs of ${promises.join(', ')}${examples}`;
+  });
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { readOldBugs } from '../../reports/oldBugs/folder.ts';
-import { tabletproof } from '../testing/judging.ts';
+import { tabletproof, unwrapped } from '../testing/judging.ts';
 
 const root = tempFolder();
 
@@ -76,4 +76,16 @@ test('a damaged entry is named before the search', async () => {
     code: 65,
     err: expect.stringContaining('bug.json'),
   });
+});
+
+test('a build is no worse than itself if its bug blocks a fixed scenario, and is told what that hides', {
+  tags: 'long',
+}, async () => {
+  const build = 'memory:slot-kept-on-timeout';
+  const words = ['certify', '--target', build, '--baseline', build, '--suite', 'slots', '--runs', '2'];
+  const told = { code: 0, out: expect.stringMatching(/old failures of .*SL-4.* may hide new bugs of SL-1/) };
+  expect(unwrapped(await tabletproof([...words, '--out', at('blocked')]))).toMatchObject(told);
+  expect((await tabletproof(['validate', at('blocked/report.json')])).code).toBe(0);
+  await tabletproof([...words, '--shard', '1/1', '--out', at('blocked-shard')]);
+  expect(unwrapped(await tabletproof(['merge', at('blocked-shard'), '--out', at('merged')]))).toMatchObject(told);
 });

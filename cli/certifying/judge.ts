@@ -3,10 +3,12 @@ import { findingKey } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { fixedBugs } from '../../fixtures/fixedBugs.ts';
 import { writeReport } from '../../reports/folder.ts';
+import { fixedScenarioForecast } from '../../reports/forecast.ts';
 import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { lastReport, withNewNotes } from '../../reports/newNotes.ts';
 import { counted, plain } from '../../reports/text.ts';
+import { wrapped } from '../../reports/wrapping.ts';
 import type { Context } from '../context.ts';
 import type { Custom } from '../customProperties.ts';
 import { onInterrupt } from '../interrupt.ts';
@@ -113,6 +115,8 @@ export async function judge(
       ...campaignOptions(options, target, startMs),
       ...(baseline === undefined ? { isKnown, known } : { baseline, oldBugs, today }),
     };
+    if (!options.quiet && options.runs > 0 && target.recording === undefined && !division.isPart)
+      for (const line of await fixedScenarioForecast(campaign)) stderr.write(`${wrapped(line)}\n`);
     // A draft of deviations says after how many drawn runs each one shows.
     const remembers = options.history !== false && options.writeDeviations === undefined;
     // The first finding replaces the report.

@@ -5,7 +5,14 @@ import {
   TargetError,
   UnreliableError,
 } from '../../adapters/adapter.ts';
-import { type Replayed, type ReplayOrder, replayAsOrdered } from '../../extensions/compare/baseline/replay.ts';
+import type { FixedOutcome } from '../../engine/index.ts';
+import { runAsOrdered } from '../../extensions/compare/baseline/blockedGoals.ts';
+import {
+  type FixedOrder,
+  type Replayed,
+  type ReplayOrder,
+  replayAsOrdered,
+} from '../../extensions/compare/baseline/replay.ts';
 import { type Execution, type ExecutionOrder, execute } from '../../extensions/compare/traces/execute.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
@@ -55,6 +62,11 @@ export function executeOnBuild(order: ExecutionOrder): Promise<Reply<Execution>>
 /** Runs a scenario on it, and gives only the failures. */
 export function replayOnBuild(order: ReplayOrder): Promise<Reply<Replayed>> {
   return replyOf(({ adapter }) => replayAsOrdered(adapter, order));
+}
+
+/** Runs a fixed scenario on it. */
+export function runFixedOnBuild(order: FixedOrder): Promise<Reply<FixedOutcome>> {
+  return replyOf(({ adapter }) => runAsOrdered(adapter, order));
 }
 
 /** Lists its code. */

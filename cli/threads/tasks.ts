@@ -21,5 +21,6 @@ export const expectAsOrdered = lazy(async () => (await import('./caseOrders.ts')
 export const openBuild = lazy(async () => (await import('./buildOrders.ts')).openBuild);
 export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);
 export const replayOnBuild = lazy(async () => (await import('./buildOrders.ts')).replayOnBuild);
+export const runFixedOnBuild = lazy(async () => (await import('./buildOrders.ts')).runFixedOnBuild);
 export const codeOfBuild = lazy(async () => (await import('./buildOrders.ts')).codeOfBuild);
 export const closeBuild = lazy(async () => (await import('./buildOrders.ts')).closeBuild);

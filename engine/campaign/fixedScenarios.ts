@@ -7,7 +7,7 @@ import { Attempt, type Counts, type FixedScenario } from '../scenarios/fixed/att
 import { fixedScenarios } from '../scenarios/fixed/catalog.ts';
 import { FIXED_SOURCE, type Goal, type Obstacle, ObstacleError, type Setup } from '../scenarios/fixed/definition.ts';
 import { findingKey } from '../search/finding.ts';
-import { isOver } from '../search/pacing/timeLimit.ts';
+import { type EndMs, isOver } from '../search/pacing/timeLimit.ts';
 import { testAll } from '../search/search.ts';
 import { type GoalResult, outOfTime } from '../verdict/goals.ts';
 import { tallyOf } from '../verdict/tally.ts';
@@ -33,6 +33,28 @@ export async function tallyFixedScenarios(options: CampaignOptions): Promise<Tal
   return tallyOf(context.totals);
 }
 
+/** As much of a campaign as its fixed scenarios need. */
+export type FixedRun = Pick<CampaignOptions, 'adapter' | 'profile' | 'suites' | 'properties' | 'timeLimitMs'>;
+
+/** What fixed scenarios have shown, as plain data. */
+export interface FixedOutcome {
+  readonly goals: readonly GoalResult[];
+  /** The properties that have failed. */
+  readonly failed: readonly string[];
+}
+
+/** Runs the fixed scenarios, or the one of this name, outside any campaign. */
+export async function runFixedScenarios(run: FixedRun, name?: string, endMs?: EndMs): Promise<FixedOutcome> {
+  const { adapter, profile, suites, properties, timeLimitMs } = run;
+  const noSearch = { seed: 1, runs: 0, length: 0, shrinkExecutions: 0 };
+  const context = newContext({ adapter, profile, suites, properties, timeLimitMs, ...noSearch }, endMs);
+  const among = fixedScenarios.filter((each) => name === undefined || each.name === name);
+  await testAll(scenarioTester(context), fixedTrials(context, undefined, among));
+  const { goals = [], found } = context.totals;
+  const failures = [...found.values()].filter((each) => isNew(context.options, each));
+  return { goals, failed: [...new Set(failures.map(({ failure }) => failure.property))] };
+}
+
 /**
  * The fixed scenarios of the main promises that a campaign is about. It enters what became of their goals, also if it is cut short.
  *
@@ -41,12 +63,13 @@ export async function tallyFixedScenarios(options: CampaignOptions): Promise<Tal
 export async function* fixedTrials(
   context: CampaignContext,
   start = async () => context.options.adapter,
+  among = fixedScenarios,
 ): AsyncGenerator<readonly ScenarioTrial[]> {
   const { options, judged, totals, budget } = context;
   const setup = setupOf(context);
   const promises = judged.filter((each) => isInSuites(each, options.suites)).map(({ id }) => id);
   const isWanted = ({ decides }: Goal): boolean => decides.some((id) => promises.includes(id));
-  const scenarios = fixedScenarios
+  const scenarios = among
     .map((whole) => ({ ...whole, goals: whole.goals.filter(isWanted) }))
     .filter(
       (each) => each.goals.length > 0 && !(each.isAdditional && (unfitness(each, setup) || isRunningCluster(setup))),
@@ -54,8 +77,10 @@ export async function* fixedTrials(
   const results = scenarios.map((each) => resultsOf(each, unfitness(each, setup) ?? outOfTime));
   try {
     for (const [nth, each] of scenarios.entries())
-      if (unfitness(each, setup) === undefined && !budget.isSearchOver)
-        results[nth] = yield* attemptsAt(context, each, await start());
+      if (unfitness(each, setup) === undefined && !budget.isSearchOver) {
+        const goals = yield* attemptsAt(context, each, await start());
+        results[nth] = (await options.triage?.markBlocked(goals)) ?? goals;
+      }
   } finally {
     totals.goals = results.flat();
   }
@@ -116,7 +141,7 @@ function* attemptsAt(
 }
 
 /** Whether another attempt could reach a goal that a promise needs. */
-function isMissed({ reason, unable, isOptional }: GoalResult): boolean {
+export function isMissed({ reason, unable, isOptional }: GoalResult): boolean {
   return reason !== undefined && unable === undefined && isOptional !== true;
 }
 

@@ -8,6 +8,7 @@ import type { TargetSources } from '../scenarios/walking/plan.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { Position, Shard } from '../search/jobs.ts';
 import type { Campaign } from '../tolerating/terms.ts';
+import type { GoalResult } from '../verdict/goals.ts';
 import type { OldBug, Tally } from '../verdict/types.ts';
 
 /** What a campaign is told to do. */
@@ -140,4 +141,6 @@ export interface Triage extends Excusing {
     readonly judge: Judge;
     newFailures(): Promise<readonly ScenarioFinding[]>;
   };
+  /** Marks the goals of one fixed scenario that the baseline misses in the same way. */
+  markBlocked(goals: readonly GoalResult[]): Promise<readonly GoalResult[]>;
 }

@@ -5,6 +5,8 @@ import type { ExposedBug, Goal, Obstacle } from '../scenarios/fixed/definition.t
 export interface GoalResult extends Omit<Goal, 'exposes'>, Partial<Obstacle> {
   readonly scenario: string;
   readonly exposes: readonly Omit<ExposedBug, 'mutants'>[];
+  /** The baseline misses it for the same reason, and fails these properties on the way. */
+  readonly missedByBaseline?: { readonly failed: readonly string[] };
 }
 
 /** The obstacle of a scenario that the end of the run has cut short, or has left out. */
@@ -15,16 +17,27 @@ export function areSettled(goals: readonly GoalResult[] = []): boolean {
   return goals.length > 0 && goals.every(({ reason }) => reason !== outOfTime.reason);
 }
 
+/** It is `tolerated` if the baseline gets no further than the target. */
+type Undecided = Obstacle & { readonly tolerated?: true };
+
 /**
  * Why the fixed scenarios have not decided a main promise; undefined when they have, and for any other property.
  *
  * @param goals undefined for work that was stored before there were fixed scenarios, which keeps its verdict.
  */
-export function whyUndecided(id: string, goals: readonly GoalResult[] | undefined): Obstacle | undefined {
+export function whyUndecided(id: string, goals: readonly GoalResult[] | undefined): Undecided | undefined {
   if (goals === undefined || !Object.values(subjectDefinitions).some(({ main }) => main.includes(id))) return undefined;
   const own = goals.filter(({ decides }) => decides.includes(id));
   if (own.length === 0) return { reason: 'its fixed scenarios were not part of this run' };
   const missed = own.filter(({ reason, isOptional }) => reason !== undefined && isOptional !== true);
+  const blocked = obstacleOf(missed.filter(({ missedByBaseline }) => missedByBaseline));
+  return (
+    obstacleOf(missed.filter(({ missedByBaseline }) => !missedByBaseline)) ??
+    (blocked && { ...blocked, tolerated: true })
+  );
+}
+
+function obstacleOf(missed: readonly GoalResult[]): Obstacle | undefined {
   // A user may excuse a missing command, which must not excuse another obstacle with it.
   const other = missed.find(({ unable }) => unable === undefined);
   if (other !== undefined) return { reason: `not shown: ${other.situation}; ${other.reason}` };

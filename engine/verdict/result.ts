@@ -180,7 +180,7 @@ function apologyFor({ soundSystem, kind, message, foundRun }: Counterexample): s
   return `the kit is at fault, not the target: the conforming implementation ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
 }
 
-type Judged = Pick<PropertyResult, 'verdict' | 'reason' | 'unable' | 'unshown'>;
+type Judged = Pick<PropertyResult, 'verdict' | 'reason' | 'unable' | 'unshown' | 'tolerated'>;
 
 function lacking(lack: Lack): Judged {
   const { unable, unshown } = lack;

@@ -102,7 +102,7 @@ export interface PropertyResult {
   readonly unshown?: readonly RowKind[];
   /** It is a main promise of a chosen subject, so no inability excuses it. */
   readonly isMain?: true;
-  /** The verdict is none that forbids a certificate: a known deviation, or something that the target cannot do by its nature. */
+  /** The verdict is none that forbids a certificate: a known deviation, what an old bug hides, or something that the target cannot do by its nature. */
   readonly tolerated?: true;
 }
 

@@ -128,7 +128,11 @@ function verdictLine({ verdict, properties }: CaseVerdict, { result, baseline, n
   if (verdict === 'violates')
     return `${baseline === undefined ? verdict : 'worse than the baseline'}: ${counted(count('violation'), 'finding')}`;
   if (verdict === 'unknown') return `unknown: ${causeOfUnknown(properties, result)}`;
-  if (baseline !== undefined) return `no worse than the baseline: ${counted(count('old') + count('known'), 'old bug')}`;
+  if (baseline !== undefined) {
+    const hidden = properties.filter((each) => each.verdict === 'unknown').map(({ id }) => id);
+    const hiding = hidden.length === 0 ? '' : `, which may hide new ones of ${hidden.join(', ')}`;
+    return `no worse than the baseline: ${counted(count('old') + count('known'), 'old bug')}${hiding}`;
+  }
   const known = count('known') === 0 ? '' : ` apart from ${counted(count('known'), 'known bug')}`;
   const left = notChecked.length === 0 ? '' : `; not checked: ${notChecked.map(({ id }) => id).join(', ')}`;
   return `conforms${known}${left}`;

@@ -6,6 +6,7 @@ import { suites as allSuites } from '../../properties/questions/index.ts';
 import { selectedAmong, suitesFor, suitesOf } from '../../properties/selection.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Findings } from '../findings.ts';
+import { fixedScenarioForecast } from '../forecast.ts';
 import { additionsFor } from '../remedies.ts';
 import { subjectLines, wouldCatchLines } from '../subjects.ts';
 import { issueLine } from '../summary.ts';
@@ -30,7 +31,10 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
   describe('conformance', () => {
     let judged: Findings;
     beforeAll(async () => {
-      judged = await judge(options, run, [...properties, ...watched], campaign);
+      judged = await judge(options, run, [...properties, ...watched], async (planned) => {
+        if (planned.runs > 0) for (const line of await fixedScenarioForecast(planned)) console.info(line);
+        return campaign(planned);
+      });
       const { result } = judged;
       console.info(
         [

@@ -12,5 +12,6 @@ export const goals = listOf(
     reason: optional('Why it was not reached; absent when it was.', words),
     unable: optional('The commands that would bring it about.', listOf(oneOf(storedCapabilities))),
     isOptional: optional('Its promises pass without it.', exactly(true)),
+    missedByBaseline: optional('The baseline misses it alike, and fails these properties.', open({ failed: texts })),
   }),
 );

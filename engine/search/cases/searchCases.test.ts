@@ -96,6 +96,20 @@ test('an old bug does not count, and does not hide a new one of its kind', async
   });
 });
 
+test('a build is no worse than itself if its bug ends the fixed case of another property', async () => {
+  const withCase = (scenario: number[]) => {
+    const goals = [{ situation: 'zero was stored', bug: '', decides: ['P-2'], cases: [{ name: 'one', scenario }] }];
+    const build = { ...failingIf(hasLarge), properties: [...sound.properties, { id: 'P-2', title: 'zero is kept' }] };
+    return searched({ ...build, goals }, { baseline: build });
+  };
+  expect(await withCase([99])).toMatchObject({
+    verdict: 'conforms',
+    properties: [{ verdict: 'fail' }, { verdict: 'unknown', tolerated: true }],
+    caught: [],
+  });
+  expect((await withCase([1])).verdict).toBe('unknown');
+});
+
 test('shards add up to the whole search', async () => {
   const options = { seed: 3, runs: 40, shrinkExecutions: 500 };
   const shards = [1, 2, 3].map((index) => searchCases(failingIf(hasLarge), { ...options, shard: { index, count: 3 } }));

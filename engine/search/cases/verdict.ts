@@ -1,6 +1,6 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { type Claim, claimsOf, type UnprovenClaim } from './claims.ts';
-import { type CaseResult, type FindingStatus, failedFirst } from './result.ts';
+import { type CaseGoalResult, type CaseResult, type FindingStatus, failedFirst } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
 /** What a search says of one property. */
@@ -11,7 +11,7 @@ export interface CaseProperty {
   readonly verdict: Verdict;
   /** Why the verdict is not `pass`. */
   readonly reason?: string;
-  /** It fails only by known bugs, or by those that the baseline has too. */
+  /** It fails only by known bugs, or by those that the baseline has too. Or one of the latter has kept it from being checked. */
   readonly tolerated?: true;
 }
 
@@ -47,15 +47,15 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   const [violation, untried, excused] = [messageOf('violation'), messageOf('untried'), messageOf('known', 'old')];
   // A tolerated failure excuses only the goals whose cases it has ended.
   const isExcused = (obstacle: string): boolean => excused !== undefined && obstacle === failedFirst(id);
-  const missed = result.goals.find(
+  const unreached = result.goals.filter(
     ({ decides, obstacle, isOptional }) =>
       !isOptional && decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
   );
+  const missed = unreached.find((goal) => !isBlockedByOldBug(goal, result));
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
   if (untried !== undefined) return { verdict: 'unknown', reason: `seen once, and not run again: ${untried}` };
-  if (missed !== undefined)
-    return { verdict: 'unknown', reason: `no run has shown that ${missed.situation}; ${missed.obstacle}` };
+  if (missed !== undefined) return notShown(missed);
   if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
   // Fixed cases share a target, so a failure may need the cases before it, which a fresh target has not had.
   const repeated = result.findings.find(
@@ -65,6 +65,16 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
     const reason = `seen ${repeated.times} times, though never on a fresh target: ${repeated.failure.message}`;
     return { verdict: 'unknown', reason };
   }
+  if (unreached[0] !== undefined) return { ...notShown(unreached[0]), tolerated: true };
   if (result.exercised[id]) return { verdict: 'pass' };
   return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
+}
+
+function notShown({ situation, obstacle }: CaseGoalResult): Pick<CaseProperty, 'verdict' | 'reason'> {
+  return { verdict: 'unknown', reason: `no run has shown that ${situation}; ${obstacle}` };
+}
+
+function isBlockedByOldBug({ obstacle }: CaseGoalResult, { findings }: CaseResult): boolean {
+  const causes = findings.filter(({ failure }) => obstacle === failedFirst(failure.property));
+  return causes.some(({ status }) => status === 'old') && causes.every(({ status }) => status !== 'violation');
 }

@@ -219,3 +219,17 @@ test('a search that has had no time still plays the script of a vacuous MUST', a
   expect(result).toMatchObject({ runs: 1, properties: [{ id: 'SL-6', verdict: 'pass' }] });
   expect(result).toMatchObject({ verdict: 'unknown', baseline: { verdict: 'no worse' } });
 });
+
+test('a missed goal is tolerated only if the baseline misses it too', { tags: 'long' }, async () => {
+  const takers: typeof referenceRules.takers = (all) =>
+    all.filter((one) => all.every(({ backend }) => backend.id <= one.backend.id));
+  const fillingOne = memoryAdapter(profile, { rules: { ...referenceRules, takers } });
+  const chosen = properties.filter(({ id }) => id === 'LB-10' || id === 'LB-13');
+  const beside = (baseline: Adapter) =>
+    campaign(baseline, fillingOne, [], { suites: ['balancing'], properties: chosen, runs: 1 });
+  expect(await beside(fillingOne)).toMatchObject({
+    baseline: { verdict: 'no worse' },
+    properties: [{ id: 'LB-10', verdict: 'unknown', tolerated: true }, { verdict: 'pass' }],
+  });
+  expect((await beside(memoryAdapter(profile))).baseline?.verdict).toBe('unknown');
+});

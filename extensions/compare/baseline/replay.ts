@@ -1,4 +1,5 @@
 import { type Adapter, carriesOut } from '../../../adapters/adapter.ts';
+import type { FixedOutcome } from '../../../engine/campaign/fixedScenarios.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import type { StepIncident } from '../../../engine/running/checker/incidents.ts';
 import { type Failure, type FailureWithFacts, type Judge, newJudge } from '../../../engine/running/checker/judge.ts';
@@ -6,7 +7,7 @@ import { type OnStep, runAsync, runSync } from '../../../engine/running/execute.
 import { cutAfter } from '../../../engine/scenarios/edits.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import type { Facts, Property } from '../../../properties/questions/index.ts';
+import type { Facts, Property, Suite } from '../../../properties/questions/index.ts';
 import { rescheduled, type Schedule } from '../../simulation/virtualTime/schedules.ts';
 import { distinct } from '../examining/counterparts.ts';
 import type { Build } from '../traces/build.ts';
@@ -32,9 +33,16 @@ export interface Replayed extends Failed {
 /** What to replay, as plain data. */
 export type ReplayOrder = Pick<ExecutionOrder, 'scenario' | 'profile' | 'checked' | 'schedule'>;
 
+/** Which fixed scenario to run, as plain data. */
+export interface FixedOrder extends Pick<ExecutionOrder, 'profile' | 'checked'> {
+  readonly name: string;
+  readonly suites: readonly Suite[];
+}
+
 /** An adapter that replays in another thread, beside the work of this one. */
 export interface ReplaysElsewhere {
   replay(order: ReplayOrder): Promise<Replayed>;
+  runFixed(order: FixedOrder): Promise<FixedOutcome>;
 }
 
 /** Whether the adapter stands for one in another thread. */

@@ -10,11 +10,13 @@ import { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../../../engine/shrinking/candidates/stepped.ts';
 import { checked } from '../../../engine/tolerating/accusations.ts';
 import { isNote } from '../../../engine/tolerating/notes.ts';
+import type { GoalResult } from '../../../engine/verdict/goals.ts';
 import type { LawProperty } from '../../../properties/questions/index.ts';
 import type { ShrinkLimits } from '../examining/shrink.ts';
 import { Build } from '../traces/build.ts';
 import { Pair } from '../traces/pair.ts';
 import type { Both } from '../types.ts';
+import { markBlocked } from './blockedGoals.ts';
 import { Examination, type Examined } from './examination.ts';
 import { firstOf, unmatched } from './matching.ts';
 import { type Failed, listingJudge, replayOn, replaysElsewhere } from './replay.ts';
@@ -79,6 +81,10 @@ export class BaselineTriage implements Triage {
       return kept;
     };
     return { judge, newFailures };
+  }
+
+  markBlocked(goals: readonly GoalResult[]): Promise<readonly GoalResult[]> {
+    return markBlocked(this.pair.base, this.#options.suites, goals);
   }
 
   async isOldAnswer(law: LawProperty, calls: readonly LawCall[], broken: Counterexample): Promise<boolean> {

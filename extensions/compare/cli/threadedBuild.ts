@@ -60,6 +60,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
       seeds: readSeedCorpus,
     },
     replay: async (replay) => valueIn(await thread.run('replayOnBuild', replay)),
+    runFixed: async (fixed) => valueIn(await thread.run('runFixedOnBuild', fixed)),
     execute: async (execution) => valueIn(await thread.run('executeOnBuild', execution)),
   };
 }
