@@ -145,14 +145,14 @@ export function isOpen({ verdict, tolerated }: CaseProperty): boolean {
 
 function subjectVerdicts(record: CaseRecord, properties: readonly CaseProperty[]): SubjectResult[] {
   const listed = [...record.properties, ...record.notChecked];
-  const promised = record.notChecked.filter(({ isPromised }) => isPromised).map(({ id }) => id);
+  const waived = record.notChecked.filter(({ isPromised }) => !isPromised).map(({ id }) => id);
   return subjectNames.flatMap((subject) => {
     const own = properties.filter(({ id }) =>
       listed.some((each) => each.id === id && each.subjects?.includes(subject)),
     );
     const checked = own.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
     const failed = checked.filter((each) => each.verdict === 'fail' && !each.tolerated).map(({ id }) => id);
-    const unchecked = own.filter((each) => isOpen(each) || promised.includes(each.id)).map(({ id }) => id);
+    const unchecked = own.filter((each) => !checked.includes(each) && !waived.includes(each.id)).map(({ id }) => id);
     const left = (record.notSelected ?? []).filter(({ subjects }) => subjects?.includes(subject));
     const counts = { properties: own.length + left.length, checked: checked.length, failed, unchecked };
     const verdict = subjectVerdict(unchecked.length > 0 ? own : checked, counts);
