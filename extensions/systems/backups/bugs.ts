@@ -41,7 +41,7 @@ export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolea
 function withoutFaults(driver: Backups): readonly BackupBug[] {
   const { keepDays = 0, sourceDamage } = driver;
   const rotation = only('a rotation', backup);
-  const until = Math.max(NIGHTS, cannotExpire(driver) ? 0 : keepDays + 2);
+  const until = Math.max(3, cannotExpire(driver) ? 0 : keepDays + 2);
   const nights = only('night after night', { do: 'nights', until });
   const inNights = { properties: ['SN-1', 'SN-2'], isOptional: true, scenarios: nights };
   const seenInRotation = (title: string, situation: string, ...properties: string[]) => ({
@@ -51,7 +51,7 @@ function withoutFaults(driver: Backups): readonly BackupBug[] {
     seenInRotation('the job stops making snapshots', situations.rotation, 'SN-1', 'SP-3'),
     seenInRotation('the job never deletes old snapshots', keepDays ? situations.expiry : situations.rotation, 'SN-4'),
     ...(sourceDamage ? [seenInRotation('the job changes its source', situations.source, 'SP-10')] : []),
-    { ...inNights, title: `the job confuses the order of its first ${NIGHTS} snapshots`, situation: situations.nights },
+    { ...inNights, title: `the job confuses the order of its first ${NIGHTS} snapshots`, situation: situations.rotation, proof: [situations.nights] },
     { ...inNights, title: 'a counter is sorted as text', situation: situations.digit },
   ];
 }

@@ -89,10 +89,11 @@ export class BackupSession implements Session<BackupStep> {
     const [first, beganMs] = [runs.count, performance.now()];
     do await this.#recover(1);
     while (runs.count < until);
-    const more = hasGainedDigit(ids) ? undefined : runsToNextDigit(ids);
-    const eachMs = (performance.now() - beganMs) / (runs.count - first);
-    if (more === undefined || more > forCounter.runs || more * eachMs > forCounter.ms) return;
-    for (let night = 0; night <= more; night += 1) await this.#recover(1);
+    const isNear = (more = Number.POSITIVE_INFINITY): boolean =>
+      more <= forCounter.runs && (more * (performance.now() - beganMs)) / (runs.count - first) <= forCounter.ms;
+    // The day in a date passes for a counter until its month ends.
+    while (!hasGainedDigit(ids) && isNear(runsToNextDigit(ids))) await this.#recover(1);
+    await this.#recover(1);
   }
 
   async #setNeighbour(on: boolean): Promise<void> {

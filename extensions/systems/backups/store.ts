@@ -54,7 +54,7 @@ export class WatchedStore {
 
   /** Lists the store while no job runs. If the listing itself meets a fault, as by taking a lock, it is made without the faults. */
   async listAtRest(): Promise<void> {
-    const listing = this.isFaulty ? await this.#tryToList(this.run.settleMs) : undefined;
+    const listing = this.isFaulty ? await this.#tryToList(1) : undefined;
     if ((await this.#newRefusals()) === 0 && listing !== undefined) return this.#record(listing, true);
     const faults = [...this.#denying.values()];
     await this.allowAll();
@@ -83,7 +83,9 @@ export class WatchedStore {
     return Math.max(0, this.#denied - before);
   }
 
-  #tryToList(ms = 2 * this.run.settleMs): Promise<readonly Snapshot[] | undefined> {
+  /** The deadline of a job file is for one command, and each snapshot needs one. */
+  #tryToList(slack = 2): Promise<readonly Snapshot[] | undefined> {
+    const ms = slack * this.run.settleMs * (this.driver.prepare ? this.repository.restorable.length + 2 : 1);
     return this.run.attempt('list', async () => asListing(await this.driver.list()), ms);
   }
 

@@ -41,6 +41,7 @@ export class CommandJob {
   /** Whether its names come from the real clock. Each run then gets a second of its own. */
   #usesRealTime: boolean;
   #lastRequestMs = 0;
+  #listing: Promise<readonly ComparedSnapshot[]> | undefined;
   #firstId: string | undefined;
 
   constructor(private readonly its: Surroundings) {
@@ -78,7 +79,15 @@ export class CommandJob {
     }
   };
 
-  readonly list = async (): Promise<readonly ComparedSnapshot[]> => {
+  /** A listing that is overdue is joined: a second one would empty its destination. */
+  readonly list = (): Promise<readonly ComparedSnapshot[]> => {
+    this.#listing ??= this.#list().finally(() => {
+      this.#listing = undefined;
+    });
+    return this.#listing;
+  };
+
+  async #list(): Promise<readonly ComparedSnapshot[]> {
     const ids = linesOf(await this.run('list', this.#withoutCache()));
     if (ids.length > MOST_SNAPSHOTS)
       throw new JobError(`list prints ${ids.length} lines, and the limit is ${MOST_SNAPSHOTS}`);
@@ -88,7 +97,7 @@ export class CommandJob {
     // A search for leftovers may fail on a damaged snapshot, which is the finding.
     const leftovers = snapshots.every(({ restorable }) => restorable) ? linesOf(await this.#leftovers()) : [];
     return [...snapshots, ...leftovers.map((id) => ({ id, restorable: false, partial: true }))];
-  };
+  }
 
   /** @throws JobError if it fails before the job has worked once. */
   async run(name: CommandName, more: Readonly<Record<string, string>> = {}): Promise<string> {

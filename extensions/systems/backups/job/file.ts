@@ -42,6 +42,7 @@ export interface JobFile {
   readonly clock?: 'moved' | 'real';
   readonly settleSeconds?: number;
   readonly sweepSeconds?: number;
+  readonly jobs?: number;
   readonly notPromised?: Readonly<Record<string, string>>;
 }
 
@@ -79,6 +80,7 @@ export const jobSchema = closed<JobFile>({
     between(1, 3600),
   ),
   sweepSeconds: optional('How long each fault is tried at one request after the other.', between(1, 86_400)),
+  jobs: optional('How many copies may run at once, each with its own store and scratch folders.', between(1, 16)),
   notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
 });
 

@@ -80,13 +80,13 @@ async function clockProblem({ clock }: JobFile, processes: Processes): Promise<s
 }
 
 function promisesOf(job: JobFile, without: Readonly<Record<string, string>>) {
-  const { keep = 1, keepAtMost, keepDays, overlaps = true, settleSeconds = 30, sweepSeconds } = job;
+  const { keep = 1, keepAtMost, keepDays, overlaps = true, settleSeconds = 30, sweepSeconds, jobs = 1 } = job;
   const declared = (areFaults: boolean) =>
     Object.fromEntries(
       Object.entries(job.notPromised ?? {}).filter(([name]) => faultNames.includes(name) === areFaults),
     );
   return {
-    ...{ keep, overlaps, settleMs: 1000 * settleSeconds },
+    ...{ keep, overlaps, jobs, settleMs: 1000 * settleSeconds },
     ...(keepAtMost && { keepAtMost }),
     ...(keepDays && { keepDays }),
     ...(sweepSeconds && { sweepMs: 1000 * sweepSeconds }),
