@@ -50,7 +50,7 @@ export async function startSeaweed(processes: Processes, bucket = 'backups'): Pr
   const access: BucketAccess = { endpoint, bucket, region, style: 'path', timeoutMs: 60_000, ...keys };
   started.set(endpoint, access);
   // No option moves these sockets, and a killed `weed` leaves them.
-  const sockets = listeners.map((name) => `/tmp/seaweedfs-${name}-grpc-${http[name]}.sock`);
+  const sockets = listeners.map((name) => `/tmp/seaweedfs-${name}-grpc-${grpc[name]}.sock`);
   const close = async (): Promise<void> => {
     started.delete(endpoint);
     for (const socket of sockets) rmSync(socket, { force: true });
