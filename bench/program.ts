@@ -10,6 +10,8 @@ import { backendRate } from './backends.ts';
 import { documentOf } from './document.ts';
 import { type GateCost, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
+import { historyCost } from './systemHistory.ts';
+import { writeRates } from './systemWrites.ts';
 import { tablesOf } from './tables.ts';
 import { thisClone, usageOf } from './usage.ts';
 import { commandTimes } from './wholeCommands.ts';
@@ -26,6 +28,8 @@ interface Options {
   readonly gateSuite?: string;
   readonly gateBase?: string;
   readonly backend?: string;
+  readonly system?: string;
+  readonly events?: number;
   readonly gateSeconds: number;
   readonly history?: string;
   readonly ways: readonly Way[];
@@ -44,6 +48,8 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
     const command = commandFor(io).parse([...args], { from: 'user' });
     const options = command.opts<Options>();
     if (options.backend !== undefined) return measureBackends(options.backend, options, io);
+    if (options.system !== undefined) return await measureWrites(options.system, options, io);
+    if (options.events !== undefined) return measureEvents(options.events, options, io);
     if (options.history !== undefined) return scoreHistory(options.history, options, io);
     return await (options.gate === undefined ? measureAndPrint(options, io) : measureGate(options.gate, options, io));
   } catch (error) {
@@ -71,6 +77,12 @@ function commandFor(io: Io): Command {
     )
     .option('--gate-suite <suites>', 'the suites of that gate, such as snapshot,restore')
     .option('--gate-base <folder>', 'that gate is a comparison with this frontend')
+    .option('--system <file>', "only compares the kit's write rate with a bare loop over this driver")
+    .option(
+      '--events <n>',
+      'only times the check of stored histories with up to so many events',
+      integerValue('--events', 4, 10_000_000),
+    )
     .option('--backend <folder>', 'only counts the operations that are checked on these backends in --gate-seconds')
     .option(
       '--gate-seconds <n>',
@@ -125,6 +137,25 @@ function measureBackends(folder: string, { format, gateSeconds, seed }: Options,
     [...rate.remarks, `${rate.operations} operations in ${rate.seconds} s: ${rate.verdict}`].join('\n'),
   );
   return rate.verdict === 'violates' ? exits.violates : exits.conforms;
+}
+
+async function measureWrites(driver: string, { format, repeats }: Options, io: Io): Promise<number> {
+  const rounds = await writeRates(driver, repeats);
+  const lines = rounds.map(
+    ({ bare, kit }) => `bare loop ${bare} writes/s, kit ${kit}: ${Math.round((100 * kit) / bare)} %`,
+  );
+  print(io, format, rounds, () => lines.join('\n'));
+  return exits.conforms;
+}
+
+function measureEvents(most: number, { format }: Options, io: Io): number {
+  const costs = [4, 2, 1].map((part) => historyCost(Math.round(most / part)));
+  const lines = costs.map(
+    ({ events, wallS, processorS, peakMb }) =>
+      `${events} events: ${wallS.toFixed(1)} s, ${processorS.toFixed(1)} processor seconds, ${Math.round(peakMb)} MB`,
+  );
+  print(io, format, costs, () => lines.join('\n'));
+  return exits.conforms;
 }
 
 function measureAndPrint({ format, ...effort }: Options, io: Io): number {

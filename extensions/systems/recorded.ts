@@ -112,13 +112,12 @@ export class RecordedSystem {
   #told(journal: Journal, played: Played, scenario?: SystemScenario): SystemRun {
     const account = journal.account(played);
     if (scenario && account.scenario) this.#played.push(scenario);
-    const { purpose, name, outcome, isFixed } = account.summary;
-    // The search keeps the smallest case of each kind of failure, and whatever shrinking makes of it.
-    const origin = purpose === 'shrink' ? journal.file : `${purpose} ${played.steps} ${isFixed && name}`;
-    this.recording.files.keepFirst(journal.file, [
-      ...played.violations.map((each) => `${findingKey(each)} ${each.step} ${outcome} ${origin}`),
-      ...[...played.situations.keys()].map((each) => `${each} ${outcome} ${purpose} ${isFixed && name}`),
-    ]);
+    const { purpose, outcome, isFixed } = account.summary;
+    // A report may cite any fixed scenario, any step of shrinking, and the shortest case of each kind of failure.
+    const isCited = purpose === 'search' ? isFixed : purpose === 'shrink' && played.violations.length > 0;
+    const shown = [...played.violations.map((each) => `${findingKey(each)} ${each.step}`), ...played.situations.keys()];
+    const keys = shown.map((each) => `${each} ${outcome} ${purpose}`);
+    this.recording.files.keepFirst(journal.file, isCited ? [...keys, journal.file] : keys);
     return { ...played, account, played: this.#played.map(({ name, steps }) => ({ ...(name && { name }), steps })) };
   }
 }

@@ -36,7 +36,7 @@ function describe(
     earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
     proof: failure?.proof,
     setup: setup.filter(Boolean).join(' '),
-    timeline: failure?.steps ? events.slice(-SWEEP_EVENTS) : events,
+    timeline: events.slice(failure?.steps ? -SWEEP_EVENTS : 0).map((each) => ({ ...each, atMs: each.atMs + (failure?.proof?.beganMs ?? 0) })),
     logs: failure?.logs,
   };
 }

@@ -44,16 +44,18 @@ export function dateLine(
   { kit, version }: { kit?: string | undefined; version?: string | undefined },
 ): string {
   const time = `${began.slice(0, 10)} at ${began.slice(11, 16)} UTC for ${durationText(Date.parse(ended) - Date.parse(began))}`;
-  return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'not given (serverVersion)'}.`;
+  return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'unknown (add serverVersion to the driver)'}.`;
 }
 
-/** The writes and the faults. */
-export function countLines({ attempted, acknowledged, lost, reads, faults }: Totals): readonly string[] {
+/** The counts of writes and reads; nothing for a system that takes no writes. */
+export function writeLines({ attempted, acknowledged, lost, reads }: Totals): readonly string[] {
   const writes = `${amount(attempted, 'write')} attempted, ${figure(acknowledged)} acknowledged, ${figure(lost)} found lost`;
-  return [
-    ...(attempted > 0 ? [`${writes}; ${amount(reads, 'read')} answered.`] : []),
-    `Faults: ${faults.map(({ name, count }) => `${name} ${figure(count)}`).join(', ') || 'none'}.`,
-  ];
+  return attempted > 0 ? [`${writes}; ${amount(reads, 'read')} answered.`] : [];
+}
+
+/** A fault counts once for each node that it hits. */
+export function faultLine({ faults }: Totals): string {
+  return `Faults: ${faults.map(({ name, count }) => `${figure(count)} × ${name}`).join(', ') || 'none'}.`;
 }
 
 /** What the target says that no case tries, and the outages that the run has not held. */

@@ -40,10 +40,7 @@ export function overviewPlot(summaries: readonly RunSummary[]): Content {
 /** The plot of a finding's run, and the events that prove it. */
 export function proofSection(report: CaseReport, { scenario: { proof }, folder }: ReportedFinding): Content {
   if (proof === undefined) return false;
-  const marks = proof.events
-    .filter(({ isCited }) => isCited)
-    .slice(-2)
-    .filter(({ atMs }) => atMs >= 0);
+  const marks = proof.events.filter(({ isCited }) => isCited).slice(-2);
   const [heads, rows] = proofTable(proof);
   const stressed = rows.map((cells, nth) =>
     cells.map((cell, at) => (at === 2 && proof.events[nth]?.isCited ? html`<b>${cell}</b>` : cell)),
@@ -51,7 +48,7 @@ export function proofSection(report: CaseReport, { scenario: { proof }, folder }
   const lost = proof.lost?.length
     ? html` <a href="${folder}/${LOST_FILE}">${LOST_FILE}</a> lists ${amount(proof.lost.length, 'lost write')}.`
     : false;
-  return html`${latencyPlot('Latency in the run that failed.', [proof], marks)}
+  return html`${latencyPlot('Latency up to the failure.', [proof], marks)}
     <div class="proof">${table('Evidence', heads, stressed)}</div><p class="soft">Lines of ${linked(report, proof)}.${lost}</p>`;
 }
 

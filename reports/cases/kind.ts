@@ -116,7 +116,7 @@ export interface CaseDescription {
 export interface FailureProof {
   /** The history, within the report. */
   readonly file: string;
-  /** The events that the check cites, and the faults between them. Those of earlier cases have negative times. */
+  /** The events that the check cites, and the faults between them. Times are those of the plot. */
   readonly events: readonly {
     readonly line: number;
     readonly atMs: number;
@@ -124,6 +124,8 @@ export interface FailureProof {
     readonly isCited: boolean;
   }[];
   readonly plot: RunPlot;
+  /** When the case began, in the plot. */
+  readonly beganMs: number;
   /** All acknowledged writes that are gone. */
   readonly lost?: readonly string[] | undefined;
 }

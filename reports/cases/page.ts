@@ -4,6 +4,7 @@ import { listOverview } from '../html/overview.ts';
 import { pageOf } from '../html/page.ts';
 import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
+import { writeLines } from './figures.ts';
 import { gridSection } from './grid.ts';
 import {
   claimList,
@@ -24,10 +25,11 @@ const MOST_OPEN_EVENTS = 60;
 export function casePage(report: CaseReport): string {
   const { record, verdict, verdictLine, extent, findings, facts } = report;
   const { totals, summaries = [] } = record.result;
+  const inTiles = totals ? writeLines(totals) : [];
   const lists = limitLists(report).map((list) => listOverview(...list));
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
-    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => html`<p>${line}</p>`)}</header>
+    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => !inTiles.includes(line) && html`<p>${line}</p>`)}</header>
     <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${gridSection(summaries)}${overviewPlot(summaries)}${lists}${claimList(report)}
     ${listOverview('Subjects', subjectLines(report))}${propertySection(report)}${scenarioSection(report)}${totals && errorSection(totals)}</main>`,
   );

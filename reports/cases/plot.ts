@@ -31,7 +31,7 @@ const symbols: Record<CallSeries['outcome'], { legend: string; path: string; ink
 };
 
 const faultHues: ReadonlyMap<string, number> = new Map(
-  Object.entries({ stop: 25, crash: 25, freeze: 200, partition: 280, power: 340 }),
+  Object.entries({ crash: 25, freeze: 200, partition: 280, power: 340 }),
 );
 
 function faultFill(fault: string, opacity: number): string {
@@ -91,13 +91,17 @@ function axes({ x, y, decades, nodes, bottom }: Layout): Content {
   ];
 }
 
-function faultBands({ bands, nodes, x, top }: Layout): Content {
+function faultBands({ bands, nodes, placed, x, top }: Layout): Content {
   return bands.map(({ node, fault, fromMs, toMs }) => {
-    const [left, width, row] = [x(fromMs), Math.max(2, x(toMs) - x(fromMs)), TOP + nodes.indexOf(node) * ROW];
+    const [left, width, row] = [x(fromMs), Math.max(3, x(toMs) - x(fromMs)), TOP + nodes.indexOf(node) * ROW];
+    const room = LETTER * (fault.length + 1);
+    const nextMs = bands.find((each) => each.node === node && each.fromMs > fromMs)?.fromMs;
+    const at = width > room ? left : left + width;
+    const hasRoom = width > room || (placed.length === 1 && at + room < (nextMs === undefined ? WIDTH : x(nextMs)));
     return html`<g><title>${node}: ${fault} for ${durationText(toMs - fromMs)}</title>
       <rect x="${left}" y="${top}" width="${width}" height="${HEIGHT}" style="${faultFill(fault, 0.08)}"/>
       <rect x="${left}" y="${row}" width="${width}" height="${ROW - 3}" style="${faultFill(fault, 0.55)}"/>
-      ${width > LETTER * (fault.length + 1) && html`<text x="${left + 3}" y="${row + 10}">${fault}</text>`}</g>`;
+      ${hasRoom && html`<text x="${at + 3}" y="${row + 10}">${fault}</text>`}</g>`;
   });
 }
 

@@ -14,7 +14,7 @@ import { subjectNames } from '../../properties/questions/index.ts';
 import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
-import { countLines, dateLine, notTriedIn } from './figures.ts';
+import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
 import type { CaseKind } from './kind.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
@@ -82,7 +82,7 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     verdictLine: verdictLine(verdict, record),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
     facts: result.totals
-      ? [dateLine(result.totals, record), ...countLines(result.totals), ...gridFacts(result.summaries)]
+      ? [dateLine(result.totals, record), ...writeLines(result.totals), faultLine(result.totals), ...gridFacts(result.summaries)]
       : [],
     notTried: notTriedIn(record, result),
     subjects: subjectVerdicts(record, properties),
@@ -187,7 +187,7 @@ function repetitionText({ status, replay, repetition, scenario }: CaseFinding<De
   const runs = counted(repetition?.runs ?? 0, 'run');
   if (status !== 'violation' || replay === undefined)
     return repetition?.runs ? ` Repeated afterwards, it failed in ${repetition.failures} of ${runs}.` : '';
-  const how = scenario.earlier ? 'after its earlier scenarios' : `in 1 of ${runs}`;
+  const how = scenario.earlier ? 'after its earlier scenarios' : `at attempt ${repetition?.runs}`;
   return {
     reproduced: ` It failed again on a fresh system, ${how}.`,
     'not reproduced': ` It did not replay in ${runs} on fresh systems. It counts, since its history shows it.`,

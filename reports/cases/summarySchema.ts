@@ -79,6 +79,7 @@ export const proofSchema = open<FailureProof>({
   file: historyName,
   events: listOf(record({ line: count, atMs: number, text: words, isCited: flag })),
   plot,
+  beganMs: number,
   lost: optional(texts),
 });
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TargetError } from '../../../adapters/adapter.ts';
-import type { CaseOptions } from './context.ts';
+import type { CaseOptions, CasePlace } from './context.ts';
 import { mergeResults } from './result.ts';
 import { searchCases } from './searchCases.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
@@ -64,6 +64,53 @@ test('a failure that may be an accident counts only if it recurs', async () => {
     findings: [{ status: 'unconfirmed', repetition: { runs: 3, failures: 0 } }],
   });
   expect((await searched(failingIf(hasLarge, { mustRecur: true }))).verdict).toBe('violates');
+});
+
+test.each(['confirm', 'shrink'])(
+  'another failure that shows only in a run to %s counts, unless it must recur',
+  async (when) => {
+    const failure = (kind: string, mustRecur: boolean) => ({ property: 'P-1', kind, message: kind, mustRecur });
+    const target: CaseTarget<number[], string> = {
+      ...{ properties: sound.properties, arbitrary: sound.arbitrary, sizeOf: sound.sizeOf },
+      run: async (_, { purpose }) => purpose,
+      check: (_, purpose) => ({
+        exercised: {},
+        failures:
+          purpose === when ? [failure('lost', false), failure('slow', true)] : [failure('first', when === 'confirm')],
+      }),
+    };
+    const { findings } = await searchCases(target, { seed: 1, runs: 0, shrinkExecutions: 1, stored: [[1, 2]] });
+    expect(findings).toMatchObject([
+      { failure: { kind: 'first' } },
+      { failure: { kind: 'lost' }, status: 'violation' },
+    ]);
+  },
+);
+
+test('a bug is claimed only with the evidence of all its goals, and an optional goal decides nothing else', async () => {
+  const evidenceOf = (each: number) => ({ situation: `saw ${each}`, file: 'history', lines: [each] });
+  const check: Target['check'] = (numbers) => ({
+    ...{ failures: [], exercised: { 'P-1': 1 }, steps: 1 },
+    ...{ situations: numbers.map((each) => `saw ${each}`), evidence: numbers.map(evidenceOf) },
+  });
+  const goal = (bug: string, stored: number, more = {}) => ({
+    ...{ bug, situation: `saw ${stored}`, decides: ['P-1'], ...more },
+    cases: [{ name: `store ${stored}`, scenario: [stored] }],
+  });
+  const goals = [
+    goal('proven later', 1, { proof: ['saw 2'] }),
+    goal('unproven', 2, { proof: ['saw 8'] }),
+    goal('half proven', 1),
+    goal('half proven', 3, { situation: 'saw 9', isOptional: true }),
+  ];
+  const places: string[] = [];
+  const onCase = ({ number, total, name }: CasePlace) => places.push(`${number}/${total}: ${name}`);
+  expect(await searched({ ...sound, check, goals, attempts: 3 }, { runs: 0, onCase })).toMatchObject({
+    verdict: 'conforms',
+    claims: [{ bug: 'proven later', evidence: [1, 2].map(evidenceOf) }],
+    unproven: [{ missing: ['saw 8'] }, { missing: ['saw 9'] }],
+  });
+  expect(places).toEqual(['1/3: store 1', '2/3: store 2', '3/3: store 3']);
 });
 
 test('a property passes only if a fixed case shows the situation of its goal', async () => {

@@ -91,7 +91,9 @@ export function sumCounted(all: readonly Counted[]): readonly Counted[] {
   const sums = new Map<string, number>();
   for (const { name, count } of all) sums.set(name, (sums.get(name) ?? 0) + count);
   const named = [...sums].flatMap(([name, count]) => (name === OTHERS ? [] : { name, count }));
-  const rare = named.sort((one, other) => other.count - one.count).splice(MOST_NAMES);
+  const rare = named
+    .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1))
+    .splice(MOST_NAMES);
   const count = rare.reduce((sum, each) => sum + each.count, sums.get(OTHERS) ?? 0);
   return count === 0 ? named : [...named, { name: OTHERS, count }];
 }
@@ -118,7 +120,8 @@ const MOST_LISTED = { fixed: 500, passed: 50, others: 50 };
 /** The runs that a report lists: the fixed cases, and the first of the others that have passed and that have not. */
 export function listedRuns(all: readonly RunSummary[]): readonly RunSummary[] {
   const left = { ...MOST_LISTED };
-  return all.filter(({ isFixed, purpose, outcome }) => {
+  const inOrder = all.toSorted((one, other) => Date.parse(one.totals.began) - Date.parse(other.totals.began));
+  return inOrder.filter(({ isFixed, purpose, outcome }) => {
     const sort = isFixed && purpose === 'search' ? 'fixed' : outcome === 'pass' ? 'passed' : 'others';
     left[sort] -= 1;
     return left[sort] >= 0;

@@ -18,9 +18,9 @@ export async function certifyHistories(path: string, command: Command, io: Io): 
   const options = command.opts<ReportingOptions & { readonly target: string }>();
   const [histories, own] = [historiesAt(path), join(options.out, HISTORY_FOLDER)];
   expectReportFolder(options.out);
-  const { target, result, seed } = await recheck(histories);
+  const { target, result, seed, kit } = await recheck(histories);
   // Checking one history of a report must not cost that report its others.
   const isWithin = existsSync(own) && realpathSync(path).startsWith(realpathSync(options.out) + sep);
-  const record = caseRecord(reporting, target, result, { target: options.target, seed });
+  const record = { ...caseRecord(reporting, target, result, { target: options.target, seed }), kit };
   return publishRecord(reporting, record, options, io, new Map([...(isWithin ? historiesAt(own) : []), ...histories]));
 }

@@ -1,5 +1,5 @@
 /** What reports tell of a history. It comes from the events alone, so a stored history gives the same report. */
-import type { RunSummary, Totals } from '../../../engine/search/index.ts';
+import type { RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
 import { sumCounted } from '../../../engine/search/index.ts';
 import { figure } from '../../../reports/cases/figures.ts';
 import type { FailureProof } from '../../../reports/cases/kind.ts';
@@ -21,10 +21,9 @@ export interface Account {
 }
 
 type Entry = Exclude<HistoryEvent, Call | Reply> & { readonly line: number };
-type Fault = Entry & FaultEvent;
 
 /** Of the faults between the events that prove a violation, the last are shown. */
-const MOST_FAULTS = 12;
+const MOST_FAULTS = 8;
 
 function wordsFor(event: Entry): string {
   if (event.type === 'fault') return `${event.nodes.join(', ')}: ${event.text}`;
@@ -35,8 +34,29 @@ function wordsFor(event: Entry): string {
   return event.type;
 }
 
+/** What happens to several nodes in a row, without a step or a wait between, is told once. */
+function faultRows(entries: readonly Entry[]): readonly { readonly line: number; readonly text: string }[] {
+  const joined: Entry[] = [];
+  for (const entry of entries) {
+    const last = joined.at(-1);
+    if (entry.type === 'fault' && last?.type === 'fault' && last.text === entry.text)
+      joined[joined.length - 1] = { ...last, nodes: [...last.nodes, ...entry.nodes] };
+    else joined.push(entry);
+  }
+  const rows = joined.flatMap((each) =>
+    each.type === 'fault' || each.type === 'exited' ? { line: each.line, text: wordsFor(each) } : [],
+  );
+  const [first] = rows;
+  if (first === undefined || rows.length <= MOST_FAULTS + 1) return rows;
+  return [
+    { line: first.line, text: `${rows.length - MOST_FAULTS} events of faults are left out here` },
+    ...rows.slice(-MOST_FAULTS),
+  ];
+}
+
 /** A fault lasts on a node until the next event of its name there. */
-function spansOf(faults: readonly Fault[], endMs: number) {
+function spansOf(entries: readonly Entry[], endMs: number) {
+  const faults = entries.filter((each) => each.type === 'fault');
   const next = new Map<string, number>();
   const spans = faults.toReversed().flatMap((event) =>
     event.nodes.flatMap((node) => {
@@ -87,27 +107,10 @@ export class Journal {
     const [entries, first] = [this.#entries.slice(this.#told.entries), this.#told.line + 1];
     this.#told = { line: this.line, entries: this.#entries.length };
     const scenario = entries.find((each) => each.type === 'scenario');
-    const [fromMs, toMs] = [scenario?.atMs ?? this.#calls.timeOf(first), this.#calls.timeOf(this.line)];
-    const faults = entries.filter((each) => each.type === 'fault');
-    const spans = spansOf(faults, toMs);
     const lost = new Set(violations.flatMap((each) => each.lost ?? []));
-    const since = (ms: number): number => Math.round(ms - fromMs);
-    const bands = spans.map((each) => ({
-      node: each.node,
-      fault: each.event.fault,
-      fromMs: since(each.event.atMs),
-      toMs: since(each.toMs),
-    }));
-    const plot = { ms: since(toMs), bands, series: this.#calls.series(scenario?.line ?? first, lost) };
-    const totals: Totals = {
-      ...{ began: this.#dateOf(this.#calls.timeOf(first)), ended: this.#dateOf(toMs) },
-      ...{ scenarios: scenario ? 1 : 0, ...this.#calls.totals(first), lost: lost.size },
-      longestOutageMs: spans.reduce(
-        (most, each) => (isOutage(each.event) ? Math.max(most, Math.round(each.toMs - each.event.atMs)) : most),
-        0,
-      ),
-      faults: sumCounted(faults.flatMap(({ edge, fault }) => (edge === 'begins' ? { name: fault, count: 1 } : []))),
-    };
+    const began = scenario?.line ?? first;
+    const plot = this.#plotFrom(began, entries, lost);
+    const totals = { ...this.#totalsFrom(first, entries), scenarios: scenario ? 1 : 0, lost: lost.size };
     const summary = {
       ...{
         name: nameOf(scenario, first === 1),
@@ -118,30 +121,55 @@ export class Journal {
       ...(cells.size > 0 && { cells: [...cells.values()] }),
     };
     const stepTexts = entries.flatMap((each) => (each.type === 'step' ? each.text : []));
-    const proofs = violations.map((each) => ({
-      file: this.file,
-      plot,
-      events: this.#proofOf(each, since),
-      lost: each.lost,
-    }));
+    const proofs = violations.map((each) => this.#proofOf(each, began));
     return { summary, scenario, stepTexts, proofs };
   }
 
-  #dateOf(atMs: number): string {
-    return new Date(this.#openedMs + atMs).toISOString();
+  #totalsFrom(first: number, entries: readonly Entry[]): Omit<Totals, 'scenarios' | 'lost'> {
+    const dateOf = (line: number): string => new Date(this.#openedMs + this.#calls.timeOf(line)).toISOString();
+    const spans = spansOf(entries, this.#calls.timeOf(this.line));
+    const outages = spans
+      .filter(({ event }) => isOutage(event))
+      .map(({ event, toMs }) => Math.floor(toMs - event.atMs));
+    return {
+      ...{ began: dateOf(first), ended: dateOf(this.line), ...this.#calls.totals(first) },
+      longestOutageMs: outages.reduce((one, other) => Math.max(one, other), 0),
+      faults: sumCounted(spans.map(({ event }) => ({ name: event.fault, count: 1 }))),
+    };
   }
 
-  /** The events that a violation cites, and the faults between them. */
-  #proofOf({ lines = [], lost: [gone] = [] }: Violation, since: (ms: number) => number): FailureProof['events'] {
-    const cited = lines.filter((line) => line >= 1 && line <= this.line);
+  #plotFrom(first: number, entries: readonly Entry[], lost: ReadonlySet<string>): RunPlot {
+    const [fromMs, endMs] = [this.#calls.timeOf(first), this.#calls.timeOf(this.line)];
+    const since = (ms: number): number => Math.max(0, Math.round(ms - fromMs));
+    const bands = spansOf(entries, endMs)
+      .filter(({ toMs }) => toMs >= fromMs)
+      .map(({ node, event, toMs }) => ({ node, fault: event.fault, fromMs: since(event.atMs), toMs: since(toMs) }));
+    return { ms: since(endMs), bands, series: this.#calls.series(first, lost) };
+  }
+
+  /** It reaches back to the first event that is cited, since a write may be lost long after its scenario. */
+  #proofOf({ lines = [], lost }: Violation, began: number): FailureProof {
+    const cited = new Set(lines.filter((line) => line >= 1 && line <= this.line));
     const [first, last] = [Math.min(...cited), Math.max(...cited)];
+    const from = Math.min(first, began);
+    const since = (line: number): number => Math.round(this.#calls.timeOf(line) - this.#calls.timeOf(from));
     const among = this.#entries.filter(({ line }) => line >= first && line <= last);
-    const faults = among.filter(({ type }) => type === 'fault' || type === 'exited').slice(-MOST_FAULTS);
-    const shown = [...new Set([...cited, ...faults.map(({ line }) => line)])].sort((one, other) => one - other);
-    return shown.map((line) => {
+    const textAt = (line: number): string => {
       const entry = among.find((each) => each.line === line);
-      const text = entry ? wordsFor(entry) : this.#calls.wordsFor(line, line === last ? gone : undefined);
-      return { line, atMs: since(this.#calls.timeOf(line)), text, isCited: cited.includes(line) };
-    });
+      return entry ? wordsFor(entry) : this.#calls.wordsFor(line, line === last ? lost?.[0] : undefined);
+    };
+    const events = [
+      ...[...cited].map((line) => ({ line, text: textAt(line) })),
+      ...faultRows(among.filter(({ line }) => !cited.has(line))),
+    ]
+      .sort((one, other) => one.line - other.line)
+      .map(({ line, text }) => ({ line, atMs: since(line), text, isCited: cited.has(line) }));
+    return {
+      file: this.file,
+      events,
+      lost,
+      beganMs: since(began),
+      plot: this.#plotFrom(from, this.#entries, new Set(lost)),
+    };
   }
 }

@@ -134,6 +134,7 @@ export async function recheck(histories: HistoryPlaces) {
     target: { ...target, histories: [...histories.keys()] },
     omitted: plan.omitted,
     result,
+    kit: header.kit,
     seed: header.selection?.seed ?? 1,
   };
 }

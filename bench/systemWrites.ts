@@ -1,0 +1,77 @@
+/** The write rate of the kit, beside that of a bare loop over the same driver. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { loadDriver } from '../extensions/systems/cli/load.ts';
+import type { Store, SystemDriver } from '../extensions/systems/driver.ts';
+import type { HistoryEvent } from '../extensions/systems/history/events.ts';
+import { HistoryFiles } from '../extensions/systems/history/files.ts';
+import { Journal } from '../extensions/systems/history/journal.ts';
+import { Instance } from '../extensions/systems/instance.ts';
+import type { Step } from '../extensions/systems/kind.ts';
+import { withNemesis } from '../extensions/systems/nemesis/open.ts';
+import type { ReplicatedStep } from '../extensions/systems/replicated/steps.ts';
+import { workloads } from '../extensions/systems/workloads/index.ts';
+
+const MEASURED_MS = 5000;
+const isOver = (): boolean => false;
+const isStore = (driver: SystemDriver): driver is Store => 'write' in driver;
+
+async function play(system: Instance, steps: readonly Step[], onEvent?: (event: HistoryEvent) => void): Promise<void> {
+  const checked = system.kind.properties.map(({ id }) => id);
+  const { obstacle } = await system.play({ system: system.kind.name, steps }, { checked, slack: 1, isOver, onEvent });
+  if (obstacle !== undefined) throw new Error(obstacle);
+}
+
+/** As many writers as the kit has, without readers, deadlines or a history. */
+async function bareRate(system: Instance): Promise<number> {
+  const { driver } = system;
+  if (!isStore(driver) || system.kind.name !== 'replicated')
+    throw new Error('--system needs the driver of a replicated store');
+  await play(system, []);
+  const endMs = performance.now() + MEASURED_MS;
+  let acknowledged = 0;
+  const writers = workloads
+    .filter(({ needs }) => needs.every((method) => driver[method]))
+    .flatMap((workload) => {
+      const next = workload.writes(driver);
+      return Array.from({ length: workload.writers }, async () => {
+        while (performance.now() < endMs) {
+          const { send, onAnswer } = next();
+          const answer = await send()?.catch(() => undefined);
+          onAnswer?.(answer);
+          acknowledged += Number(answer === 'ok' && performance.now() < endMs);
+        }
+      });
+    });
+  await Promise.all(writers);
+  return (1000 * acknowledged) / MEASURED_MS;
+}
+
+/** With its readers, its checkers and a stored history. */
+async function kitRate(system: Instance): Promise<number> {
+  const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
+  const files = new HistoryFiles({ out });
+  const journal = new Journal(files.begin());
+  const steps: readonly ReplicatedStep[] = [{ do: 'startWriters' }, { do: 'wait', ms: MEASURED_MS }];
+  let [acknowledged, endMs] = [0, 0];
+  await play(system, steps, (event) => {
+    journal.take(event);
+    files.append(journal.file, event);
+    if (event.type === 'step' && event.step === 0) endMs = event.atMs + MEASURED_MS;
+    acknowledged += Number(event.type === 'answer' && event.value === 'ok' && event.atMs < endMs);
+  }).finally(() => rmSync(out, { recursive: true, force: true }));
+  return (1000 * acknowledged) / MEASURED_MS;
+}
+
+/** Acknowledged writes a second, each measured on a fresh system. A first round warms the code up, and is left out. */
+export async function writeRates(driver: string, repeats: number) {
+  const open = withNemesis((await loadDriver(driver)).open, 'none');
+  const measured = async (rateOf: (system: Instance) => Promise<number>): Promise<number> => {
+    const system = await Instance.open(open, isOver);
+    return Math.round(await rateOf(system).finally(() => system.close()));
+  };
+  const rounds: { readonly bare: number; readonly kit: number }[] = [];
+  while (rounds.length <= repeats) rounds.push({ bare: await measured(bareRate), kit: await measured(kitRate) });
+  return rounds.slice(1);
+}
