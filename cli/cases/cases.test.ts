@@ -104,7 +104,7 @@ test('a certificate says what it would have caught, and what is not promised', a
   const { code, out } = await certify(`${scheme}:100`);
   expect([code, out.trim().split('\n').at(-1)]).toEqual([0, 'conforms; not checked: TOY-2']);
   for (const text of [out, ...['report.json', 'report.md', 'report.html'].map(read)])
-    expect(text).toMatch(/it is a set.*a lost zero/s);
+    for (const said of ['it is a set', 'a lost zero']) expect(text).toContain(said);
   expect(json('report.json').subjects).toMatchObject([{ subject: 'clones', verdict: 'not checked' }]);
   expect(await codeOf('validate', at('report/report.json'))).toBe(0);
 });

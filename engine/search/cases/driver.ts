@@ -194,7 +194,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
   ): Promise<F | undefined> {
     const { failures } =
       target === this.#context.target
-        ? this.#oracle.checkRerun(scenario, await this.#runOnTarget(scenario, how), failure)
+        ? this.#oracle.checkRerun(scenario, await this.#runOnTarget(scenario, how), failure, how.isOver())
         : target.check(scenario, await target.run(scenario, how));
     this.#context.options.onProgress?.(this.#context.result, how.purpose);
     return failures.find((each) => isSameKind(each, failure));

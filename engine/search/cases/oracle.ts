@@ -19,7 +19,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   }
 
   check({ cases, run: first, source, onChecked }: CaseTrial<Case>, runs: readonly Run[]): void {
-    const { target, result } = this.#context;
+    const { target, result, budget } = this.#context;
+    const wasCutShort = budget.isSearchOver && target.batch === undefined;
     for (const [nth, run] of runs.entries()) {
       const value = cases[nth];
       if (value === undefined) throw new RangeError('the target gave more runs than it got cases');
@@ -27,7 +28,7 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
       result.runs += Number(first > 0);
       addChecked(result, { ...checked, steps: checked.steps ?? target.sizeOf(value.value) });
       addSummaries(result, checked);
-      const distinct = checked.failures.filter(
+      const distinct = this.#telling(checked, wasCutShort).filter(
         (one, place, all) => all.findIndex((each) => isSameKind(each, one)) === place,
       );
       // A target may give the same object for several runs.
@@ -40,9 +41,11 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
    * Checks a run that was made for the sake of another failure. What need not recur counts here as in any run.
    * @param sought the failure whose finding the caller keeps.
    */
-  checkRerun(scenario: Case, run: Run, sought: F): Checked<F> {
+  checkRerun(scenario: Case, run: Run, sought: F, wasCutShort: boolean): Checked<F> {
     const checked = this.#context.target.check(scenario, run);
-    const others = checked.failures.filter((each) => !each.mustRecur && !each.isNote && !isSameKind(each, sought));
+    const others = this.#telling(checked, wasCutShort).filter(
+      (each) => !each.mustRecur && !each.isNote && !isSameKind(each, sought),
+    );
     this.#addUnsought(scenario, { ...checked, failures: others });
     return checked;
   }
@@ -79,6 +82,12 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     const place = result.findings.findIndex(({ failure }) => isSameKind(failure, finding.failure));
     result.findings[place < 0 ? result.findings.length : place] = finding;
     if (finding.status === 'violation') budget.noteViolation();
+  }
+
+  /** A run that was cut short may have seen only the beginning of a violation that is known, and call it something else. */
+  #telling({ failures }: Checked<F>, wasCutShort: boolean): readonly F[] {
+    const violated = wasCutShort ? this.withStatus('violation').map(({ failure }) => failure.property) : [];
+    return failures.filter(({ property }) => !violated.includes(property));
   }
 
   /** A finding that is decided stays as it is, since it may be being shrunk. */

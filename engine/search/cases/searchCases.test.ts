@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TargetError } from '../../../adapters/adapter.ts';
@@ -86,6 +87,22 @@ test.each(['confirm', 'shrink'])(
     ]);
   },
 );
+
+test('bail ends the other lanes, which add no second finding of the property', async () => {
+  const run: Target['run'] = async ([first], { isOver }) => {
+    while (first === 2 && !isOver()) await setImmediate();
+    return true;
+  };
+  const check: Target['check'] = ([first]) => ({
+    exercised: {},
+    failures: [{ property: 'P-1', kind: `${first}`, message: '' }],
+  });
+  const { findings } = await searched(
+    { ...sound, run, check, lanes: 2 },
+    { stored: [[2], [1]], bail: true, shrinkExecutions: 0 },
+  );
+  expect(findings).toMatchObject([{ scenario: [1] }]);
+});
 
 test('a bug is claimed only with the evidence of all its goals, and an optional goal decides nothing else', async () => {
   const evidenceOf = (each: number) => ({ situation: `saw ${each}`, file: 'history', lines: [each] });

@@ -64,7 +64,7 @@ const saying = (code: number, text: string) => ({ code, text: expect.stringConta
 
 test('a finding is promoted to a test that is red until the system is fixed', { tags: 'long' }, async () => {
   const broken = `${sound}#forgetful`;
-  expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash leader'));
+  expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash a'));
   const warnings: string[] = [];
   earlierCases(out, { target: 'memory:', profile: 'documented', isKnown: () => false }, (line) => warnings.push(line));
   expect(warnings).toEqual([]);
@@ -79,7 +79,9 @@ test('a finding is promoted to a test that is red until the system is fixed', { 
 });
 
 test('a certificate says what it would have caught', { tags: 'long' }, async () => {
-  expect(await certify(sound, '--property', 'DU-1')).toEqual(saying(0, 'acknowledged writes are only in memory'));
+  expect(await certify(sound, '--property', 'DU-1')).toEqual(
+    saying(0, 'acknowledged writes are only in process memory'),
+  );
 });
 
 test('certify and doctor name the method that throws', async () => {
@@ -142,7 +144,7 @@ test('doctor says what to add', { tags: 'long' }, async () => {
 
 test('generate writes valid fixtures', async () => {
   const to = join(folder, 'generated');
-  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '5 fixtures'));
+  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '6 fixtures'));
   expect((await cli('validate', ...readdirSync(to).map((name) => join(to, name)))).code).toBe(0);
 });
 

@@ -19,7 +19,7 @@ import { ATTEMPTS, checkedRun, cutAt, leftOut, type SystemFailure, type SystemRu
 import { planFor } from '../plan.ts';
 import type { Opened } from './events.ts';
 import { promisesIn } from './header.ts';
-import { readHistory } from './read.ts';
+import { type OnRun, readHistory } from './read.ts';
 
 type Finding = CaseFinding<SystemScenario, SystemFailure>;
 
@@ -113,23 +113,23 @@ class Recheck {
  */
 export async function recheck(histories: HistoryPlaces) {
   const checks: Recheck[] = [];
+  const runs: Parameters<OnRun>[] = [];
+  let firstProblem: string | undefined;
   for (const [name, path] of histories) {
     const { problem, cutOff } = await readHistory(path, name, (header) => {
-      checks[0] ??= new Recheck(header);
-      const [check] = checks;
-      if (runOf(header) !== runOf(check.header))
-        throw lineError(
-          path,
-          1,
-          'its driver or its options differ from those of the first history',
-          'the histories of one run',
-        );
-      return (scenario, run) => check.add(scenario, run);
+      if (runOf(header) !== runOf(checks[0]?.header ?? header))
+        throw lineError(path, 1, 'its driver or options differ from those of the first', 'the histories of one run');
+      // The search has made its plan for the cluster of the usual size.
+      if (checks.every((each) => each.header.nodes !== undefined)) checks.unshift(new Recheck(header));
+      return (...played) => runs.push(played);
     });
-    checks[0]?.interrupt(cutOff?.message ?? problem);
+    firstProblem ??= cutOff?.message ?? problem;
   }
-  if (checks[0] === undefined) throw new RangeError('there is no history to check');
-  const { target, plan, result, header } = checks[0];
+  const [check] = checks;
+  if (check === undefined) throw new RangeError('there is no history to check');
+  check.interrupt(firstProblem);
+  for (const played of runs) check.add(...played);
+  const { target, plan, result, header } = check;
   return {
     target: { ...target, histories: [...histories.keys()] },
     omitted: plan.omitted,

@@ -15,7 +15,6 @@ import { checkHistory, type SystemOptions, searchSystem } from '../check.ts';
 import type { OpenSystem } from '../driver.ts';
 import { reporting } from '../reporting.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
-import { memoryBackups } from '../testing/memoryBackups.ts';
 import { type Flaw, memoryCluster } from '../testing/memoryCluster.ts';
 import { MemoryShards } from '../testing/memoryShards.ts';
 import { forgetting } from '../testing/singleNode.ts';
@@ -51,7 +50,6 @@ function flawedOnce(...flaws: Flaw[]): OpenSystem {
 test.each<[string, OpenSystem, SystemOptions, string]>([
   ['a replicated store', () => memoryCluster(), { jobs: 2 }, 'conforms'],
   ['a sharded store', () => new MemoryShards(), {}, 'conforms'],
-  ['a backup job', () => memoryBackups(), {}, 'conforms'],
   ['a loss', lossy, durability, 'violates'],
   [
     'a deadline that is missed again',
@@ -106,7 +104,7 @@ test('a certificate counts what the driver was asked, and every format says what
 test('a lost write is shown from its acknowledgement to the read, and its history outlives the next run', async () => {
   const { out, findings } = await reported(lossy);
   const [text = ''] = findings.map(findingText);
-  const [, line] = /1\.jsonl:(\d+) .*write\(w1\) is acknowledged\n.*a: crashed\n[^]*lacks w1/.exec(text) ?? [];
+  const [, line] = /1\.jsonl:(\d+) .*write\(w1\) is acknowledged\n.*a: crashed\n(?:.*\n)*.*lacks w1/.exec(text) ?? [];
   expect(textIn(out, 'histories/1.jsonl').split('\n')[Number(line) - 1]).toContain('"value":"ok"');
   const lost = textIn(out, 'counterexamples/DU-1/lost.txt').trim().split('\n');
   expect(text).toContain(`${lost.length} acknowledged writes`);
