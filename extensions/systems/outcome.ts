@@ -77,11 +77,11 @@ export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFai
   };
 }
 
-/** What a plan leaves out. */
+/** What a plan leaves out, and the faults that a short run may. */
 export function leftOut(
   kind: AnyKind,
   plan: Plan,
-): Required<Pick<OpenCaseTarget, 'notChecked' | 'notSelected' | 'notTried'>> {
+): Required<Pick<OpenCaseTarget, 'notChecked' | 'notSelected' | 'notTried' | 'faults'>> {
   const selected = [...plan.properties, ...plan.omitted].map(({ id }) => id);
   return {
     notChecked: plan.omitted.map(({ status, reason, ...property }) => ({
@@ -90,5 +90,8 @@ export function leftOut(
     })),
     notSelected: kind.properties.filter(({ id }) => !selected.includes(id)),
     notTried: plan.notTried,
+    faults: (kind.faults ?? [])
+      .filter(({ needs }) => needs.every((method) => Reflect.get(plan.offered, method) !== undefined))
+      .map(({ name, title = `a ${name}` }) => ({ name, title })),
   };
 }

@@ -36,7 +36,9 @@ function describe(
     earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
     proof: failure?.proof,
     setup: setup.filter(Boolean).join(' '),
-    timeline: events.slice(failure?.steps ? -SWEEP_EVENTS : 0).map((each) => ({ ...each, atMs: each.atMs + (failure?.proof?.beganMs ?? 0) })),
+    timeline: events
+      .slice(failure?.steps ? -SWEEP_EVENTS : 0)
+      .map((each) => ({ ...each, atMs: each.atMs + (failure?.proof?.beganMs ?? 0) })),
     logs: failure?.logs,
   };
 }

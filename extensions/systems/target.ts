@@ -68,6 +68,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly notChecked;
   readonly notSelected;
   readonly notTried;
+  readonly faults;
   readonly sizeOf = sizeOf;
   readonly withEarlier = withEarlier;
   readonly #recording: Recording;
@@ -94,6 +95,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
       notChecked: this.notChecked,
       notSelected: this.notSelected,
       notTried: this.notTried,
+      faults: this.faults,
     } = leftOut(first.kind, this.plan));
     const { seed, suites, properties, nemesis } = options;
     const selection = { seed, suites, properties, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };

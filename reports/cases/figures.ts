@@ -3,6 +3,7 @@ import type { CaseResult, Citation, Totals, UnprovenClaim } from '../../engine/s
 import { NOT_BROUGHT_ABOUT } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { counted } from '../text.ts';
+import type { CaseRecord } from './record.ts';
 
 /** Such as `12,345`. */
 export function figure(count: number): string {
@@ -58,13 +59,18 @@ export function faultLine({ faults }: Totals): string {
   return `Faults: ${faults.map(({ name, count }) => `${figure(count)} × ${name}`).join(', ') || 'none'}.`;
 }
 
-/** What the target says that no case tries, and the outages that the run has not held. */
+/** What the target says that no case tries, and the faults and outages that the histories lack. */
 export function notTriedIn(
-  { notTried = [] }: { readonly notTried?: readonly string[] | undefined },
+  { notTried = [], faults = [] }: Pick<CaseRecord, 'notTried' | 'faults'>,
   { totals }: CaseResult,
 ): readonly string[] {
+  const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
   const ms = totals?.longestOutageMs;
-  return ms ? [...notTried, `outages longer than the ${durationText(ms)} that were held`] : notTried;
+  return [
+    ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
+    ...notTried,
+    ...(ms ? [`outages longer than the ${durationText(ms)} that were held`] : []),
+  ];
 }
 
 /** A bug that is not ruled out, and why. */

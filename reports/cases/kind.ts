@@ -75,6 +75,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notSelected?: readonly ListedProperty[];
   /** What no case tries, each with its reason or remedy. */
   readonly notTried?: readonly string[];
+  /** The faults that its cases may have. Those that no history shows were not tried either. */
+  readonly faults?: readonly { readonly name: string; readonly title: string }[];
   /** The histories that it has stored in the report so far, by their paths there. */
   readonly histories?: readonly string[];
   /** How many cases are generated without `--runs`. */

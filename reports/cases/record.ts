@@ -46,6 +46,7 @@ export interface CaseRecord {
   readonly notChecked: NonNullable<OpenCaseTarget['notChecked']>;
   readonly notSelected?: OpenCaseTarget['notSelected'];
   readonly notTried?: OpenCaseTarget['notTried'];
+  readonly faults?: OpenCaseTarget['faults'];
   readonly histories?: OpenCaseTarget['histories'];
   /** The release of tabletproof. */
   readonly kit?: string;
@@ -59,7 +60,7 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
   { findings, ...totals }: CaseResult<Case, F>,
   { target, baseline, seed }: Pick<CaseRecord, 'target' | 'baseline' | 'seed'>,
 ): CaseRecord {
-  const { properties, notChecked = [], notSelected, notTried, histories, version, source } = opened;
+  const { properties, notChecked = [], notSelected, notTried, faults, histories, version, source } = opened;
   const described = findings.map(({ scenario, failure, ...rest }) => {
     const found = { property: failure.property, kind: failure.kind };
     const fixture = kind.fixture.write(scenario, found);
@@ -70,20 +71,8 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  return {
-    target,
-    baseline,
-    seed,
-    version,
-    source,
-    properties,
-    notChecked,
-    notSelected,
-    notTried,
-    histories,
-    kit,
-    result,
-  };
+  const scope = { properties, notChecked, notSelected, notTried, faults };
+  return { target, baseline, seed, version, source, ...scope, histories, kit, result };
 }
 
 const property = { id: words, title: words, subjects: optional(listOf(oneOf(subjectNames))) };
@@ -136,6 +125,7 @@ export const caseRecordSchema = open<CaseRecord>({
   ),
   notSelected: optional(listOf(open<ListedProperty>(property))),
   notTried: optional(texts),
+  faults: optional(listOf(record({ name: words, title: words }))),
   histories: optional(listOf(historyName)),
   kit: optional(words),
   result: open<CaseRecord['result']>({

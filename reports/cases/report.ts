@@ -82,7 +82,12 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     verdictLine: verdictLine(verdict, record),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
     facts: result.totals
-      ? [dateLine(result.totals, record), ...writeLines(result.totals), faultLine(result.totals), ...gridFacts(result.summaries)]
+      ? [
+          dateLine(result.totals, record),
+          ...writeLines(result.totals),
+          faultLine(result.totals),
+          ...gridFacts(result.summaries),
+        ]
       : [],
     notTried: notTriedIn(record, result),
     subjects: subjectVerdicts(record, properties),

@@ -22,13 +22,11 @@ const env = {
   npm_config_yes: 'false',
 };
 
-/** The page shows one real run. This leaves open what depends on timing: seconds, counts of checks, and which writes were answered. */
+/** The page shows one real run. This leaves open what depends on timing: numbers, answers, and which node is first. */
 function withoutTiming(shown: string): string {
   return shown
-    .replace(/found after \d+ s/, 'found after ...')
-    .replace(/lacks w.*, acknowledged/, 'lacks w..., acknowledged')
     .replace(/ -> .*/g, '...')
-    .replace(/ {2}\d+ {2,}/g, '  ...');
+    .replace(/ {2}(?:seen|histories).*/g, (line) => line.replace(/\d+ items|[\d.]*\d|b, c, a/g, '...'));
 }
 
 test.runIf(hasValkey)('the quickstart works as printed (needs valkey-server)', { timeout: 1_800_000 }, async () => {

@@ -12,9 +12,10 @@ import { findingText } from '../../../reports/cases/text.ts';
 import { writeCaseReport } from '../../../reports/cases/view.ts';
 import type { Report } from '../../../reports/report.ts';
 import { checkHistory, type SystemOptions, searchSystem } from '../check.ts';
-import type { OpenSystem } from '../driver.ts';
+import type { OpenSystem, Replicated } from '../driver.ts';
 import { reporting } from '../reporting.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
+import { memoryBackups } from '../testing/memoryBackups.ts';
 import { type Flaw, memoryCluster } from '../testing/memoryCluster.ts';
 import { MemoryShards } from '../testing/memoryShards.ts';
 import { forgetting } from '../testing/singleNode.ts';
@@ -50,6 +51,7 @@ function flawedOnce(...flaws: Flaw[]): OpenSystem {
 test.each<[string, OpenSystem, SystemOptions, string]>([
   ['a replicated store', () => memoryCluster(), { jobs: 2 }, 'conforms'],
   ['a sharded store', () => new MemoryShards(), {}, 'conforms'],
+  ['a backup job', () => memoryBackups(), {}, 'conforms'],
   ['a loss', lossy, durability, 'violates'],
   [
     'a deadline that is missed again',
@@ -121,6 +123,21 @@ test('a subject that was not selected does not pass', async () => {
   expect(subjects.map(({ subject, verdict }) => `${subject}: ${verdict}`)).toEqual([
     'quorum: not checked',
     'clones: pass',
+  ]);
+});
+
+test('a fault that the driver offers is not tried until a scenario has it', async () => {
+  const untried = async (open: OpenSystem<Replicated>) => {
+    const { notTried } = await reported(async () => ({
+      ...(await open()),
+      cutPower: async () => 'cut',
+      syncDisks: async () => {},
+    }));
+    return notTried.filter((line) => line.startsWith('power loss'));
+  };
+  expect([await untried(lossy), await untried(sound)]).toEqual([
+    [expect.stringContaining('in no scenario that ran')],
+    [],
   ]);
 });
 
