@@ -115,7 +115,9 @@ async function search(given: Search, session: Session, context: Context): Promis
   const recorded = (result: CaseResult): CaseRecord => caseRecord(kind, opened, result, given);
   let latest: CaseResult = emptyResult();
   const warn = (line: string): void => void context.stderr.write(`${plain(line)}\n`);
-  const earlier = given.history === false || shard ? [] : lastViolations(kind, given.target, given.out, warn);
+  const stored = given.history === false || shard ? [] : lastViolations(kind, given.target, given.out, warn);
+  const earlier = stored.filter((scenario) => opened.canRun?.(scenario) !== false);
+  if (earlier.length < stored.length) warn('not tried again: findings of the last run whose faults this one lacks');
   const progress = new SearchProgress(context.stderr, given);
   const follower = followSearch(kind, recorded, given.out, progress);
   const searching = searchAfter(earlier, opened, {

@@ -147,6 +147,11 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     return doctorChecks(this.first.kind.name, this.plan, play);
   }
 
+  canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
+    const [{ kind }, all] = [this.first, [...steps, ...earlier.flatMap((each) => each.steps)]];
+    return system === kind.name && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
+  }
+
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
     const nodes = sizeToOpen(scenario, this.first);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();

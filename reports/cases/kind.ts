@@ -91,6 +91,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly source?: string;
   /** What `doctor` tries once the target is open. */
   readonly checks?: readonly Check[];
+  /** Whether a finding of an earlier run, which may have had other faults, can be tried again. True when absent. */
+  canRun?(scenario: Case): boolean;
   /** How many chances to fail `replay` gives a case, in place of `attempts`. */
   replayAttempts?(scenario: Case): number;
   /** Ends all that it has started. After an interrupt, a run may still be under way. */

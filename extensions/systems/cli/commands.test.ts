@@ -42,6 +42,10 @@ const driver = file(
   export const throwing = open(() => { throw new Error('no such process'); });
   export const careless = open(() => { setInterval(() => Promise.reject(new Error('lost')), 1); });
   export const unopened = () => { throw new Error('no licence'); };
+  export const unsynced = () => {
+    let isOff = false;
+    return { ...open((ids) => isOff && ids.splice(0))(), cutPower: async () => { isOff = true; return 'it is off'; } };
+  };
   export const constant = 1;`,
 );
 const sound = `system:${driver}`;
@@ -171,4 +175,19 @@ test.each([
   expect(await cli('init', name, '--to', to)).toEqual(saying(0, 'on the PATH'));
   expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`, ...imported]);
   expect(readFileSync(join(to, `${name}.ts`), 'utf8').split('\n').length).toBeLessThanOrEqual(100);
+});
+
+test('--nemesis refuses what cannot be had, also from a configuration file', { tags: 'long' }, async () => {
+  const config = file('nemesis.yaml', 'nemesis: [partition]');
+  expect(await certify(sound, '--config', config)).toEqual(saying(69, 'add cutLinks to the driver'));
+  expect(await certify(sound, '--nemesis', 'powr')).toEqual(saying(64, 'did you mean'));
+  expect(await certify(sound, '--nemesis', 'none,power')).toEqual(saying(64, 'must be all, none, or'));
+  expect(await certify('memory', '--nemesis', 'all')).toEqual(saying(64, 'leave out --nemesis'));
+});
+
+test('the last finding does not decide a run without its fault', { tags: 'long' }, async () => {
+  const withFaults = (names: string) =>
+    certify(`${sound}#unsynced`, '--property', 'DU-1', '--bail', '--shrink', '0', '--nemesis', names);
+  expect(await withFaults('power')).toEqual(saying(1, 'cut the power'));
+  expect(await withFaults('none')).toEqual(saying(0, 'not tried again'));
 });
