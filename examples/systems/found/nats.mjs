@@ -44,7 +44,10 @@ export default async function open(size = 3, settings = '') {
     const consumer = { deliver_subject: inbox, ack_policy: 'none', mem_storage: true, inactive_threshold: 1e9 };
     setTimeout(() => messages.unsubscribe(), 5000).unref();
     await ask(node, '$JS.API.CONSUMER.CREATE.S', JSON.stringify({ stream_name: 'S', config: consumer }));
+    let delivered = 0;
     for await (const message of messages) {
+      // Deliveries are numbered. One that a broken route has dropped must not look like a lost write.
+      if (Number(message.reply.split('.')[6]) !== ++delivered) break;
       if (message.subject === 'ids') ids.push(message.string().slice(2, -2));
       else if (message.string() === inbox) return ids;
     }

@@ -1,4 +1,4 @@
-// Redis-Raft as it was developed in 2020.
+// Redis-Raft of March 2020. Commit d589127 has stale reads, which dfd91d4 fixes.
 // Needs redis-server 6 on the PATH, the path of the module in REDISRAFT, and: npm install --save-dev ioredis
 import assert from 'node:assert';
 import type { Redis } from 'ioredis';

@@ -6,3 +6,7 @@ export const everysec = (size?: number) => open(size, () => ['--appendfsync ever
 
 /** Only the replicas persist. A primary that restarts is empty, and they copy it. */
 export const volatilePrimary = (size?: number) => open(size, (node) => (node === 'a' ? ['--appendonly no'] : []));
+
+/** Only the replicas have the command that deletes renamed, so they skip the primary's deletions. */
+export const renamedDelete = (size?: number) =>
+  open(size, (node) => (node === 'a' ? [] : ['--rename-command HDEL HIDDEN']));
