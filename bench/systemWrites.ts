@@ -28,13 +28,16 @@ async function bareRate(system: Instance): Promise<number> {
   const { driver } = system;
   if (!isStore(driver) || system.kind.name !== 'replicated')
     throw new Error('--system needs the driver of a replicated store');
-  await play(system, []);
+  // The wait for the new system has written some ids, which a driver must not get twice.
+  let used = 0;
+  await play(system, [], () => used++);
   const endMs = performance.now() + MEASURED_MS;
   let acknowledged = 0;
   const writers = workloads
     .filter(({ needs }) => needs.every((method) => driver[method]))
     .flatMap((workload) => {
       const next = workload.writes(driver);
+      for (let nth = 0; nth < used; nth += 1) next();
       return Array.from({ length: workload.writers }, async () => {
         while (performance.now() < endMs) {
           const { send, onAnswer } = next();

@@ -35,7 +35,9 @@ const faultHues: ReadonlyMap<string, number> = new Map(
 );
 
 function faultFill(fault: string, opacity: number): string {
-  const hue = faultHues.get(fault) ?? [...fault].reduce((sum, letter) => (31 * sum + letter.charCodeAt(0)) % 360, 0);
+  const hash = [...fault].reduce((sum, letter) => (31 * sum + letter.charCodeAt(0)) % 240, 0);
+  // Green would read as a success.
+  const hue = faultHues.get(fault) ?? 180 + hash;
   return `fill:hsl(${hue} 75% 55%/${opacity});stroke:none`;
 }
 

@@ -52,6 +52,7 @@ table { width: 100%; border-collapse: collapse; font-size: 14px; }
 th, td { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--rule); text-align: left; vertical-align: top; }
 thead th { color: var(--soft); font-size: 13px; }
 tbody th { width: 1%; font-weight: normal; white-space: nowrap; }
+tbody th code { display: inline-block; width: max-content; max-width: 28em; }
 .listing td { white-space: nowrap; }
 .compared table { table-layout: fixed; }
 .compared th:first-child { width: 22%; white-space: normal; }
