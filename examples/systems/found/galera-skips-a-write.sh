@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Shows galera-skips-a-write.bug-report.md without tabletproof. Run it as root; it stays in namespaces of its own.
+# Shows the bug of the report beside it without tabletproof. Run it as root; it stays in namespaces of its own.
 set -eu
 [ $$ = 1 ] || exec unshare --mount --net --pid --fork --kill-child --mount-proc bash "$0"
 ip link set lo up
