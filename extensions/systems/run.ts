@@ -142,7 +142,7 @@ export class Run {
 
   /** Records what is no answer of one call. */
   observe(what: string, value: unknown): void {
-    this.record({ type: 'observed', what, value: redacted(value, this.recorder.redact) });
+    this.record({ type: 'observed', what, value: this.#withoutSecrets(value) });
   }
 
   /** Ends a scenario, and gives its results. */
@@ -186,7 +186,7 @@ export class Run {
       throw error;
     }
     const reply = kept?.(result);
-    const value = typeof reply?.value === 'object' && { value: redacted(reply.value, this.recorder.redact) };
+    const value = typeof reply?.value === 'object' && { value: this.#withoutSecrets(reply.value) };
     this.record({ type: 'answer', call, ...reply, ...value });
     return result;
   }
@@ -301,6 +301,12 @@ export class Run {
 
   log(lane: string, text: string, fault?: TimelineEvent['fault']): void {
     if (!this.isStopped) this.checking.note(lane, this.redact(text), fault);
+  }
+
+  /** Checkers compare the names of nodes, of which a password may be a part. */
+  #withoutSecrets(value: unknown): unknown {
+    const nodes = [this.checking.header.driver.nodes].flat();
+    return redacted(value, (text) => (nodes.includes(text) ? text : this.redact(text)));
   }
 
   #append(untimed: Untimed): Observations | undefined {
