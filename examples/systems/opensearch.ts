@@ -29,7 +29,11 @@ const logging =
   'appender.out.type=Console\nappender.out.name=out\nrootLogger.level=info\nrootLogger.appenderRef.out.ref=out';
 
 type Terms = { aggregations: { all: { buckets: { key: string }[] } } };
-type Routing = { shard: string; state: string; node: string | null };
+type Routing = { shard: number; state: string; node: string | null; relocating_node: string | null };
+type State = {
+  nodes: Record<string, { name: string }>;
+  routing_table: { indices: { ids: { shards: Record<string, Routing[]> } } };
+};
 type Recovery = Record<'shard' | 'type' | 'stage' | 'source_node' | 'target_node' | 'files_total', string> &
   Record<'start_time_millis' | 'stop_time_millis', string>;
 
@@ -72,13 +76,17 @@ export default async function open(): Promise<Sharded> {
   // OpenSearch would go on waiting for the replicas that a node comes back without.
   const start = (node: string) => launch(node).then(() => retry(forget));
 
+  // `_cat/shards` would also gather statistics, and fail when one of them is negative.
   async function placement() {
-    const rows = await call<Routing[]>('GET', '_cat/shards/ids?format=json&h=shard,state,node');
-    return rows.flatMap(({ shard, state, node }) => {
-      // A move is shown as "SOURCE -> ADDRESS ID DESTINATION".
-      const ends = node?.split(/ -> .* /) ?? [];
-      return ends.map((node, nth) => ({ shard, node, complete: nth === 0 && state !== 'INITIALIZING' }));
-    });
+    const state = await call<State>('GET', '_cluster/state/routing_table,nodes/ids');
+    return Object.values(state.routing_table.indices.ids.shards)
+      .flat()
+      .flatMap((row) =>
+        [row.node, row.state === 'RELOCATING' && row.relocating_node].flatMap((id, nth) => {
+          const node = id && state.nodes[id]?.name;
+          return node ? { shard: String(row.shard), node, complete: nth === 0 && row.state !== 'INITIALIZING' } : [];
+        }),
+      );
   }
 
   /** All values of a field, or those in the replicas of one node. */

@@ -3,12 +3,10 @@ import { setMaxListeners } from 'node:events';
 import { messageOf } from '../../fixtures/errors.ts';
 import { isObject } from '../../model/util/json.ts';
 import { clip, type Redact } from '../../reports/text.ts';
-import type { CheckContext, View, Violation } from './history/checker.ts';
-import { type Checking, noObservations, type Observations, type TimelineEvent } from './history/checking.ts';
+import type { CheckContext, View } from './history/checker.ts';
+import { type Checking, noObservations, type Observations } from './history/checking.ts';
 import type { Call, HistoryEvent, Reply, Untimed } from './history/events.ts';
 import { redact as redactSecrets } from './support/secrets.ts';
-
-export type { Violation };
 
 const LONGEST_ERROR = 1000;
 
@@ -98,7 +96,6 @@ export class Run {
   readonly #beganMs = performance.now();
   readonly #over = new AbortController();
   readonly #problems = new Map<string, string>();
-  readonly #answering = new Set<string>();
 
   constructor(
     private readonly checking: Checking,
@@ -218,7 +215,6 @@ export class Run {
   async attempt<T>(request: string | Request<T>, work: Work<T>, ms = this.settleMs): Promise<T | undefined> {
     const [method, outcome] = [methodOf(request), await this.within(ms, () => this.invoke(request, work))];
     if (outcome.is === 'answered') {
-      this.#answering.add(method);
       this.#problems.delete(method);
       return outcome.value;
     }
@@ -266,41 +262,6 @@ export class Run {
     const outcome = this.isStopped ? undefined : await within(ms, work, this.#over.signal);
     if (outcome === undefined || this.isStopped) throw this.#over.signal.reason;
     return outcome;
-  }
-
-  /**
-   * Polls until `holds`. A missed deadline is a violation, and ends the scenario even if its property is not checked.
-   * @throws DriverError instead if a method that was attempted meanwhile has never answered on this system.
-   */
-  async eventually(late: Violation, holds: () => boolean | Promise<boolean>, ms = this.settleMs): Promise<void> {
-    this.#problems.clear();
-    if (await this.until(holds, ms)) return this.checked(late.property);
-    const problems = [...this.#problems];
-    const broken = problems.find(([method]) => !this.#answering.has(method));
-    if (broken !== undefined) throw new DriverError(...broken);
-    const causes = problems.map(([method, problem]) => `; ${method}() ${problem}`).join('');
-    const message = `${late.message} (waited ${seconds(ms)}${causes})`;
-    this.fail({ ...late, message, isLate: true });
-    throw new Stopped(message);
-  }
-
-  /** For kinds without checkers, as are `eventually`, `checked`, `saw` and `log`. */
-  fail(...violations: readonly Violation[]): void {
-    if (!this.isStopped)
-      this.checking.fail(...violations.map((each) => ({ ...each, message: this.redact(each.message) })));
-    if (this.checking.violations.length > 0) this.stop();
-  }
-
-  checked(property: string): void {
-    this.checking.checked(property);
-  }
-
-  saw(situation: string): void {
-    this.checking.saw(situation);
-  }
-
-  log(lane: string, text: string, fault?: TimelineEvent['fault']): void {
-    if (!this.isStopped) this.checking.note(lane, this.redact(text), fault);
   }
 
   /** Checkers compare the names of nodes, of which a password may be a part. */

@@ -105,6 +105,8 @@ export class ShardedCluster implements Cluster {
     if (this.lost !== undefined) return isComplete && liveness.contents();
     // Every shard has to take writes again, and that makes the system notice replicas which a fault has broken.
     const isServing = isComplete && (await run.waitFor('batch', () => liveness.batch(run.settleMs / 4)));
+    // Later writes tell a replica that has lost data from one that lags, but would hide what a read has lacked.
+    if (!isComplete && this.client.data.gap === undefined) await liveness.batch(run.settleMs / 12);
     const isStable = !isServing || !layout.isUnreliable || (await this.#awaitCopies());
     return (await liveness.contents()) && isComplete && isStable;
   }

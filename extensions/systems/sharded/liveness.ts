@@ -1,5 +1,5 @@
 /** Waits for what a sharded store must do: take writes, complete and balance its replicas, and hold its data. Checkers judge the waits. */
-import type { Copy } from '../store/dataset.ts';
+import type { Copy, Dataset } from '../store/dataset.ts';
 import { Waits } from '../store/waits.ts';
 import { shortfallIn } from './checkers/contents.ts';
 import type { Sharded } from './driver.ts';
@@ -50,11 +50,13 @@ export class Liveness extends Waits<Sharded> {
   async batch(ms: number): Promise<boolean> {
     const [{ client, run }, endMs] = [this, performance.now() + ms];
     const length = WRITES_PER_NODE * this.layout.nodes.length;
+    const send = (set: Dataset) =>
+      Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
+    const works = async () =>
+      (await Promise.all(client.data.sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
     for (let pauseMs = ms / 64; ; pauseMs *= 2) {
-      const [since, allowedMs] = [run.line, Math.min(ms, run.settleMs / 4)];
-      const send = (set = client.data.ids) => Promise.all(Array.from({ length }, () => client.write(allowedMs, set)));
-      const [answers = []] = await Promise.all(client.data.sets.map(send));
-      const isWhole = answers.every((answer) => answer === 'ok');
+      // A client may avoid a dead node only just after a call to it has failed.
+      const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
       if (isWhole) run.observe('batch', since);
       if (isWhole || run.isFailing || performance.now() > endMs) return isWhole;
       await run.sleep(Math.min(pauseMs, endMs - performance.now()));

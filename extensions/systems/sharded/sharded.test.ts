@@ -103,6 +103,26 @@ test('without a failed write, nothing is claimed about one', async () => {
   expect(result.caught).toEqual([expect.stringContaining('always lost'), expect.stringContaining('nobody wrote')]);
 });
 
+test('a client that keeps trying a dead node gets its certificate', { tags: 'long' }, async () => {
+  const open = () => {
+    const cluster = new MemoryShards();
+    const { write, placement } = cluster;
+    const isUp = async (id: string) =>
+      (await placement()).some(({ node }) => node === cluster.nodes[Number(id.slice(1)) % 3]);
+    return Object.assign(cluster, { write: async (id: string) => ((await isUp(id)) ? write(id) : 'unknown') });
+  };
+  expect(complaints(await check(open, { properties: ['SC-24', 'CL-1'] }))).toEqual([]);
+});
+
+test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
+  const flaws: ShardFlaw[] = ['rebuilds without data'];
+  const result = await check(() => new MemoryShards(...flaws.splice(0)), {
+    properties: ['SC-11', 'SC-24'],
+    bail: true,
+  });
+  expect(withVerdict('fail', result)).toEqual(['SC-24']);
+});
+
 test('every property has a mutant', () => {
   expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(sharded.properties.map(({ id }) => id)));
 });

@@ -24,6 +24,7 @@ export type ShardFlaw =
   | 'leaves a shard read-only'
   | 'catches up without deletions'
   | 'catches up without overwrites'
+  | 'rebuilds without data'
   | 'never syncs'
   | 'promotes a stale replica'
   | 'never promotes a replica'
@@ -256,6 +257,7 @@ export class MemoryShards implements Sharded {
       complete: true,
       isStale: false,
     });
+    if (copy.full && !isMove && this.#has('rebuilds without data')) target.data.clear();
     if (isMove) this.#remove([source]);
     this.#transfers = this.#transfers.filter((each) => each !== transfer);
     this.#ended.set(copy.shard + copy.to, { ...copy, endMs: performance.now() });

@@ -17,6 +17,8 @@ interface Crash {
   shards: readonly string[];
   /** The line at which a whole batch was acknowledged without the node. */
   batch?: number;
+  /** The line at which a copy to one of its old replicas had ended. */
+  copied?: number;
   /** The writes without it: of new keys, and of those that it was seen to have. */
   readonly missed: Write[];
 }
@@ -60,8 +62,8 @@ class CatchUp {
     if (!written.previous || sets.some((set) => set.copy(crash.node).held.has(written.key))) crash.missed.push(written);
   }
 
-  #checkCopies({ node, line, atMs, shards, batch }: Crash): void {
-    const { context } = this;
+  #checkCopies(crash: Crash): void {
+    const [{ context }, { node, line, atMs, shards }] = [this, crash];
     // Later copies of a shard are moves.
     const repairs = shards.flatMap(
       (shard) => this.#layout.ended.find((each) => each.line > line && each.shard === shard) ?? [],
@@ -71,7 +73,7 @@ class CatchUp {
     // A replica that is far behind, or not yet known to have the recent load, may rightly get a full copy.
     if (inPlace[0] === undefined || (full && atMs - this.#loadEndedMs < context.header.settleMs)) return;
     context.checked('CL-1');
-    if (batch) context.saw(situations.copiedBack, line, batch, inPlace[0].line);
+    crash.copied = inPlace[0].line;
     if (full === undefined) return;
     const message = `${node} came back with its data after a short outage, but received shard ${full.shard} in full`;
     // On a slow machine the outage may have been a long one.
@@ -84,11 +86,13 @@ class CatchUp {
     });
   }
 
-  #noteContents({ node, line, written, shards, batch, missed }: Crash): void {
+  #noteContents({ node, line, written, shards, batch, copied, missed }: Crash): void {
     const [{ context }, { ids, sets }] = [this, this.#data];
     this.#crash = undefined;
     if (ids.copy().called > line) context.saw(situations.readAfterCrash, written, line, ids.copy().answered);
-    if (batch) context.saw(situations.caughtUp, line, batch);
+    const behind = missed.find(({ key }) => ids.copy(node).held.has(key))?.due ?? batch;
+    if (behind) context.saw(situations.caughtUp, line, behind);
+    if (behind && copied) context.saw(situations.copiedBack, line, behind, copied);
     // A shard that has moved brings or takes its keys without any catching up.
     if (shards.length === 0 || this.#layout.placement.shardsOn(node).join() !== shards.join()) return;
     for (const write of missed) {

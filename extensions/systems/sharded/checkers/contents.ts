@@ -70,7 +70,8 @@ export function contents(driver: Sharded): Checker {
       const message = `all replicas are listed as complete, but ${found.message} ${waited}`;
       // Replicas that have the whole last batch but lack an older write are not catching up: they have lost it.
       const isFresh = copies.every(({ atMs }) => wait.atMs - atMs < context.header.settleMs / 2);
-      const isLost = isSettled(wait) && isFresh && layout.isAtRest && short.every(({ called }) => called < batch);
+      const isLost =
+        isSettled(wait) && wait.isLate && isFresh && layout.isAtRest && short.every(({ called }) => called < batch);
       if (isLost) context.fail({ ...found, message });
       else context.suspect({ ...found, message, isLate: true });
     };
@@ -79,7 +80,7 @@ export function contents(driver: Sharded): Checker {
       else if (event.type === 'observed' && event.what === 'batch') batch = Number(event.value);
       if (event.type !== 'waited' || !event.for.includes('contents')) return;
       context.checked(property);
-      if (event.isLate) for (const set of data.sets) judge(set, event);
+      for (const set of data.sets) judge(set, event);
     };
   };
 }

@@ -45,8 +45,17 @@ export function recovery(driver: Sharded): Checker {
       context.checked(blamed.property);
       if (!isLate) return;
       const thrown = data.thrownBy('placement') + data.thrownBy('copies');
-      const message = `${blamed.message}: ${layout.placement.counts} (waited ${seconds(ms)}${thrown})`;
-      context.suspect({ ...blamed, message, isLate, lines: [since, layout.lines.placement] });
+      const state = thrown
+        ? 'the store no longer tells where its replicas are'
+        : `${blamed.message}: ${layout.placement.counts}`;
+      const message = `${state} (waited ${seconds(ms)}${thrown})`;
+      context.suspect({
+        ...blamed,
+        ...(thrown && { kind: 'replicas cannot be listed' }),
+        message,
+        isLate,
+        lines: [since, layout.lines.placement],
+      });
     };
     const judgeRepairs = (wait: Waited, [lost] = outages.all): void => {
       const message = `the replicas of the lost node ${lost?.node} are not rebuilt on other nodes`;
@@ -56,6 +65,11 @@ export function recovery(driver: Sharded): Checker {
     };
     const judgeMoves = (wait: Waited): void => {
       const { empty, lines } = layout;
+      const dead = layout.nodes.find((node) => outages.exited.has(node) && !layout.holders.includes(node));
+      if (dead) {
+        context.suspect({ ...missing, kind: 'node stays down', message: `${dead} has ended by itself`, isLate: true });
+        return;
+      }
       // Only a cluster that was seen to move replicas can be blamed for not resuming.
       judge(wait, layout.placement.isComplete ? uneven : missing, broken.has(situations.brokenMove));
       for (const [situation, cited] of broken) context.saw(situation, ...cited, lines.placement);
