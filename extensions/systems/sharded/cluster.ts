@@ -2,7 +2,7 @@
 import type { Cluster } from '../faults/fault.ts';
 import { DriverError, type Run, Stopped } from '../run.ts';
 import { Client } from '../store/client.ts';
-import { Load } from '../store/load.ts';
+import { isWornOut, Load } from '../store/load.ts';
 import { Nodes } from '../store/nodes.ts';
 import { isBalanced } from './checkers/recovery.ts';
 import type { Sharded } from './driver.ts';
@@ -21,6 +21,7 @@ export class ShardedCluster implements Cluster {
   readonly layout: Layout;
   readonly load: Load;
   #isThrottled = false;
+  #copyingMs = 0;
 
   constructor(
     private readonly driver: Sharded,
@@ -35,6 +36,12 @@ export class ShardedCluster implements Cluster {
   /** The stopped node whose disk is gone. */
   get lost(): string | undefined {
     return this.nodes.outages.all.find(({ fault }) => fault === LOSS)?.node;
+  }
+
+  /** Whether the next scenario is quicker on a new system. A store may copy far more slowly than it writes. */
+  get isWornOut(): boolean {
+    const { data } = this.client;
+    return isWornOut(data) || (this.#copyingMs > this.run.settleMs / 3 && data.acknowledged > 10 * WRITES_IN_A_STEP);
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -99,7 +106,10 @@ export class ShardedCluster implements Cluster {
   /** Waits for repairs and moves, at first beside the load, and then reads. Says whether all is well. */
   async rest(): Promise<boolean> {
     const { run, liveness, layout, load } = this;
-    if (load.isRunning) await liveness.until(() => this.#isDone() || run.isFailing, run.settleMs / 6);
+    // Writes get lost where a copy hands over. But the load may outrun the copies, so it sees only the first few end.
+    const enough = layout.ended.length + 2;
+    if (load.isRunning)
+      await liveness.until(() => this.#isDone() || layout.ended.length >= enough || run.isFailing, run.settleMs / 12);
     if (await load.stop(run.settleMs / 4)) run.observe('load', false);
     const isComplete = !run.isFailing && (await this.#awaitCopies());
     if (this.lost !== undefined) return isComplete && liveness.contents();
@@ -140,11 +150,12 @@ export class ShardedCluster implements Cluster {
 
   /** Says whether all replicas are complete. */
   async #awaitCopies(): Promise<boolean> {
-    const { liveness, layout } = this;
+    const [{ liveness, layout }, beganMs] = [this, performance.now()];
     const [isComplete, repaired] = [() => layout.placement.isComplete, () => -layout.placement.degraded.length];
     const fewest = (): number => Math.min(...layout.nodes.map((node) => layout.placement.shardsOn(node).length));
     if (!(await liveness.copying('replicas', isComplete, repaired))) return false;
     await liveness.copying('balance', () => this.#isDone(), fewest);
+    this.#copyingMs = performance.now() - beganMs;
     return true;
   }
 }

@@ -2,7 +2,6 @@ import type { FaultStep } from '../faults/fault.ts';
 import { actionOf } from '../faults/steps.ts';
 import type { Session } from '../kind.ts';
 import { type Run, Stopped } from '../run.ts';
-import { isWornOut } from '../store/load.ts';
 import { rebuildsElsewhere } from './bugs.ts';
 import { ShardedCluster } from './cluster.ts';
 import type { Sharded } from './driver.ts';
@@ -58,7 +57,7 @@ export class ShardSession implements Session<ShardStep> {
     if (isNew) await cluster.nodes.syncDisks(nodes);
     // An added node would bridge each partition, and outlive each power loss.
     const hasGrown = cluster.layout.nodes.length > nodes.length && faultsOf(this.driver).length > 0;
-    if (hasGrown || isWornOut(cluster.client.data)) this.run.isReusable = false;
+    if (hasGrown || cluster.isWornOut) this.run.isReusable = false;
   }
 
   get #destination(): string | undefined {
