@@ -27,7 +27,7 @@ const groups = {
 export const commands: readonly CommandEntry[] = [
   {
     name: 'init',
-    description: 'write a working adapter or the driver of a real system, with its test, into your project',
+    description: 'write a working adapter, driver or backup job into your project',
     group: groups.judging,
     load: async () => (await import('./commands/init.ts')).defineInit,
   },

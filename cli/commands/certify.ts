@@ -65,8 +65,8 @@ type CertifyOptions = ReportingOptions &
 
 const otherDefaults = `
 Some targets have other defaults:
-  system:    --runs 5 (2 for a sharded store), --length 10, --shrink 30,
-             --time 15m
+  system:    --runs 5 (2 for a sharded store, 3 for backups), --length 10,
+             --shrink 30, --time 15m
   backend:   --runs unlimited, --time 5m
   cluster:   --runs unlimited, --time 570s
   frontend:  a fixed list of scenarios, unless --runs or --seed is given;
