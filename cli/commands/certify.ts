@@ -65,7 +65,7 @@ type CertifyOptions = ReportingOptions &
 
 const otherDefaults = `
 Some targets have other defaults:
-  system:    --runs 5 (2 for a sharded store, 3 for backups), --length 10,
+  system:    --runs 5 and --length 10 (sharded: 2 and 6, backups: 3 and 6),
              --shrink 30, --time 15m
   backend:   --runs unlimited, --time 5m
   cluster:   --runs unlimited, --time 570s
