@@ -28,7 +28,9 @@ export default async function open(size = 3, ...moreOptions: string[]): Promise<
     ...servers.args(node),
     // To see the test fail, turn this flush to 0: a crash of all nodes then loses acknowledged writes.
     '--innodb-flush-log-at-trx-commit=1',
-    ...['--skip-networking', '--binlog-format=ROW', '--wsrep-on', '--wsrep-sync-wait=1', `--wsrep-provider=${library}`],
+    // Writes wait like reads: a DELETE does nothing on a node that has not yet applied the row.
+    '--wsrep-sync-wait=7',
+    ...['--skip-networking', '--binlog-format=ROW', '--wsrep-on', `--wsrep-provider=${library}`],
     `--wsrep-provider-options=gmcast.listen_addr=tcp://${at(node)};ist.recv_addr=${at(`${node}-ist`)};gcache.size=8M;${timeouts}`,
     ...[
       `--wsrep-node-name=${node}`,
