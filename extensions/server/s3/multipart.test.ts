@@ -38,6 +38,17 @@ const md5 = (...contents: (string | Buffer)[]) => {
 };
 
 describe('multipart uploads', () => {
+  test('take a range of another object as a part', async () => {
+    const { client, s3 } = rig;
+    await rig.put('original', 'abcdef');
+    const { named, complete } = await start('copied');
+    const from = { CopySource: 'bucket/original', CopySourceRange: 'bytes=1-3' };
+    const { CopyPartResult } = await client.send(new s3.UploadPartCopyCommand({ ...named, ...from, PartNumber: 1 }));
+    await complete([{ PartNumber: 1, ETag: CopyPartResult?.ETag ?? '' }]);
+    const { Body } = await client.send(new s3.GetObjectCommand({ Bucket: 'bucket', Key: 'copied' }));
+    expect(await Body?.transformToString()).toBe('bcd');
+  });
+
   test('appear as one object when they are complete', { tags: 'long' }, async () => {
     const { client, s3 } = rig;
     const upload = await start('whole');

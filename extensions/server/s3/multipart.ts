@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
 import { md5 } from '../../../adapters/objects/shelf.ts';
 import { checksumHeader, givenChecksum } from './checksums.ts';
-import { checkWriteConditions } from './conditions.ts';
+import { checkCopyConditions, checkWriteConditions } from './conditions.ts';
 import { S3Error } from './errors.ts';
 import { storedHeaders } from './headers.ts';
+import { rangeOf } from './objectReads.ts';
+import { copySource } from './objectWrites.ts';
 import { numberParameter, parameter, type RequestHead } from './request.ts';
 import {
   type Bucket,
@@ -54,6 +56,17 @@ export function uploadPart(call: Call): S3Reply {
   const etag = md5(request.body);
   upload.parts.set(number, { bytes: request.body, etag, modifiedMs: Date.now() });
   return emptyReply(200, { etag: quotedEtag(etag), ...(checksum ? checksumHeader(checksum) : {}) });
+}
+
+/** UploadPartCopy, by which tools rename a large object. */
+export function copyPart(call: Call): S3Reply {
+  const { request } = call;
+  const { object } = copySource(call);
+  checkCopyConditions(request, object);
+  const range = rangeOf(request.header('x-amz-copy-source-range'), object.bytes.length);
+  const body = Buffer.from(range ? object.bytes.subarray(range.first, range.last + 1) : object.bytes);
+  const { etag } = uploadPart({ ...call, request: { ...request, body } }).headers;
+  return xmlReply(element('CopyPartResult', [element('LastModified', new Date().toISOString()), element('ETag', etag)]));
 }
 
 /** CompleteMultipartUpload: the object appears as a whole, if the conditions hold. Completing once more changes nothing. */

@@ -54,7 +54,8 @@ export function deleteObject(call: Call): S3Reply {
   return emptyReply(204);
 }
 
-function copySource({ state, request }: Call): { readonly object: ShelfObject; readonly isSame: boolean } {
+/** The object that a copy reads. */
+export function copySource({ state, request }: Call): { readonly object: ShelfObject; readonly isSame: boolean } {
   const [path = ''] = (request.header('x-amz-copy-source') ?? '').split('?');
   const { bucket, key } = addressOf(decodePart(path.startsWith('/') ? path : `/${path}`), '');
   if (bucket === undefined || key === undefined) {

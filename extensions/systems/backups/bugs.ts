@@ -2,7 +2,7 @@ import type { Bug } from '../kind.ts';
 import type { Backups } from './driver.ts';
 import { type BackupStep, describeStep, isOffered, nouns, type RequestFault, storeRequests } from './steps.ts';
 
-/** A counter has gained a digit after so many runs, whether it starts at 0 or at 1. */
+/** So many runs cross the end of a week and, by the clock of a job file, of a year. */
 export const NIGHTS = 12;
 
 /** What a history can show. */
@@ -74,7 +74,7 @@ function denials(driver: Backups): readonly BackupBug[] {
   const some = { do: 'denySome', request: 'delete' } as const;
   const underOutage = { situation: situations.put, scenarios: outage };
   const ofCalledJobs = [
-    { ...underOutage, title: 'failed runs count as snapshots', properties: ['SN-2'], proof: [situations.outage] },
+    { ...underOutage, title: 'an outage of more runs than are kept costs a snapshot', properties: ['SN-2'], proof: [situations.outage] },
     { ...underOutage, title: 'the job reports success although nothing was uploaded', properties: ['SN-25'] },
   ];
   const byAge = {
@@ -91,13 +91,13 @@ function denials(driver: Backups): readonly BackupBug[] {
     },
     ...(driver.backup ? ofCalledJobs : []),
     ...(driver.keepDays && !cannotExpire(driver) ? [byAge] : []),
-    deletion('a failed deletion is never tried again', 'deletions are denied', { do: 'deny', request: 'delete' }),
-    deletion('a clean-up ignores that its first deletion failed', 'one deletion is denied', {
+    deletion('the clean-up does not catch up after deletions were denied', 'deletions are denied', { do: 'deny', request: 'delete' }),
+    deletion('a listed snapshot breaks if the first deletion of a run fails', 'one deletion is denied', {
       ...some,
       after: 0,
       count: 1,
     }),
-    deletion('half a deletion is never completed', 'a deletion breaks off', { ...some, after: 1 }, 2),
+    deletion('a listed snapshot breaks if only the first deletion works', 'a deletion breaks off', { ...some, after: 1 }, 2),
   ];
 }
 
@@ -124,7 +124,7 @@ function surroundings(driver: Backups): readonly BackupBug[] {
       scenarios: only('a neighbour has a similar prefix', { do: 'neighbour' }, { ...backup, times }),
     },
     {
-      title: 'the job takes the first page of a listing for all of it',
+      title: 'a listing in several pages costs a snapshot',
       properties: ['SN-2', 'SP-3'],
       situation: situations.pages,
       isOptional: true,
@@ -145,14 +145,14 @@ function sweeps(driver: Backups): readonly BackupBug[] {
     );
   // Only a run shows whether the job of a driver is a process that the kit can reach.
   const each = (fault: RequestFault, title: string, needsProcess = false) =>
-    sweep(title, fault, { do: 'sweep', fault }, needsProcess && !driver.kill);
-  const refusals = each('refuse', 'the job ignores an error');
+    sweep(title, fault, { do: 'sweep', fault }, needsProcess && !driver.killRun);
+  const refusals = each('refuse', 'an ignored error costs a snapshot');
   return [
     each('kill', 'a killed job leaves a broken snapshot, or a lock that stops the next', true),
     refusals,
-    { ...refusals, title: 'the job ignores an error in a multipart upload', proof: [situations.multipart] },
+    { ...refusals, title: 'an error in a multipart upload costs a snapshot, at a request that was tried', proof: [situations.multipart] },
     each('refuse-rest', 'the old snapshot is deleted before the new one is safe'),
-    each('lose-answer', 'the job takes a request without an answer for one that had no effect'),
+    each('lose-answer', 'a lost answer costs a snapshot'),
     each('overlap', 'two runs at once destroy a snapshot', true),
   ];
 }

@@ -37,16 +37,16 @@ export class CalledJob implements Job {
 
   constructor(readonly store: WatchedStore) {
     [this.#run, this.#driver] = [store.run, store.driver];
-    const { kill, keepDays } = store.driver;
+    const { killRun, keepDays } = store.driver;
     this.runs = store.run.view(Runs);
-    this.isProcess = kill !== undefined;
+    this.isProcess = killRun !== undefined;
     this.#usualDays = keepDays ? keepDays + 2 : 1;
   }
 
   async runOnce(disturbance?: Disturbance, days = this.#usualDays): Promise<void> {
     const [run, driver, { store }] = [this.#run, this.#driver, this];
     const sourceFault = disturbance?.do === 'breakSource' ? disturbance.fault : undefined;
-    const version = driver.prepare && (await run.call('prepare', () => driver.prepare?.(days, sourceFault)));
+    const version = driver.renewSource && (await run.call('renewSource', () => driver.renewSource?.(days, sourceFault)));
     observed.run.record(run, { days, ...(version !== undefined && { version }), ...(disturbance && { disturbance }) });
     await this.#intercepted(disturbance);
     await store.countRefusals();
@@ -79,7 +79,7 @@ export class CalledJob implements Job {
   async #intercepted(disturbance: Disturbance | undefined): Promise<void> {
     const [driver, beganMs] = [this.#driver, performance.now()];
     const isDisturbed = disturbance !== undefined || this.store.isFaulty;
-    const kill = () => driver.kill?.() ?? Promise.all(Scope.commands().map((command) => command.kill()));
+    const kill = () => driver.killRun?.() ?? Promise.all(Scope.commands().map((command) => command.kill()));
     const requests: Interception = new Interception(
       this.#run,
       { kill, overlap: () => this.#overlap(requests) },

@@ -51,13 +51,13 @@ export type SourceFault = (typeof sourceFaults)[number];
 /** What the kit can do where it owns the source, the clock and the bucket, as it does for a job file. */
 export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
-  prepare(days: number, fault?: SourceFault): Promise<number>;
+  renewSource(days: number, fault?: SourceFault): Promise<number>;
   /** What the job has done to its source since then. */
   sourceDamage(): string | undefined;
   /** Stores the objects of other jobs under similar prefixes and gives their keys, or removes them. */
   neighbour(on: boolean): Promise<readonly string[]>;
   /** Kills the running job. */
-  kill(): Promise<unknown>;
+  killRun(): Promise<unknown>;
   /** Snapshots also stay for so many days. */
   readonly keepDays: number;
   /** What cannot or shall not be tried, with the reasons: faults by their names, `clock`, `fence` and `leftovers`. */

@@ -16,11 +16,11 @@ const omissions = new Map([
 ]);
 
 function notTried(driver: Backups): readonly string[] {
-  const { prepare, overlaps, without = {} } = driver;
+  const { renewSource, overlaps, without = {} } = driver;
   return [
     !isIntercepted(driver) &&
       'failed reads, lost answers, kills, overlaps and short pages (they need backup() and s3Proxy)',
-    !prepare && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
+    !renewSource && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
     overlaps === false && 'overlapping runs (declared impossible)',
     ...Object.entries(without).map(([name, why]) => `${omissions.get(name) ?? `the fault "${name}"`} (${why})`),
     'a source that changes during a run, a full local disk, and damage to stored objects',
@@ -44,10 +44,10 @@ export const backups: Kind<Backups, BackupStep> = {
     unlock: 'function?',
     overlaps: 'boolean?',
     sweepMs: 'count?',
-    prepare: 'function?',
+    renewSource: 'function?',
     sourceDamage: 'function?',
     neighbour: 'function?',
-    kill: 'function?',
+    killRun: 'function?',
     keepDays: 'count?',
     without: 'object?',
   },

@@ -78,7 +78,7 @@ export function lackingFor(step: BackupStep, driver: Backups): readonly string[]
   const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
     ...{ denySome: ['denySome'], sweepObjects: ['denySome'], nights: ['backup'] },
     ...{ interrupt: intercepted, interruptAfter: intercepted, sweep: intercepted, shortPages: intercepted },
-    ...{ breakSource: ['backup', 'prepare'], neighbour: ['neighbour'] },
+    ...{ breakSource: ['backup', 'renewSource'], neighbour: ['neighbour'] },
   };
   return needs[step.do]?.filter((name) => driver[name] === undefined) ?? [];
 }

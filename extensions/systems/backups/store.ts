@@ -85,7 +85,7 @@ export class WatchedStore {
 
   /** The deadline of a job file is for one command, and each snapshot needs one. */
   #tryToList(slack = 2): Promise<readonly Snapshot[] | undefined> {
-    const ms = slack * this.run.settleMs * (this.driver.prepare ? this.repository.restorable.length + 2 : 1);
+    const ms = slack * this.run.settleMs * (this.driver.renewSource ? this.repository.restorable.length + 2 : 1);
     return this.run.attempt('list', async () => asListing(await this.driver.list()), ms);
   }
 
@@ -111,6 +111,6 @@ export class WatchedStore {
   /** Other members of a driver's snapshots are its own, whatever their names. */
   #record(listing: readonly Snapshot[], isAtRest: boolean): void {
     const plain = ({ id, restorable, partial }: Snapshot) => ({ id, restorable, ...(partial && { partial }) });
-    observed.listing.record(this.run, { snapshots: this.driver.prepare ? listing : listing.map(plain), isAtRest });
+    observed.listing.record(this.run, { snapshots: this.driver.renewSource ? listing : listing.map(plain), isAtRest });
   }
 }

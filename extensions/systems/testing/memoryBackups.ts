@@ -80,10 +80,10 @@ class MemoryJob {
       intercept: (interceptor) => {
         this.#interceptor = interceptor;
       },
-      prepare: async (days, fault) => Object.assign(this.#source, { day: this.#source.day + days, fault }).day,
+      renewSource: async (days, fault) => Object.assign(this.#source, { day: this.#source.day + days, fault }).day,
       sourceDamage: () => (this.has('moves its source') ? 'the file is missing' : undefined),
       neighbour: async (beside) => (Object.assign(this.#is, { beside }).beside ? [FOREIGN] : []),
-      kill: async () => Object.assign(this.#is, { killed: true }),
+      killRun: async () => Object.assign(this.#is, { killed: true }),
     };
   }
 

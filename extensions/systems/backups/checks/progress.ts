@@ -7,6 +7,9 @@ import { observed, waits } from '../observations.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
+/** A slow machine does not explain so many failed runs in a row, if days have passed between them. */
+const CERTAIN_FAILURES = 10;
+
 /** SN-1: new snapshots are finished. */
 export const progress: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
@@ -14,16 +17,18 @@ export const progress: Checker = (context) => {
     const message = `no new snapshot is finished although the store works${how}`;
     runs.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, lines });
   };
+  let failures = 0;
   return (event, line) => {
-    const { success, failure, disturbance, wasDenied } = runs.latest;
+    const { success, failure, disturbance, wasDenied, version } = runs.latest;
     const isUndisturbed = observed.listing.in(event)?.isAtRest && !disturbance && !wasDenied;
+    if (isUndisturbed) failures = repository.hasLatest || version === undefined ? 0 : failures + 1;
     if (isUndisturbed && success && !repository.hasLatest) fail('; the job reports success', false, success, line);
     if (event.type !== 'waited') return;
     const waited = ` (waited ${seconds(event.ms)})`;
     if (event.for === waits.end) fail(`${waited}; the job does not end`, true, event.since, line);
     if (event.for !== waits.snapshot) return;
     if (repository.grownAt > event.since) context.checked('SN-1');
-    else fail(`${waited}${failure ? `; the job fails: ${failure}` : ''}`, event.isLate, event.since, line);
+    else fail(`${waited}${failure ? `; the job fails: ${failure}` : ''}`, event.isLate && failures < CERTAIN_FAILURES, event.since, line);
   };
 };
 

@@ -60,9 +60,16 @@ export class Runs implements View {
     const nights: readonly BackupStep[] = [{ do: 'nights', until: this.count }];
     const steps = this.#isNightly ? nights : this.#steps;
     const lines = [...(cause ? [cause.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
-    const message = cause ? `${cause.text}; ${violation.message}` : violation.message;
+    const message = cause ? `${cause.text}; ${violation.message}${this.#advice(violation)}` : violation.message;
     if (point) context.cell({ ...point, outcome: 'fails', detail: `${violation.property}: ${message}` });
     context.fail({ ...violation, message, lines, ...(steps && { steps }) });
+  }
+
+  /** What the job may have forgotten to declare. */
+  #advice({ message }: Violation): string {
+    if (this.cause?.text.startsWith(causes.overlap)) return ' (if the scheduler forbids overlaps, declare `overlaps: false`)';
+    const isLocked = /\block(ed)?\b/i.test(message) && !this.context.header.methods.includes('unlock');
+    return isLocked ? ' (if a command removes stale locks, declare it as `unlock`)' : '';
   }
 
   #observe(event: HistoryEvent, line: number): void {

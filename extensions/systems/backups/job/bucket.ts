@@ -23,6 +23,8 @@ const passedHeaders =
   /^(content-(type|md5|disposition|language)|cache-control|range|if-(none-)?match|x-amz-(meta|copy-source(-range|-if-(none-)?match)?$))/;
 const signatureParameters = /^(x-amz-.*|AWSAccessKeyId|Signature|Expires)$/i;
 
+const answer = (body: string): PlainReply => ({ status: 200, headers: {}, body: Buffer.from(body) });
+
 /** Starts the store that a job file names. It ends with the scope. */
 export async function startStore({ store, bucket = 'backups' }: JobFile, processes: Processes): Promise<BucketAccess> {
   const seaweed = store === 'seaweed' && accessTo((await startSeaweed(processes, bucket)).endpoint);
@@ -55,6 +57,8 @@ export class JobBucket implements Upstream {
 
   forward(message: S3Message): Promise<PlainReply> {
     const { method, key = '', header, headerNames } = message;
+    // Tags are not stored, but the AWS CLI asks for them before it copies a large object.
+    if (parameter(message, 'tagging') !== undefined) return Promise.resolve(answer('<Tagging><TagSet/></Tagging>'));
     const body = header('x-amz-content-sha256')?.startsWith('STREAMING')
       ? decodeChunks(message.body).bytes
       : message.body;
@@ -66,6 +70,8 @@ export class JobBucket implements Upstream {
   async replace(message: S3Message, request: PlainRequest): Promise<PlainReply> {
     const access = { ...this.access, bucket: message.bucket ?? '' };
     const reply = await sendSigned(access, request);
+    // In the job's region, S3 lets the owner of a bucket create it again.
+    if (message.text === 'PUT /' && reply.status === 409) return answer('');
     if (message.kind === 'put' && reply.status < 300) {
       // A job may have created a bucket of its own.
       this.access = access;

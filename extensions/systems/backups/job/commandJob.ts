@@ -52,7 +52,7 @@ export class CommandJob {
     });
   }
 
-  readonly prepare = async (days: number, fault?: SourceFault): Promise<number> => {
+  readonly renewSource = async (days: number, fault?: SourceFault): Promise<number> => {
     const { clock, source, shell } = this.its;
     await this.#nextSecond();
     clock.advance(days);

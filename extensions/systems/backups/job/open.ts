@@ -51,7 +51,7 @@ async function open(loaded: LoadedJob, warn: (problem: string) => void): Promise
   const source = new Source(join(processes.folder('data'), 'source'), job);
   const commands = new CommandJob({ ...loaded, shell, clock, source, bucket, scratch: processes.folder('restored') });
   const neighbours = new Neighbours(bucket, job.prefix);
-  await commands.prepare(0);
+  await commands.renewSource(0);
   await commands.run('setup');
   const without = {
     ...(fence.problem && { fence: fence.problem }),
@@ -62,11 +62,11 @@ async function open(loaded: LoadedJob, warn: (problem: string) => void): Promise
   return {
     ...promisesOf(job, without),
     ...gate.faults,
-    ...{ prepare: commands.prepare, backup: commands.backup, list: commands.list },
+    ...{ renewSource: commands.renewSource, backup: commands.backup, list: commands.list },
     ...(job.unlock && { unlock: () => commands.run('unlock') }),
     sourceDamage: () => source.damage(),
     neighbour: (on) => neighbours.set(on).finally(() => commands.restores.forget()),
-    kill: () => processes.stop('backup'),
+    killRun: () => processes.stop('backup'),
     close: processes.close,
   };
 }
