@@ -138,8 +138,13 @@ export class Run {
   }
 
   /** Records what is no answer of one call. */
-  observe(what: string, value: unknown): void {
-    this.record({ type: 'observed', what, value: this.#withoutSecrets(value) });
+  observe(what: string, value: unknown, text?: string): void {
+    this.record({
+      type: 'observed',
+      what,
+      value: this.#withoutSecrets(value),
+      ...(text && { text: this.redact(text) }),
+    });
   }
 
   /** Ends a scenario, and gives its results. */

@@ -26,13 +26,14 @@ export function gridSection(summaries: readonly RunSummary[]): Content {
   const faults = [...new Set(cells.map(({ fault }) => fault))];
   const ordered = cells.toSorted((one, other) => one.row - other.row);
   const rows = [...grouped(ordered, ({ row, request }) => `${row}. ${request}`)].map(([, own]) => [
-    html`<code>${own[0]?.row}. ${own[0]?.example}</code>`,
+    `${own[0]?.row}`,
+    html`<code>${own[0]?.example.replace(/([\da-f]{8})[\da-f]{24,}/g, '$1…')}</code>`,
     ...faults.map((fault) => mark(own.find((each) => each.fault === fault))),
   ]);
   return (
     rows.length > 0 &&
     html`<section><h2>Requests and faults</h2><p class="soft">The requests of a clean run.
-    A fault is tried until it causes a violation, or its time is over.</p>${table('Requests and faults', ['request', ...faults], rows)}</section>`
+    A fault is tried until it causes a violation, or its time is over.</p>${table('Requests and faults', ['no.', 'request', ...faults], rows)}</section>`
   );
 }
 

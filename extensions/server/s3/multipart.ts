@@ -66,7 +66,9 @@ export function copyPart(call: Call): S3Reply {
   const range = rangeOf(request.header('x-amz-copy-source-range'), object.bytes.length);
   const body = Buffer.from(range ? object.bytes.subarray(range.first, range.last + 1) : object.bytes);
   const { etag } = uploadPart({ ...call, request: { ...request, body } }).headers;
-  return xmlReply(element('CopyPartResult', [element('LastModified', new Date().toISOString()), element('ETag', etag)]));
+  return xmlReply(
+    element('CopyPartResult', [element('LastModified', new Date().toISOString()), element('ETag', etag)]),
+  );
 }
 
 /** CompleteMultipartUpload: the object appears as a whole, if the conditions hold. Completing once more changes nothing. */

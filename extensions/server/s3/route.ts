@@ -2,7 +2,15 @@ import { deleteObjects } from './batchDelete.ts';
 import { bucketLocation, createBucket, deleteBucket, headBucket, listBuckets } from './buckets.ts';
 import { notImplemented, S3Error } from './errors.ts';
 import { listObjectsV1, listObjectsV2 } from './lists.ts';
-import { abortUpload, completeUpload, copyPart, createUpload, listParts, listUploads, uploadPart } from './multipart.ts';
+import {
+  abortUpload,
+  completeUpload,
+  copyPart,
+  createUpload,
+  listParts,
+  listUploads,
+  uploadPart,
+} from './multipart.ts';
 import { getObject, headObject } from './objectReads.ts';
 import { copyObject, deleteObject, putObject } from './objectWrites.ts';
 import { parameter, type RequestHead } from './request.ts';
@@ -63,7 +71,8 @@ const objectHandlers: Readonly<Record<string, Handler>> = {
   'GET uploadId': listParts,
   'HEAD ': headObject,
   'PUT ': (call) => (call.request.header('x-amz-copy-source') === undefined ? putObject(call) : copyObject(call)),
-  'PUT partNumber+uploadId': (call) => (call.request.header('x-amz-copy-source') === undefined ? uploadPart(call) : copyPart(call)),
+  'PUT partNumber+uploadId': (call) =>
+    call.request.header('x-amz-copy-source') === undefined ? uploadPart(call) : copyPart(call),
   'POST uploads': createUpload,
   'POST uploadId': completeUpload,
   'DELETE ': deleteObject,

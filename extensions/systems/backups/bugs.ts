@@ -51,7 +51,12 @@ function withoutFaults(driver: Backups): readonly BackupBug[] {
     seenInRotation('the job stops making snapshots', situations.rotation, 'SN-1', 'SP-3'),
     seenInRotation('the job never deletes old snapshots', keepDays ? situations.expiry : situations.rotation, 'SN-4'),
     ...(sourceDamage ? [seenInRotation('the job changes its source', situations.source, 'SP-10')] : []),
-    { ...inNights, title: `the job confuses the order of its first ${NIGHTS} snapshots`, situation: situations.rotation, proof: [situations.nights] },
+    {
+      ...inNights,
+      title: `the job confuses the order of its first ${NIGHTS} snapshots`,
+      situation: situations.rotation,
+      proof: [situations.nights],
+    },
     { ...inNights, title: 'a counter is sorted as text', situation: situations.digit },
   ];
 }
@@ -74,7 +79,12 @@ function denials(driver: Backups): readonly BackupBug[] {
   const some = { do: 'denySome', request: 'delete' } as const;
   const underOutage = { situation: situations.put, scenarios: outage };
   const ofCalledJobs = [
-    { ...underOutage, title: 'an outage of more runs than are kept costs a snapshot', properties: ['SN-2'], proof: [situations.outage] },
+    {
+      ...underOutage,
+      title: 'an outage of more runs than are kept costs a snapshot',
+      properties: ['SN-2'],
+      proof: [situations.outage],
+    },
     { ...underOutage, title: 'the job reports success although nothing was uploaded', properties: ['SN-25'] },
   ];
   const byAge = {
@@ -91,13 +101,21 @@ function denials(driver: Backups): readonly BackupBug[] {
     },
     ...(driver.backup ? ofCalledJobs : []),
     ...(driver.keepDays && !cannotExpire(driver) ? [byAge] : []),
-    deletion('the clean-up does not catch up after deletions were denied', 'deletions are denied', { do: 'deny', request: 'delete' }),
+    deletion('the clean-up does not catch up after deletions were denied', 'deletions are denied', {
+      do: 'deny',
+      request: 'delete',
+    }),
     deletion('a listed snapshot breaks if the first deletion of a run fails', 'one deletion is denied', {
       ...some,
       after: 0,
       count: 1,
     }),
-    deletion('a listed snapshot breaks if only the first deletion works', 'a deletion breaks off', { ...some, after: 1 }, 2),
+    deletion(
+      'a listed snapshot breaks if only the first deletion works',
+      'a deletion breaks off',
+      { ...some, after: 1 },
+      2,
+    ),
   ];
 }
 
@@ -150,7 +168,11 @@ function sweeps(driver: Backups): readonly BackupBug[] {
   return [
     each('kill', 'a killed job leaves a broken snapshot, or a lock that stops the next', true),
     refusals,
-    { ...refusals, title: 'an error in a multipart upload costs a snapshot, at a request that was tried', proof: [situations.multipart] },
+    {
+      ...refusals,
+      title: 'an error in a multipart upload costs a snapshot, at a request that was tried',
+      proof: [situations.multipart],
+    },
     each('refuse-rest', 'the old snapshot is deleted before the new one is safe'),
     each('lose-answer', 'a lost answer costs a snapshot'),
     each('overlap', 'two runs at once destroy a snapshot', true),

@@ -46,7 +46,8 @@ export class CalledJob implements Job {
   async runOnce(disturbance?: Disturbance, days = this.#usualDays): Promise<void> {
     const [run, driver, { store }] = [this.#run, this.#driver, this];
     const sourceFault = disturbance?.do === 'breakSource' ? disturbance.fault : undefined;
-    const version = driver.renewSource && (await run.call('renewSource', () => driver.renewSource?.(days, sourceFault)));
+    const version =
+      driver.renewSource && (await run.call('renewSource', () => driver.renewSource?.(days, sourceFault)));
     observed.run.record(run, { days, ...(version !== undefined && { version }), ...(disturbance && { disturbance }) });
     await this.#intercepted(disturbance);
     await store.countRefusals();

@@ -15,7 +15,7 @@ import {
 import type { HistoryEvent } from '../history/events.ts';
 import type { Run } from '../run.ts';
 import type { ComparedSnapshot, JobRequest, Served } from './driver.ts';
-import { type BackupStep, type RequestFault, requestFaults, stepSchema } from './steps.ts';
+import { type BackupStep, describeStep, type RequestFault, requestFaults, stepSchema } from './steps.ts';
 
 /** A run of the job is about to begin. */
 export interface RunBegins {
@@ -33,10 +33,20 @@ export interface SeenRequest extends Served, Omit<JobRequest, 'serve'> {
   readonly fault?: RequestFault;
 }
 
-function observation<T>(what: string, schema: SchemaOf<T>) {
+/** A listing in words. */
+export function contentsOf(snapshots: readonly ComparedSnapshot[]): string {
+  const told = snapshots.map(({ id, restorable, partial }) => {
+    if (partial) return `${id} (partial)`;
+    return restorable ? id : `${id} (not restorable)`;
+  });
+  const more = told.length > 10 ? ` and ${told.length - 10} more` : '';
+  return told.sort().slice(0, 10).join(', ') + more || 'nothing';
+}
+
+function observation<T>(what: string, schema: SchemaOf<T>, inWords?: (value: T) => string) {
   const validate = validatorOf(schema, what);
   return {
-    record: (run: Run, value: T): void => run.observe(what, value),
+    record: (run: Run, value: T): void => run.observe(what, value, inWords?.(value)),
     /** @throws RangeError for a value of another form. */
     in(event: HistoryEvent): T | undefined {
       if (event.type !== 'observed' || event.what !== what) return undefined;
@@ -61,6 +71,7 @@ export const observed = {
   run: observation(
     'run',
     open<RunBegins>({ version: optional(natural), days: natural, disturbance: optional(stepSchema) }),
+    ({ disturbance }) => describeStep(disturbance ?? { do: 'backup' }),
   ),
   request: observation(
     'request',
@@ -68,13 +79,18 @@ export const observed = {
       ...{ number: natural, text: words, kind: oneOf(['put', 'delete', 'read', 'list']), status: natural },
       ...{ changed: texts, isTruncated: optional(flag), fault: optional(oneOf(requestFaults)) },
     }),
+    ({ number, text, status }) => `request ${number}, ${text}: ${status}`,
   ),
   /** How many requests of the job were denied since the last such event. */
   refusals: observation('refusals', natural),
   /** A listing at rest ends a run. */
-  listing: observation('listing', record({ snapshots: snapshotsSchema, isAtRest: flag })),
+  listing: observation(
+    'listing',
+    record({ snapshots: snapshotsSchema, isAtRest: flag }),
+    ({ snapshots }) => `the store holds ${contentsOf(snapshots)}`,
+  ),
   /** The keys that are not the job's. */
-  neighbour: observation('neighbour', texts),
+  neighbour: observation('neighbour', texts, ({ length }) => `neighbours have ${length} objects`),
   /** What the job has done to its source; empty if nothing. */
   source: observation('source', words),
   /** All the points of a sweep. */

@@ -44,7 +44,10 @@ export function byPriority(points: readonly Point[], fault: RequestFault) {
   const lastOfForm = new Map(points.map((point) => [point.like, point]));
   const forms = ordered.filter((point) => lastOfForm.get(point.like) === point);
   const changes = forms.filter(isChange);
-  const likely = fault === 'refuse' ? forms.slice(0, 8) : changes.filter(({ kind }) => kind === 'put').slice(0, 1);
+  const likely =
+    fault === 'refuse'
+      ? forms.slice(0, 8)
+      : changes.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
   const certain = new Set([...points.slice(-2), ...likely]);
   return { certain, all: new Set([...certain, ...forms, ...ordered]) };
 }

@@ -98,6 +98,8 @@ export interface Observed {
   readonly type: 'observed';
   readonly what: string;
   readonly value: unknown;
+  /** The same in words, for reports. */
+  readonly text?: string;
 }
 
 /** The kit has stopped waiting for something. Checkers decide from the answers before it what became of that. */

@@ -29,7 +29,7 @@ function wordsFor(event: Entry): string {
   if (event.type === 'fault') return `${event.nodes.join(', ')}: ${event.text}`;
   if (event.type === 'exited') return `${event.node}: ${event.text}`;
   if (event.type === 'step') return `step ${event.step + 1}: ${event.text}`;
-  if (event.type === 'observed') return clip(`${event.what}: ${JSON.stringify(event.value)}`, 200);
+  if (event.type === 'observed') return clip(event.text ?? `${event.what}: ${JSON.stringify(event.value)}`, 200);
   if (event.type === 'waited') return `the wait for ${event.for} ends after ${figure(event.ms)} ms`;
   return event.type;
 }

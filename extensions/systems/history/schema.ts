@@ -90,7 +90,10 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       links: optional('The directions that are cut, each as two nodes.', listOf(texts)),
     },
   ],
-  observed: ['What is no answer of a call, such as the proof of a fault.', { atMs, what: words, value: anything }],
+  observed: [
+    'What is no answer of a call, such as the proof of a fault.',
+    { atMs, what: words, value: anything, text: optional(words) },
+  ],
   waited: [
     'The kit has stopped waiting.',
     {

@@ -28,7 +28,13 @@ export const progress: Checker = (context) => {
     if (event.for === waits.end) fail(`${waited}; the job does not end`, true, event.since, line);
     if (event.for !== waits.snapshot) return;
     if (repository.grownAt > event.since) context.checked('SN-1');
-    else fail(`${waited}${failure ? `; the job fails: ${failure}` : ''}`, event.isLate && failures < CERTAIN_FAILURES, event.since, line);
+    else
+      fail(
+        `${waited}${failure ? `; the job fails: ${failure}` : ''}`,
+        event.isLate && failures < CERTAIN_FAILURES,
+        event.since,
+        line,
+      );
   };
 };
 

@@ -2,7 +2,7 @@ import { isExpired } from '../../../../model/retention/rules.ts';
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { ComparedSnapshot } from '../driver.ts';
-import { observed } from '../observations.ts';
+import { contentsOf, observed } from '../observations.ts';
 import { Runs } from './runs.ts';
 
 /** A snapshot that could once be restored. */
@@ -90,12 +90,7 @@ export class Repository implements View {
 
   /** The last listing in words. */
   get contents(): string {
-    const told = this.#last.map(({ id, restorable, partial }) => {
-      if (partial) return `${id} (partial)`;
-      return restorable ? id : `${id} (not restorable)`;
-    });
-    const more = told.length > 10 ? ` and ${told.length - 10} more` : '';
-    return told.sort().slice(0, 10).join(', ') + more || 'nothing';
+    return contentsOf(this.#last);
   }
 
   /** What must not be so at any moment. */

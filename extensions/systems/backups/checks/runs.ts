@@ -67,7 +67,8 @@ export class Runs implements View {
 
   /** What the job may have forgotten to declare. */
   #advice({ message }: Violation): string {
-    if (this.cause?.text.startsWith(causes.overlap)) return ' (if the scheduler forbids overlaps, declare `overlaps: false`)';
+    if (this.cause?.text.startsWith(causes.overlap))
+      return ' (if the scheduler forbids overlaps, declare `overlaps: false`)';
     const isLocked = /\block(ed)?\b/i.test(message) && !this.context.header.methods.includes('unlock');
     return isLocked ? ' (if a command removes stale locks, declare it as `unlock`)' : '';
   }

@@ -43,6 +43,7 @@ export interface JobFile {
   readonly settleSeconds?: number;
   readonly sweepSeconds?: number;
   readonly jobs?: number;
+  readonly serverVersion?: string;
   readonly notPromised?: Readonly<Record<string, string>>;
 }
 
@@ -81,6 +82,7 @@ export const jobSchema = closed<JobFile>({
   ),
   sweepSeconds: optional('How long each fault is tried at one request after the other.', between(1, 86_400)),
   jobs: optional('How many copies may run at once, each with its own store and scratch folders.', between(1, 16)),
+  serverVersion: optional('The release of the tool, for the certificate.', text(200, 1)),
   notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
 });
 

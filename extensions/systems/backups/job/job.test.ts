@@ -88,7 +88,10 @@ describe.runIf(process.platform === 'linux')('with programs', { tags: 'long' }, 
 
   test('a sound job conforms, and leaves nothing beside its file', async () => {
     const folder = tempFolder();
-    const result = await checkSystem(jobWith({ setup: 'touch state && curl -fsS -X PUT $AWS_ENDPOINT_URL/$BUCKET' }, folder), { runs: 1 });
+    const result = await checkSystem(
+      jobWith({ setup: 'touch state && curl -fsS -X PUT $AWS_ENDPOINT_URL/$BUCKET' }, folder),
+      { runs: 1 },
+    );
     expect([result.verdict, result.findings, readdirSync(folder)]).toEqual(['conforms', [], ['job.yaml']]);
   });
 

@@ -90,6 +90,7 @@ function promisesOf(job: JobFile, without: Readonly<Record<string, string>>) {
     ...(keepAtMost && { keepAtMost }),
     ...(keepDays && { keepDays }),
     ...(sweepSeconds && { sweepMs: 1000 * sweepSeconds }),
+    ...(job.serverVersion && { serverVersion: job.serverVersion }),
     notPromised: declared(false),
     without: { ...without, ...declared(true) },
   };
