@@ -40,8 +40,9 @@ const files = {
     export const hanging = closing(never, async () => {});
     export const hangingSession = closing(async () => {}, never);
     export const throwing = closing(() => Promise.reject(new Error('the pool is busy')), async () => {});`,
-  'program.mjs': `${leaks}
-    await import(${imported(builtReference)});`,
+  'leaks.mjs': leaks,
+  'program.mjs': `import './leaks.mjs';
+    import ${imported(builtReference)};`,
   'driver.mts': `${leaks}
     import { flawed } from ${JSON.stringify(inKit('fixtures/released/systems/replicated.mts'))};
     export default () => ({ ...flawed(), close: never });`,

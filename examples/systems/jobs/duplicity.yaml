@@ -12,4 +12,4 @@ backup: |
   duplicity remove-all-but-n-full 1 --force $OPTIONS "$TARGET"
 list: set -o pipefail; duplicity collection-status $OPTIONS --log-fd 1 "$TARGET" | awk '/^ (full|inc) / { print $2 }'
 restore: duplicity restore $OPTIONS --time "$SNAPSHOT" "$TARGET" "$DESTINATION"
-unlock: rm -rf ~/.cache/duplicity    # see ../found/duplicity-fails-after-a-kill.bug-report.md
+unlock: rm -rf ~/.cache/duplicity    # see examples/systems/found/duplicity-fails-after-a-kill.bug-report.md

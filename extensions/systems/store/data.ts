@@ -83,7 +83,7 @@ export class Data implements View {
     this.written = write;
     if (write.answer !== 'ok') return true;
     this.acknowledged += 1;
-    set.require(write, line);
+    set.markDue(write, line);
     if (set === this.ids && !this.hasWrittenSince(call)) this.newest = write;
     return true;
   }
@@ -97,7 +97,7 @@ export class Data implements View {
     if (node !== undefined || this.#outages.wasDamagedSince(reply.call)) return;
     const { header, step } = this.context;
     if (header.driver.monotonicReads === true)
-      for (const write of [...added, ...deletionsIn(copy, reply)]) set.require(write, line);
+      for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line);
     if (this.gap !== undefined || header.driver.staleReads === true || !this.context.isChecked('DU-1')) return;
     const writes = copy.lacks();
     if (writes.length > 0) this.gap = { copy, writes, line, step };

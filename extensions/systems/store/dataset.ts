@@ -113,7 +113,7 @@ export class Dataset {
   }
 
   /** From this line on, reads must show the write. */
-  require(write: Write, line: number): void {
+  markDue(write: Write, line: number): void {
     if (write.due !== NEVER) return;
     write.due = line;
     this.due.push(write);

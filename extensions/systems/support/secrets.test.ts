@@ -29,8 +29,9 @@ test('other settings stay readable, and no URL keeps its password', () => {
 });
 
 test('a second copy of the kit has the same scope and secrets', async () => {
-  const copyOf = (name: string) => import(`${import.meta.dirname}/${name}.ts?copy`);
-  const [scopes, secrets] = [await copyOf('scope'), await copyOf('secrets')];
+  const copyOf = <Module>(name: string) => vi.importActual<Module>(`${import.meta.dirname}/${name}.ts?copy`);
+  const scopes = await copyOf<{ Scope: typeof Scope }>('scope');
+  const secrets = await copyOf<{ secret: typeof secret }>('secrets');
   expect([scopes.Scope === Scope, secrets.secret === secret]).toEqual([false, false]);
   const scope = new Scope();
   scope.run(() => scopes.Scope.adopt({ exits: () => [{ text: secrets.secret('of-the-copy') }] }));
