@@ -339,21 +339,52 @@ describe('a text', () => {
   });
 });
 
+type Client = ReturnType<typeof useServer>['client'];
+
+async function createOrders(client: Client): Promise<void> {
+  await client.query('CREATE DATABASE shop');
+  await client.query('CREATE TABLE shop.orders (k INT) DISTRIBUTED BY HASH(k) BUCKETS 44');
+}
+
+async function loseAndDecommission(client: Client): Promise<void> {
+  const [leaving, lost] = (await client.query('SHOW BACKENDS')).rows.map(([, host, port]) => `"${host}:${port}"`);
+  await client.query(`ALTER SYSTEM DECOMMISSION BACKEND ${leaving}`);
+  await client.query(`ALTER SYSTEM DROP BACKEND ${lost} FORCE`);
+  await client.query('CALL chaos.advance(600)');
+}
+
+// A long test runs without the everyday ones, so it has a server of its own.
+describe('a cluster that cannot finish a decommission', () => {
+  const { server, client } = useServer('documented-3.4');
+  const url = (): string => `mysql://root@127.0.0.1:${server.port}/`;
+
+  test('is called stuck by watch, with the cause', { tags: 'long' }, async () => {
+    await createOrders(client);
+    await loseAndDecommission(client);
+    const { code, out } = await tabletproof(['watch', '--target', url(), '--once']);
+    expect(out).toMatch(
+      /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 poll/,
+    );
+    expect(code).toBe(0);
+    const [look] = (await tabletproof(['watch', '--target', url(), '--once', '--format', 'json'])).out
+      .split('\n', 1)
+      .map((line) => JSON.parse(line));
+    expect(look).toMatchObject({ problems: [{ cause: 'too-few-backends' }] });
+    expect(new Ajv2020({ discriminator: true }).validate(watchSchema, look)).toBe(true);
+  });
+});
+
 describe('a cluster that has lost one backend of four and decommissions another', () => {
   const { server, client } = useServer('documented-3.4');
   const url = (port = server.port): string => `mysql://root@127.0.0.1:${port}/`;
 
   test('is healthy before', async () => {
-    await client.query('CREATE DATABASE shop');
-    await client.query('CREATE TABLE shop.orders (k INT) DISTRIBUTED BY HASH(k) BUCKETS 44');
+    await createOrders(client);
     expect(await documentFor(url())).toMatchObject({ code: 0, verdict: 'healthy' });
   });
 
   test('is explained by few statements that only read', async () => {
-    const [leaving, lost] = (await client.query('SHOW BACKENDS')).rows.map(([, host, port]) => `"${host}:${port}"`);
-    await client.query(`ALTER SYSTEM DECOMMISSION BACKEND ${leaving}`);
-    await client.query(`ALTER SYSTEM DROP BACKEND ${lost} FORCE`);
-    await client.query('CALL chaos.advance(600)');
+    await loseAndDecommission(client);
     const sent: string[] = [];
     const overheard = await faultyTarget(server, (sql) => (sent.push(sql) > 0 ? 'pass' : 'hang'));
     const { code, problems } = await documentFor(url(overheard.port)).finally(() => overheard.close());
@@ -373,19 +404,6 @@ describe('a cluster that has lost one backend of four and decommissions another'
       { cause: 'too-few-backends', tablets: [Number(tablet)] },
     ]);
     expect((await documentFor(url(), '--tablet', '5')).code).toBe(2);
-  });
-
-  test('is called stuck by watch, with the cause', { tags: 'long' }, async () => {
-    const { code, out } = await tabletproof(['watch', '--target', url(), '--once']);
-    expect(out).toMatch(
-      /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 poll/,
-    );
-    expect(code).toBe(0);
-    const [look] = (await tabletproof(['watch', '--target', url(), '--once', '--format', 'json'])).out
-      .split('\n', 1)
-      .map((line) => JSON.parse(line));
-    expect(look).toMatchObject({ problems: [{ cause: 'too-few-backends' }] });
-    expect(new Ajv2020({ discriminator: true }).validate(watchSchema, look)).toBe(true);
   });
 
   test('is healthy again after the statement that is shown', async () => {

@@ -73,6 +73,7 @@ test('code compiles', { tags: 'long' }, () => {
         ...Object.fromEntries(paths.map(([door, file]) => [`tabletproof${door}`, [join(root, file)]])),
         'tabletproof/schemas/*': [join(root, 'fixtures', 'schemas', '*')],
         'ajv/*': [join(root, 'node_modules', 'ajv', '*')],
+        vitest: [join(root, 'node_modules', 'vitest', 'dist', 'index.d.ts')],
         'fast-check': [join(root, 'node_modules', 'fast-check', 'lib', 'fast-check.d.ts')],
       },
     },

@@ -34,7 +34,7 @@ test('a second copy of the kit has the same scope and secrets', async () => {
   const secrets = await copyOf<{ secret: typeof secret }>('secrets');
   expect([scopes.Scope === Scope, secrets.secret === secret]).toEqual([false, false]);
   const scope = new Scope();
-  scope.run(() => scopes.Scope.adopt({ exits: () => [{ text: secrets.secret('of-the-copy') }] }));
+  scope.run(() => scopes.Scope.adopt({ exits: () => [{ node: 'a', text: secrets.secret('of-the-copy') }] }));
   expect(scope.crashes().map(redact)).toEqual(['***']);
 });
 
