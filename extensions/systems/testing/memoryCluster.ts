@@ -1,5 +1,6 @@
 /** A replicated store in this process, with switches for flaws and for what a sound design may do differently. */
-import type { Answer, Replicated } from '../driver.ts';
+import type { Answer, MachineFaults, Replicated } from '../driver.ts';
+import type { Link } from '../history/events.ts';
 
 /** Each breaks a promise. */
 export type Flaw =
@@ -22,7 +23,12 @@ export type Flaw =
   | 'never catches up'
   | 'needs the log'
   | 'always copies in full'
-  | 'empty node stays empty';
+  | 'empty node stays empty'
+  | 'never syncs'
+  | 'counts nodes that are cut off'
+  | 'ignores a full disk'
+  | 'copies a damaged node'
+  | 'shutdown drops the log';
 
 /** None breaks a promise. */
 export type Freedom =
@@ -34,7 +40,8 @@ export type Freedom =
   | 'hides its last write'
   | 'writes wait for a quorum'
   | 'rejects instead of answering'
-  | 'silent until joined';
+  | 'silent until joined'
+  | 'machine faults';
 
 interface Member {
   readonly name: string;
@@ -47,6 +54,8 @@ interface Member {
   isStuck: boolean;
   fullCopies: number;
   believesToLead: boolean;
+  /** While its disk is full: what is on it. */
+  stored?: readonly string[] | undefined;
 }
 
 /** The global timer, so that tests can fake it. */
@@ -58,6 +67,7 @@ export const never = (): Promise<never> => new Promise(() => {});
 class MemoryCluster {
   readonly members: readonly Member[];
   readonly quorum: number;
+  links: readonly Link[] = [];
   #leader: Member | undefined;
   #term = 0;
   #replicatesFromMs = 0;
@@ -84,17 +94,25 @@ class MemoryCluster {
     return 2 * this.that('running').length > this.members.length;
   }
 
+  /** The running members that can talk with this one and store what it sends, itself included. */
+  peersOf({ name }: Member): readonly Member[] {
+    const isCut = (other: Member) => this.links.some((link) => link.includes(name) && link.includes(other.name));
+    const canStore = ({ stored }: Member) => stored === undefined || this.has('ignores a full disk');
+    return this.that('running').filter((each) => canStore(each) && (each.name === name || !isCut(each)));
+  }
+
+  canLead(member: Member): boolean {
+    const peers = this.peersOf(member);
+    return peers.includes(member) && 2 * peers.length > this.members.length;
+  }
+
   /** Elects a leader if need be, and lets it replicate. */
   leader(): Member | undefined {
     if (this.has('fixed leader') || this.has('no failover')) this.#leader = this.member('a');
-    else if (this.#leader?.state !== 'running' && this.hasMajority) {
-      const byProgress = this.that('running').toSorted((a, b) => b.term - a.term || b.ids.length - a.ids.length);
-      this.#leader = byProgress.at(this.has('elects a stale node') ? -1 : 0);
-      this.#term += 1;
-    }
+    else if (this.#leader === undefined || !this.canLead(this.#leader)) this.#elect();
     if (this.#leader?.state !== 'running') return undefined;
     if (performance.now() < this.#replicatesFromMs) return this.#leader;
-    for (const each of this.that('running')) this.#copy(this.#leader, each);
+    for (const each of this.peersOf(this.#leader)) this.#copy(this.#leader, each);
     return this.#leader;
   }
 
@@ -111,7 +129,7 @@ class MemoryCluster {
       return 'ok';
     }
     for (let tries = 0; tries < (this.has('writes wait for a quorum') ? 100 : 10); tries += 1) {
-      if (this.leader() === leader && this.#isStored(id, tries)) return 'ok';
+      if (this.leader() === leader && this.#isStored(leader, id, tries)) return 'ok';
       await pause(500);
     }
     if (this.has('rejects instead of answering')) throw new Error('timed out');
@@ -125,7 +143,7 @@ class MemoryCluster {
       if (this.has('reads any node')) return true;
       if (this.has('reads the last node')) return each === this.members.at(-1);
       if (this.has('former leader reads')) return each.believesToLead;
-      return each === leader && (this.hasMajority || this.has('fixed leader'));
+      return each === leader && (this.canLead(each) || this.has('fixed leader'));
     });
     if (source === undefined) throw new Error('no leader');
     return this.readNode(source);
@@ -142,14 +160,26 @@ class MemoryCluster {
   stop(member: Member): void {
     if (this.has('memory only') || (this.has('followers keep nothing on disk') && !member.believesToLead))
       member.ids = [];
+    if (member.stored && this.has('ignores a full disk')) member.ids = member.stored;
     if (member === this.#leader) this.#leader = undefined;
     Object.assign(member, { state: 'stopped', hasJoined: false, believesToLead: false });
     member.needsFullCopy ||= this.has('always copies in full');
   }
 
-  #isStored(id: string, tries: number): boolean {
+  #elect(): void {
+    const ahead = (a: Member, b: Member): number => b.term - a.term || b.ids.length - a.ids.length;
+    const isUpToDate = (member: Member): boolean => this.peersOf(member).every((peer) => ahead(member, peer) <= 0);
+    const able = this.members.filter((each) => this.canLead(each)).toSorted(ahead);
+    const winner = this.has('elects a stale node') ? able.at(-1) : able.find(isUpToDate);
+    if (winner === undefined) return;
+    this.#leader = winner;
+    this.#term += 1;
+  }
+
+  #isStored(leader: Member, id: string, tries: number): boolean {
     const frozen = this.that('frozen').length;
-    const holders = this.that('running').filter(({ ids }) => ids.lastIndexOf(id) >= 0).length;
+    if (this.has('counts nodes that are cut off') && this.links.length > 0) return true;
+    const holders = this.peersOf(leader).filter(({ ids }) => ids.lastIndexOf(id) >= 0).length;
     if (this.has('waits for frozen nodes') && frozen > 0) return false;
     if (this.has('lowers its quorum') && tries > 2) return holders + this.that('stopped').length >= this.quorum;
     return holders + (this.has('counts connections') ? frozen : 0) >= this.quorum;
@@ -163,6 +193,24 @@ class MemoryCluster {
     const ids = this.has('keeps its own tail') ? [...new Set([...to.ids, ...leader.ids])] : leader.ids;
     Object.assign(to, { ids, term: leader.term, needsFullCopy: false });
   }
+}
+
+function machineFaults(cluster: MemoryCluster): MachineFaults {
+  const change = async (nodes: readonly string[], to: (member: Member) => Partial<Member> | false) => {
+    for (const member of nodes.map((node) => cluster.member(node))) Object.assign(member, to(member));
+    return 'it took effect';
+  };
+  return {
+    async cutLinks(links) {
+      cluster.links = links;
+      return 'packets were dropped';
+    },
+    cutPower: (nodes) => change(nodes, () => cluster.has('never syncs') && { ids: [], state: 'stopped' }),
+    fillDisk: (node, on) => change([node], ({ ids }) => ({ stored: on ? ids : undefined })),
+    damageFile: (node) => change([node], () => cluster.has('copies a damaged node') && { ids: [], term: 1e9 }),
+    stopGracefully: (node) =>
+      change([node], () => cluster.has('shutdown drops the log') && { ids: [], term: 1e9, state: 'stopped' }),
+  };
 }
 
 /** The driver of a new cluster with these traits. */
@@ -180,6 +228,7 @@ export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicate
     quorum: cluster.quorum,
     settleMs: 20_000,
     ...(cluster.has('fixed leader') ? { fixedLeader: 'a' } : { leader: async () => cluster.leader()?.name }),
+    ...(cluster.has('machine faults') && machineFaults(cluster)),
     write: (id) => cluster.write(id),
     read: () => pause(400).then(() => cluster.read()),
     async readNode(node) {
