@@ -1,6 +1,7 @@
 /** What `doctor` tries on a real system: each sort of step once, by the shortest fixed scenario that has it. */
 import type { Check, Finding } from '../../adapters/check.ts';
-import type { Played } from './instance.ts';
+import type { SystemDriver } from './driver.ts';
+import type { Instance, Played } from './instance.ts';
 import type { SystemScenario } from './kind.ts';
 import { machineObstacle, supplies } from './nemesis/supply.ts';
 import type { Plan } from './plan.ts';
@@ -27,19 +28,19 @@ async function tried(play: Play, scenario: SystemScenario): Promise<Finding> {
 }
 
 /** What the machine allows, also of the faults that nobody has asked for. */
-function faultChecks({ offered }: Plan): readonly Check[] {
-  const examine = async (fault: string, method: string): Promise<Finding> => {
-    if (Reflect.get(offered, method) !== undefined) return { level: 'ok', found: 'is injected' };
-    const advice = offered.unavailable?.[fault] ?? (await machineObstacle(fault));
+function faultChecks(driver: SystemDriver, { offered }: Plan): readonly Check[] {
+  const examine = async (fault: string): Promise<Finding> => {
+    if (offered.unavailable?.[fault] === undefined) return { level: 'ok', found: 'is injected' };
+    const advice = driver.unavailable?.[fault] ?? (await machineObstacle(fault));
     if (advice !== undefined) return { level: 'warning', found: 'is not available', advice };
     return { level: 'ok', found: 'this machine allows it' };
   };
-  const known = 'nodes' in offered ? [...supplies] : [];
-  return known.map(([fault, { method }]) => ({ name: `--nemesis ${fault}`, run: () => examine(fault, method) }));
+  const known = 'nodes' in offered ? [...supplies.keys()] : [];
+  return known.map((fault) => ({ name: `--nemesis ${fault}`, run: () => examine(fault) }));
 }
 
-/** The checks of a driver of this kind, and what keeps properties from passing. */
-export function doctorChecks(system: string, plan: Plan, play: Play): readonly Check[] {
+/** The checks of an open system, and what keeps properties from passing. */
+export function doctorChecks({ driver, kind: { name: system } }: Instance, plan: Plan, play: Play): readonly Check[] {
   const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
   const blocked = new Map(
     plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])),
@@ -51,7 +52,7 @@ export function doctorChecks(system: string, plan: Plan, play: Play): readonly C
     ...plan.omitted.map(({ id, status, reason }) =>
       stated(id, { level: status === 'not checked' ? 'warning' : 'ok', found: `${status}: ${reason}` }),
     ),
-    ...faultChecks(plan),
+    ...faultChecks(driver, plan),
     ...plan.notTried.map((found) =>
       stated('not tried', { level: found.includes('did you mean') ? 'warning' : 'ok', found }),
     ),

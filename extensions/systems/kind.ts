@@ -2,7 +2,7 @@
 import type * as fc from 'fast-check';
 import type { SchemaOf } from '../../model/util/schema.ts';
 import type { SubjectName } from '../../properties/questions/index.ts';
-import type { SystemDriver } from './driver.ts';
+import type { MachineFaults, SystemDriver } from './driver.ts';
 import type { Fault } from './faults/fault.ts';
 import type { Checker } from './history/checker.ts';
 import type { Run } from './run.ts';
@@ -56,12 +56,17 @@ export interface Session<S extends Step> {
 /** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
 export type MemberType = `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'counts' | 'object'}${'' | '?'}`;
 
+/** The members of a driver, beside the common ones and those that inject its faults. */
+export type MemberTypes<Driver> = Readonly<
+  Record<Exclude<keyof Driver, keyof SystemDriver | Exclude<keyof MachineFaults, 'syncDisks'>>, MemberType>
+>;
+
 /** Replicated stores, sharded stores or backup jobs. */
 export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly name: string;
   /** The member by which its drivers are recognised. */
   readonly marker: keyof Driver & string;
-  readonly members: Readonly<Record<Exclude<keyof Driver, keyof SystemDriver>, MemberType>>;
+  readonly members: MemberTypes<Driver>;
   readonly properties: readonly SystemProperty[];
   readonly stepSchema: SchemaOf<S>;
   /** What is wrong with a driver whose members have the right types. */

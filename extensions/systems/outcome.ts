@@ -1,6 +1,7 @@
 /** What a scenario has shown, as the search and the reports take it. A stored history goes the same way. */
 import type { CaseFailure, Checked, RunSummary } from '../../engine/search/index.ts';
 import type { FailureProof, OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
+import { offeredBy } from './faults/selection.ts';
 import type { TimelineEvent } from './history/checking.ts';
 import type { Account } from './history/journal.ts';
 import type { Played } from './instance.ts';
@@ -90,8 +91,6 @@ export function leftOut(
     })),
     notSelected: kind.properties.filter(({ id }) => !selected.includes(id)),
     notTried: plan.notTried,
-    faults: (kind.faults ?? [])
-      .filter(({ needs }) => needs.every((method) => Reflect.get(plan.offered, method) !== undefined))
-      .map(({ name, title = `a ${name}` }) => ({ name, title })),
+    faults: offeredBy(plan.offered, kind.faults ?? []).map(({ name, title = `a ${name}` }) => ({ name, title })),
   };
 }

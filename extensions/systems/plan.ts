@@ -24,7 +24,7 @@ export interface Omission extends SystemProperty {
 
 /** What a run sets out to show. */
 export interface Plan {
-  /** What scenarios are made for: the driver without the methods of the faults that are left out. */
+  /** What scenarios are made for: the driver, with the faults that are left out as `unavailable`. */
   readonly offered: SystemDriver;
   readonly properties: readonly SystemProperty[];
   readonly omitted: readonly Omission[];
@@ -63,10 +63,10 @@ function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection):
   if (stray !== undefined) throw new SelectionError(`a ${kind.name} driver has ${stray}`);
   const refused = unused.find(({ isNamed }) => isNamed);
   if (refused) throw new TargetError('unable', `the fault ${refused.fault.name} cannot be had: ${refused.reason}`);
-  const kept = Object.keys(membersOf(kind)).filter((name) => !unused.some(({ fault }) => fault.needs[0] === name));
-  const members = Object.fromEntries(kept.map((name) => [name, Reflect.get(driver, name)]));
+  const members = Object.fromEntries(Object.keys(membersOf(kind)).map((name) => [name, Reflect.get(driver, name)]));
+  const unavailable = Object.fromEntries(unused.map(({ fault, reason }) => [fault.name, reason]));
   return {
-    offered: unused.length === 0 ? driver : validated(members).driver,
+    offered: unused.length === 0 ? driver : validated({ ...members, unavailable }).driver,
     notTried: [
       ...nearMisses(kind, driver).map(
         ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,

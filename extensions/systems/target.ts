@@ -144,7 +144,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   get checks(): readonly Check[] {
     const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
-    return doctorChecks(this.first.kind.name, this.plan, play);
+    return doctorChecks(this.first, this.plan, play);
   }
 
   canRun({ system, steps, earlier = [] }: SystemScenario): boolean {

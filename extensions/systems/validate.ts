@@ -18,7 +18,8 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
 
 /** All that a driver of this kind may have. */
 export function membersOf(kind: AnyKind): Readonly<Record<string, MemberType>> {
-  return { ...common, ...kind.members };
+  const methods = (kind.faults ?? []).flatMap(({ needs }) => needs).filter((name) => !(name in kind.members));
+  return { ...common, ...kind.members, ...Object.fromEntries(methods.map((name) => [name, 'function?' as const])) };
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;

@@ -1,3 +1,4 @@
+import { damage } from '../nemesis/damage.ts';
 import type { Cluster, Fault, FaultStep } from './fault.ts';
 
 const name = 'corruption';
@@ -28,6 +29,11 @@ export const corruption: Fault = {
   name,
   title: 'a damaged or truncated file',
   needs: ['damageFile', 'replace', 'readNode'],
+  supply: {
+    methods: (machine) => ({
+      damageFile: (node, how, pick) => damage(machine.member(node).folder, machine.dataOf(node), how, pick),
+    }),
+  },
   actions: [
     {
       ...{ name, weight: 1, hits: 'one', ways: ['flip', 'truncate'], picks: true, apply },

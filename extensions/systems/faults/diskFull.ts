@@ -1,5 +1,5 @@
 import type { Nodes } from '../store/nodes.ts';
-import type { Cluster, Fault, FaultStep } from './fault.ts';
+import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'disk-full';
 
@@ -22,11 +22,24 @@ async function end(nodes: Nodes): Promise<void> {
   await Promise.all(nodes.ends('impaired', full, 'its disk has room').map((node) => fill(nodes, node, false)));
 }
 
+const supply: Supply = {
+  equipment: 'disks',
+  methods: (machine) => ({
+    async fillDisk(node, on) {
+      const { disk } = machine.member(node);
+      if (!on) return disk?.free();
+      const isProven = (await disk?.fill()) && machine.dataOf(node).length > 0;
+      return isProven ? `a test write to the disk of ${node} failed with ENOSPC` : undefined;
+    },
+  }),
+};
+
 /** The disks of nodes have no room left. */
 export const diskFull: Fault = {
   name,
   title: 'a full disk',
   needs: ['fillDisk'],
+  supply,
   actions: [
     {
       ...{ name, weight: 2, hits: 'any', endedBy: 'heal', apply },

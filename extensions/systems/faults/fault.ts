@@ -1,5 +1,6 @@
 /** What a fault is. Each has one file in this folder, and a line in `index.ts`. */
-import type { Store } from '../driver.ts';
+import type { MachineFaults, Store } from '../driver.ts';
+import type { Equipment, Machine } from '../nemesis/machine.ts';
 import type { Nodes } from '../store/nodes.ts';
 
 /** A step that begins or ends a fault. A scenario names nodes by their roles; an action gets their names. */
@@ -47,14 +48,23 @@ export interface Action {
   apply(step: FaultStep, cluster: Cluster): Promise<void>;
 }
 
+/** How the kit injects a fault itself, where the servers run under `Processes`. It may run in another process. */
+export interface Supply {
+  /** Without it, the driver gets no namespaces. */
+  readonly equipment?: Equipment;
+  /** The methods that the driver gets, unless it has the fault's first one. */
+  methods(machine: Machine, driver: Pick<Store, 'nodes' | 'settleMs'>): MachineFaults;
+}
+
 /** A fault of a replicated or sharded store. */
 export interface Fault {
   /** Its name in histories, in `--nemesis` and in `notPromised`. */
   readonly name: string;
   /** Its name in a list of what was not tried. Without one, the fault is always on. */
   readonly title?: string;
-  /** The driver's methods that it calls. The first is its own. */
+  /** The driver's methods that it calls. The first injects it, and returns the proof. */
   readonly needs: readonly (keyof Store)[];
+  readonly supply?: Supply;
   readonly actions: readonly Action[];
   /** Ends it wherever it is in force. */
   end?(nodes: Nodes): Promise<void>;

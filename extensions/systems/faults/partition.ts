@@ -1,6 +1,7 @@
 import type { Link } from '../history/events.ts';
+import { nodeOf } from '../nemesis/machine.ts';
 import type { Nodes } from '../store/nodes.ts';
-import type { Cluster, Fault, FaultStep } from './fault.ts';
+import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'partition';
 
@@ -11,10 +12,12 @@ const words: Readonly<Record<string, string>> = {
   incoming: 'unable to hear the others',
 };
 
+function between(senders: readonly string[], receivers: readonly string[]): readonly Link[] {
+  return senders.flatMap((from) => receivers.map((to): Link => [from, to]));
+}
+
 function linksOf({ nodes: side, how }: FaultStep, all: readonly string[]): readonly Link[] {
   const others = all.filter((node) => !side.includes(node)).slice(how === 'bridge' ? 1 : 0);
-  const between = (senders: readonly string[], receivers: readonly string[]) =>
-    senders.flatMap((from) => receivers.map((to): Link => [from, to]));
   return [...(how === 'incoming' ? [] : between(side, others)), ...(how === 'outgoing' ? [] : between(others, side))];
 }
 
@@ -38,11 +41,22 @@ async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
   nodes.proves(name, step.nodes, proof);
 }
 
+const supply: Supply = {
+  equipment: 'network',
+  methods: (machine, { nodes }) => ({
+    async cutLinks(links) {
+      const serversOf = (node: string) => machine.servers.filter((server) => nodeOf(server, nodes) === node);
+      return machine.network?.cut(links.flatMap(([from, to]) => between(serversOf(from), serversOf(to))));
+    },
+  }),
+};
+
 /** Packets between nodes are dropped. Clients still reach every node. */
 export const partition: Fault = {
   name,
   title: 'network partitions',
   needs: ['cutLinks'],
+  supply,
   actions: [
     {
       ...{ name, weight: 5, hits: 'some', endedBy: 'reconnect', ways: Object.keys(words), apply },

@@ -18,6 +18,12 @@ export const rollingRestart: Fault = {
   name,
   title: 'a rolling restart',
   needs: ['stopGracefully'],
+  supply: {
+    methods: (machine, { settleMs }) => ({
+      stopGracefully: async (node) =>
+        (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended after SIGTERM` : undefined,
+    }),
+  },
   actions: [
     {
       ...{ name, weight: 1, hits: 'any', apply },

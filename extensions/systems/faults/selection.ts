@@ -25,12 +25,24 @@ export function strayName(names: readonly string[], faults: readonly Fault[]): s
     : `no fault ${stray}${didYouMean(stray, known)}; there are: ${known.join(', ')}`;
 }
 
-function reasonAgainst({ name, needs }: Fault, driver: SystemDriver, names: readonly string[]): string | undefined {
+/** The methods that a driver lacks for a fault. One that it calls unavailable lacks its own, which another may share. */
+export function lackingFor({ name, needs }: Fault, driver: SystemDriver): readonly string[] {
+  const isOff = driver.unavailable?.[name] !== undefined;
+  return needs.filter((method, nth) => Reflect.get(driver, method) === undefined || (isOff && nth === 0));
+}
+
+/** Those of the faults that a driver offers. */
+export function offeredBy(driver: SystemDriver, faults: readonly Fault[]): readonly Fault[] {
+  return faults.filter((fault) => lackingFor(fault, driver).length === 0);
+}
+
+function reasonAgainst(fault: Fault, driver: SystemDriver, names: readonly string[]): string | undefined {
+  const { name, needs } = fault;
   const declared = driver.notPromised?.[name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
   if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;
-  const lacking = needs.filter((method) => Reflect.get(driver, method) === undefined);
+  const lacking = lackingFor(fault, driver);
   if (lacking.length === 0) return undefined;
   const isUnasked = names.length === 0 && lacking[0] === needs[0];
   return (

@@ -1,12 +1,12 @@
 /** What the kinds of stores derive from the list of faults. */
+import * as fc from 'fast-check';
 import { type AnyMembers, between, oneOf, optional, type SchemaOf } from '../../../model/util/schema.ts';
-import type { Store } from '../driver.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Action, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
 
 /** The largest `pick` of a step. */
-export const LARGEST_PICK = 9999;
+const LARGEST_PICK = 9999;
 
 /** The actions of these faults as cases of a schema. */
 export function faultCases(chosen: readonly Fault[], nodes: SchemaOf<readonly string[]>) {
@@ -25,9 +25,17 @@ export function actionOf(step: FaultStep): Action & { readonly fault: Fault } {
   throw new RangeError(`no fault has the step ${step.do}`);
 }
 
-/** The methods that a driver lacks for a fault. */
-export function lackingFor({ needs }: Fault, driver: Store): readonly string[] {
-  return needs.filter((name) => driver[name] === undefined);
+/** Random steps of an action, on a cluster of this size. */
+export function randomStep(
+  { name, hits, ways, picks }: Action,
+  aim: fc.Arbitrary<string[]>,
+  size: number,
+): fc.Arbitrary<FaultStep> {
+  const most = { one: 1, some: Math.max(1, size - 1), any: size }[hits];
+  return fc.tuple(aim, fc.constantFrom(...(ways ?? [''])), fc.nat(LARGEST_PICK)).map(([nodes, how, pick]) => ({
+    ...{ do: name, nodes: nodes.slice(0, most) },
+    ...{ ...(ways && { how }), ...(picks && { pick }) },
+  }));
 }
 
 /** Ends every fault, and starts all nodes. */

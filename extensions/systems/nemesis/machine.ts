@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import type { Host, HostedProcesses, Nemesis } from '../support/host.ts';
 import { isRunning } from '../support/output.ts';
 import { treeOf } from '../support/processTree.ts';
-import { damage, dataFiles } from './damage.ts';
+import { dataFiles } from './damage.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 
@@ -14,7 +14,8 @@ export type Equipment = 'network' | 'disks';
 /** Programs that only stand for one that runs elsewhere. */
 const remoteControls = ['docker', 'docker-compose', 'podman', 'nerdctl', 'kubectl', 'ssh'];
 
-interface Member {
+/** A node, or a further server or folder of the driver. */
+export interface Member {
   readonly processes: HostedProcesses;
   readonly folder: string;
   readonly disk: Disk | undefined;
@@ -24,18 +25,25 @@ interface Member {
   isNew: boolean;
 }
 
+/** A further server, such as `a-sentinel`, belongs to the node that its name mentions. */
+export function nodeOf(server: string, nodes: readonly string[]): string {
+  if (server.startsWith('client')) return server;
+  const mentioned = nodes.filter((node) => `-${server}-`.includes(`-${node}-`));
+  return mentioned.toSorted((one, other) => other.length - one.length)[0] ?? server;
+}
+
 /** One for each open system. Without equipment it only watches, and changes nothing. */
 export class Machine implements Host {
   /** What the driver uses that lies beyond this machine's processes. */
   outside: string | undefined;
+  readonly network: Network | undefined;
   readonly #members = new Map<string, Member>();
-  readonly #network: Network | undefined;
 
   constructor(
     private readonly equipment: readonly Equipment[],
     readonly ask: (nemesis: Nemesis) => void = () => {},
   ) {
-    this.#network = equipment.includes('network') ? new Network((name) => this.#processesOf(name)) : undefined;
+    this.network = equipment.includes('network') ? new Network((name) => this.#processesOf(name)) : undefined;
   }
 
   /** The names under which servers were started. */
@@ -57,13 +65,13 @@ export class Machine implements Host {
 
   launch(name: string, program: string, isServer: boolean, spawn: (group?: number) => ChildProcess): ChildProcess {
     if (remoteControls.includes(basename(program))) this.leave(basename(program));
-    const member = this.#member(name);
+    const member = this.member(name);
     // Drivers do not sync the files that they prepare. A later sync would save what a crashed server has not.
     if (isServer && member.isNew) member.disk?.sync();
     const period = { fromMs: Date.now() + 1, toMs: Number.POSITIVE_INFINITY };
     // Commands beside a running server are clients, of which there may be thousands.
     if (isServer || !isRunning(member.server)) member.periods.push(period);
-    const child = spawn(isServer ? this.#network?.groupOf(name) : undefined);
+    const child = spawn(isServer ? this.network?.groupOf(name) : undefined);
     if (isServer) Object.assign(member, { server: child, isNew: false });
     return child.on('exit', () => {
       period.toMs = Date.now() + 1;
@@ -82,53 +90,19 @@ export class Machine implements Host {
     await Promise.all(own.map(([, { disk }]) => disk?.close()));
   }
 
-  /** Takes links between servers. */
-  async cutLinks(links: readonly (readonly [string, string])[]): Promise<string | undefined> {
-    return this.#network?.cut(links);
-  }
-
-  async cutPower(nodes: readonly string[]): Promise<string | undefined> {
-    const members = nodes.map((node) => ({ node, ...this.#member(node) }));
-    await Promise.all(members.map(({ node, processes }) => processes.stop(node)));
-    const haveData = nodes.every((node) => this.#dataOf(node).length > 0);
-    const losses = await Promise.all(members.map(({ disk }) => disk?.cutPower()));
-    return haveData && losses.every(Boolean)
-      ? `an unsynced test write is gone from the disk of ${nodes.join(', ')}`
-      : undefined;
-  }
-
-  async syncDisks(nodes: readonly string[]): Promise<void> {
-    for (const node of nodes) this.#member(node).disk?.sync();
-  }
-
-  async fillDisk(node: string, on: boolean): Promise<string | undefined> {
-    const { disk } = this.#member(node);
-    const isFull = on ? await disk?.fill() : await disk?.free().then(() => false);
-    return isFull && this.#dataOf(node).length > 0
-      ? `a test write to the disk of ${node} failed with ENOSPC`
-      : undefined;
-  }
-
-  async damageFile(node: string, how: 'flip' | 'truncate', pick: number): Promise<string | undefined> {
-    return damage(this.#member(node).folder, this.#dataOf(node), how, pick);
-  }
-
-  async stopGracefully(node: string, timeoutMs: number): Promise<string | undefined> {
-    return (await this.#member(node).processes.terminate(node, timeoutMs)) ? `${node} ended after SIGTERM` : undefined;
-  }
-
   /** Without such files the node keeps its data elsewhere, and a fault of its disk proves nothing. */
-  #dataOf(node: string): readonly string[] {
-    const { folder, periods } = this.#member(node);
+  dataOf(node: string): readonly string[] {
+    const { folder, periods } = this.member(node);
     return dataFiles(folder, (ms) => periods.some(({ fromMs, toMs }) => fromMs <= ms && ms <= toMs));
   }
 
   #processesOf(name: string): readonly number[] {
-    const { server } = this.#member(name);
+    const { server } = this.member(name);
     return server?.pid && isRunning(server) ? treeOf(server.pid).map(({ id }) => id) : [];
   }
 
-  #member(name: string): Member {
+  /** @throws Error if the driver has not used this name. */
+  member(name: string): Member {
     const member = this.#members.get(name);
     if (member === undefined) throw new Error(`Processes has started no server named ${name}`);
     return member;

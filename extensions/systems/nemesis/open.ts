@@ -33,7 +33,7 @@ async function wantedBy(
   against?: (fault: string) => string | undefined,
 ): Promise<Wanted> {
   const obstacleTo = async (fault: string) => {
-    const lacksFile = file === undefined && supplies.get(fault)?.needs !== undefined;
+    const lacksFile = file === undefined && supplies.get(fault)?.equipment !== undefined;
     return (
       against?.(fault) ?? (lacksFile ? "name the driver's file in the option replayTarget" : machineObstacle(fault))
     );
@@ -43,7 +43,7 @@ async function wantedBy(
 
 /** A driver's own faults may reach anything, and a fault that is not promised is tried only by name. */
 function reasonToStay(fault: string, driver: Members, nemesis: Nemesis | undefined): string | undefined {
-  if (supplies.get(fault)?.needs === undefined) return undefined;
+  if (supplies.get(fault)?.equipment === undefined) return undefined;
   const own = [...supplies.values()].find(({ method }) => driver[method] !== undefined);
   if (own) return `add ${supplies.get(fault)?.method} to the driver, since it has its own ${own.method}`;
   return Object(driver.notPromised)[fault] && !namesIn(nemesis).includes(fault) ? 'not promised' : undefined;

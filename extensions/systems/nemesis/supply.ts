@@ -1,6 +1,7 @@
 /** The faults that the kit adds to a driver whose servers run under `Processes`. */
+import { faults } from '../faults/index.ts';
 import { Disk } from './disk.ts';
-import type { Equipment, Machine } from './machine.ts';
+import { type Equipment, type Machine, nodeOf } from './machine.ts';
 import { Network } from './network.ts';
 
 /** The values and bound methods of a driver that has not been validated yet. */
@@ -9,66 +10,22 @@ export type Members = Readonly<Record<string, unknown>>;
 /** By the name of each fault that was asked for: why it cannot be had, or undefined. */
 export type Wanted = ReadonlyMap<string, string | undefined>;
 
-interface Supply {
-  /** The driver's method. A driver that has its own keeps it. */
-  readonly method: string;
-  readonly needs?: Equipment;
-  methods(machine: Machine, driver: Members): Members;
-}
-
 const nodesOf = ({ nodes }: Members): readonly string[] => (Array.isArray(nodes) ? nodes : []);
 
-/** A further server, such as `a-sentinel`, is on the side of the node that its name mentions. */
-function nodeOf(server: string, driver: Members): string {
-  if (server.startsWith('client')) return server;
-  const mentioned = nodesOf(driver).filter((node) => `-${server}-`.includes(`-${node}-`));
-  return mentioned.toSorted((one, other) => other.length - one.length)[0] ?? server;
-}
-
-function cutLinks(machine: Machine, driver: Members, links: readonly (readonly [string, string])[]) {
-  const serversOf = (node: string) => machine.servers.filter((server) => nodeOf(server, driver) === node);
-  return machine.cutLinks(
-    links.flatMap(([from, to]) =>
-      serversOf(from).flatMap((one) => serversOf(to).map((other) => [one, other] as const)),
-    ),
-  );
-}
-
-/** By the names of the faults. */
-export const supplies: ReadonlyMap<string, Supply> = new Map(
-  Object.entries<Supply>({
-    partition: {
-      method: 'cutLinks',
-      needs: 'network',
-      methods: (machine, driver) => ({ cutLinks: cutLinks.bind(null, machine, driver) }),
-    },
-    power: {
-      method: 'cutPower',
-      needs: 'disks',
-      methods: (machine) => ({ cutPower: machine.cutPower.bind(machine), syncDisks: machine.syncDisks.bind(machine) }),
-    },
-    'disk-full': {
-      method: 'fillDisk',
-      needs: 'disks',
-      methods: (machine) => ({ fillDisk: machine.fillDisk.bind(machine) }),
-    },
-    corruption: { method: 'damageFile', methods: (machine) => ({ damageFile: machine.damageFile.bind(machine) }) },
-    'rolling-restart': {
-      method: 'stopGracefully',
-      methods: (machine, { settleMs }) => ({
-        stopGracefully: (node: string) => machine.stopGracefully(node, Number(settleMs)),
-      }),
-    },
-  }),
+/** By the names of the faults, each with the method that a driver may have instead. */
+export const supplies = new Map(
+  faults.flatMap(({ name, needs: [method], supply }) =>
+    supply && method ? [[name, { ...supply, method }] as const] : [],
+  ),
 );
 
 const probes = new Map<Equipment, Promise<string | undefined>>();
 
 /** What this machine must install or allow for a fault, if anything. */
 export async function machineObstacle(fault: string): Promise<string | undefined> {
-  const needs = supplies.get(fault)?.needs;
-  if (needs && !probes.has(needs)) probes.set(needs, { network: Network, disks: Disk }[needs].obstacle());
-  return needs && probes.get(needs);
+  const needed = supplies.get(fault)?.equipment;
+  if (needed && !probes.has(needed)) probes.set(needed, { network: Network, disks: Disk }[needed].obstacle());
+  return needed && probes.get(needed);
 }
 
 /** What keeps the kit from adding a fault to this open driver, if anything. */
@@ -77,14 +34,14 @@ export function driverObstacle(fault: string, driver: Members, { outside, server
   if (outside !== undefined) return `${advice}, since it uses ${outside}`;
   if (!nodes.every((node) => servers.includes(node)))
     return `${advice}, or start each node under its own name with Processes`;
-  const stray = servers.find((server) => !nodes.includes(nodeOf(server, driver)) && !server.startsWith('client'));
-  if (fault !== 'partition' || stray === undefined) return undefined;
+  const stray = servers.find((server) => !nodes.includes(nodeOf(server, nodes)) && !server.startsWith('client'));
+  if (supplies.get(fault)?.equipment !== 'network' || stray === undefined) return undefined;
   return `name the server ${stray} after its node, as in ${nodes[0]}-${stray}, or client-${stray} if it reaches all nodes`;
 }
 
 /** What the faults that can be had need. */
 export function equipmentFor(wanted: Wanted): readonly Equipment[] {
-  return [...wanted].flatMap(([fault, obstacle]) => (obstacle === undefined && supplies.get(fault)?.needs) || []);
+  return [...wanted].flatMap(([fault, obstacle]) => (obstacle === undefined && supplies.get(fault)?.equipment) || []);
 }
 
 /** A driver may be an instance of a class. */
@@ -101,10 +58,11 @@ export function membersIn(driver: unknown): Members {
 /** The driver with the methods of the wanted faults, and with the reasons for those that cannot be had. */
 export function supplied(driver: Members, machine: Machine, wanted: Wanted): Members {
   const [added, unavailable] = [{}, { ...Object(driver.unavailable) }];
+  const values = { nodes: nodesOf(driver), settleMs: Number(driver.settleMs) };
   for (const [fault, { method, methods }] of supplies) {
     if (!wanted.has(fault) || driver[method] !== undefined || unavailable[fault] !== undefined) continue;
     const obstacle = wanted.get(fault) ?? driverObstacle(fault, driver, machine);
-    if (obstacle === undefined) Object.assign(added, methods(machine, driver));
+    if (obstacle === undefined) Object.assign(added, methods(machine, values));
     else unavailable[fault] = obstacle;
   }
   return { ...driver, ...added, unavailable };

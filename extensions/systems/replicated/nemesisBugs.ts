@@ -2,7 +2,7 @@
 import type { Replicated } from '../driver.ts';
 import { faults } from '../faults/index.ts';
 import { tookEffect, wasMet } from '../faults/proofs.ts';
-import { lackingFor } from '../faults/steps.ts';
+import { offeredBy } from '../faults/selection.ts';
 import { seconds } from '../run.ts';
 import { isDynamic, isLeaderless, longestOutageMs, toleratedOutages } from './quorum.ts';
 import { action, plain, type ReplicatedBug, scenario } from './scenario.ts';
@@ -91,7 +91,7 @@ const scenariosOf: Readonly<Record<string, (driver: Replicated) => readonly Loss
 
 /** Those of the faults that the driver has. */
 export function nemesisBugs(driver: Replicated): readonly ReplicatedBug[] {
-  const offered = faults.flatMap((fault) => (lackingFor(fault, driver).length === 0 ? fault.name : []));
+  const offered = offeredBy(driver, faults).map(({ name }) => name);
   return Object.entries(scenariosOf)
     .filter(([name]) => offered.includes(name))
     .flatMap(([name, losses]) =>

@@ -12,7 +12,8 @@ import {
 import type { Replicated } from '../driver.ts';
 import type { FaultStep } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
-import { actionOf, faultCases, lackingFor } from '../faults/steps.ts';
+import { lackingFor } from '../faults/selection.ts';
+import { actionOf, faultCases } from '../faults/steps.ts';
 
 /**
  * A node by its role when the scenario began (`leader`, `follower1`), by its place in the driver's list (`node1`), or by

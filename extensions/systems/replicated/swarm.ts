@@ -4,9 +4,10 @@
  */
 import * as fc from 'fast-check';
 import type { Replicated } from '../driver.ts';
-import type { Action, FaultStep } from '../faults/fault.ts';
+import type { FaultStep } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
-import { actionOf, LARGEST_PICK, lackingFor } from '../faults/steps.ts';
+import { offeredBy } from '../faults/selection.ts';
+import { actionOf, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
 import { isDynamic } from './quorum.ts';
 import { type NodeRef, type ReplicatedStep, rolesOf } from './steps.ts';
@@ -31,18 +32,6 @@ function aimsAt(roles: NodeRef[], driver: Replicated): fc.Arbitrary<NodeRef[]>[]
   const majority = Math.floor(roles.length / 2) + 1;
   const sizes = [1, Math.max(1, roles.length - majority), majority, roles.length];
   return [...sizes.map(some), fc.constant([driver.leader ? 'newLeader' : 'leader']), fc.constant(['lastStarted'])];
-}
-
-function faultStep(
-  { name, hits, ways, picks }: Action,
-  aim: fc.Arbitrary<NodeRef[]>,
-  size: number,
-): fc.Arbitrary<FaultStep> {
-  const most = { one: 1, some: Math.max(1, size - 1), any: size }[hits];
-  return fc.tuple(aim, fc.constantFrom(...(ways ?? [''])), fc.nat(LARGEST_PICK)).map(([nodes, how, pick]) => ({
-    ...{ do: name, nodes: nodes.slice(0, most) },
-    ...{ ...(ways && { how }), ...(picks && { pick }) },
-  }));
 }
 
 function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitrary<Episode> {
@@ -98,7 +87,7 @@ function stepsOf(
 
 /** Scenarios of at most `length` steps under load, with the faults that the driver has. */
 export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnScenario<ReplicatedStep>> {
-  const offered = faults.flatMap((fault) => (lackingFor(fault, driver).length === 0 ? fault.actions : []));
+  const offered = offeredBy(driver, faults).flatMap(({ actions }) => actions);
   const actions = fc.array(weighted(...offered.map((action) => [action.weight, fc.constant(action)] as const)), {
     minLength: 1,
     maxLength: 3,
@@ -108,7 +97,7 @@ export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnSce
     const roles = [...rolesOf({ nodes: { length: size } })];
     return fc
       .tuple(actions, fc.subarray(aimsAt(roles, driver), { minLength: 2 }))
-      .map(([chosen, aims]) => fc.oneof(...chosen.map((action) => faultStep(action, fc.oneof(...aims), size))))
+      .map(([chosen, aims]) => fc.oneof(...chosen.map((action) => randomStep(action, fc.oneof(...aims), size))))
       .chain((fault) => fc.array(episode(driver, fault), { minLength: length, maxLength: length }))
       .map((episodes) => ({
         ...(size !== driver.nodes.length && { nodes: size }),

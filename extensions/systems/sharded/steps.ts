@@ -2,7 +2,8 @@ import * as fc from 'fast-check';
 import { between, type Cases, listOf, matching, type SchemaOf, unionOf } from '../../../model/util/schema.ts';
 import type { Action, Fault, FaultStep } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
-import { actionOf, faultCases, LARGEST_PICK, lackingFor } from '../faults/steps.ts';
+import { lackingFor, offeredBy } from '../faults/selection.ts';
+import { actionOf, faultCases, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
 import type { Sharded } from './driver.ts';
 
@@ -43,7 +44,7 @@ export function placesOf({ nodes }: Sharded): readonly string[] {
 
 /** The faults of the machines that a driver has. */
 export function faultsOf(driver: Sharded): readonly Fault[] {
-  return machineFaults.filter((fault) => lackingFor(fault, driver).length === 0);
+  return offeredBy(driver, machineFaults);
 }
 
 /** The nodes of a step by their names, or where there is none by their numbers. */
@@ -88,13 +89,9 @@ export function lacking(step: ShardStep, driver: Sharded): readonly string[] {
 }
 
 /** A fault that lasts is followed by writes, which give it time. */
-function episodeOf({ name, hits, ways, picks, endedBy }: Action, all: readonly string[]): fc.Arbitrary<ShardStep[]> {
-  const maxLength = { one: 1, some: Math.max(1, all.length - 1), any: all.length }[hits];
-  const nodes = fc.shuffledSubarray([...all], { minLength: 1, maxLength });
-  return fc
-    .tuple(nodes, fc.constantFrom(...(ways ?? [''])), fc.nat(LARGEST_PICK))
-    .map(([nodes, how, pick]) => ({ do: name, nodes, ...(ways && { how }), ...(picks && { pick }) }))
-    .map((step) => (endedBy ? [step, { do: 'write' }] : [step]));
+function episodeOf(action: Action, all: readonly string[]): fc.Arbitrary<ShardStep[]> {
+  const step = randomStep(action, fc.shuffledSubarray([...all], { minLength: 1 }), all.length);
+  return step.map((fault) => (action.endedBy ? [fault, { do: 'write' }] : [fault]));
 }
 
 /** Random steps under load. None adds a node, since the cluster serves further scenarios. */

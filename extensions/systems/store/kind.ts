@@ -1,15 +1,13 @@
 /** What the replicated and the sharded kind have in common. */
-import type { Store, SystemDriver } from '../driver.ts';
-import type { MemberType } from '../kind.ts';
+import type { Store } from '../driver.ts';
+import type { MemberTypes } from '../kind.ts';
 import { workloads } from '../workloads/index.ts';
 
 /** The members of every store's driver. */
-export const storeMembers: Readonly<Record<Exclude<keyof Store, keyof SystemDriver>, MemberType>> = {
+export const storeMembers: MemberTypes<Store> = {
   ...{ nodes: 'names', write: 'function', read: 'function', stop: 'function', start: 'function' },
   ...{ readNode: 'function?', freeze: 'function?', replace: 'function?', monotonicReads: 'boolean?' },
-  ...{ putKey: 'function?', deleteKey: 'function?', readKeys: 'function?' },
-  ...{ cutLinks: 'function?', cutPower: 'function?', syncDisks: 'function?', fillDisk: 'function?' },
-  ...{ damageFile: 'function?', stopGracefully: 'function?' },
+  ...{ putKey: 'function?', deleteKey: 'function?', readKeys: 'function?', syncDisks: 'function?' },
 };
 
 /** What no scenario tries on this store, beside the faults that it lacks. */
