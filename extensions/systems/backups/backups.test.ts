@@ -97,6 +97,21 @@ test('what a job declares is respected', { tags: 'long' }, async () => {
   expect(complaints(await check(() => memoryBackups('controlled', 'keeps a week'), { runs: 9 }))).toEqual([]);
 });
 
+test('a copy named latest is no snapshot too many', { tags: 'long' }, async () => {
+  expect(complaints(await check(() => memoryBackups('controlled', 'keeps three', 'lists a copy')))).toEqual([]);
+});
+
+test('a copy named latest replaces no snapshot', { tags: 'long' }, async () => {
+  const open = () => ({ ...memoryBackups('controlled', 'keeps three', 'lists a copy'), keep: 4 });
+  const { findings } = await check(open, { bail: true });
+  expect(findings[0]).toMatchObject({ failure: { property: 'SN-2' }, scenario: { name: 'a rotation' } });
+});
+
+test('a whole week of nights in a row passes, however many runs came before', { tags: 'long' }, async () => {
+  const open = () => ({ ...memoryBackups('controlled', 'keeps a week', 'expires too early'), keepAtMost: 7 });
+  expect((await check(open, { bail: true })).findings[0]?.failure.message).toContain('before it was 7 days old');
+});
+
 test('expiry by age that is never seen does not pass', async () => {
   const open = () => memoryBackups('controlled', 'keeps a week', 'never deletes');
   expect(complaints(await check(open, { properties: ['SN-4'] }))).toEqual([

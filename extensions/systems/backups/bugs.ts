@@ -33,16 +33,18 @@ const only = (name: string, ...steps: readonly BackupStep[]): BackupBug['scenari
 export const outageRuns = ({ keep, keepAtMost = keep }: Backups): number => keepAtMost + 1;
 
 /** Whether the job expires by age, and the kit cannot let that time pass. */
-export const cannotExpire = ({ keepDays, without }: Backups): boolean => Boolean(keepDays && without?.clock);
+const cannotExpire = ({ keepDays, without }: Backups): boolean => Boolean(keepDays && without?.clock);
+
+/** The age at which the kit can see a snapshot expire; 0 if there is none. */
+export const daysToExpiry = ({ keepDays = 0, without }: Backups): number => (without?.clock ? 0 : keepDays);
 
 /** Whether the kit sees each request of each run. */
 export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolean(backup && intercept);
 
 function withoutFaults(driver: Backups): readonly BackupBug[] {
-  const { keepDays = 0, sourceDamage } = driver;
+  const { keepDays, sourceDamage } = driver;
   const rotation = only('a rotation', backup);
-  const until = Math.max(3, cannotExpire(driver) ? 0 : keepDays + 2);
-  const nights = only('night after night', { do: 'nights', until });
+  const nights = only('night after night', { do: 'nights', until: Math.max(3, daysToExpiry(driver) + 2) });
   const inNights = { properties: ['SN-1', 'SN-2'], isOptional: true, scenarios: nights };
   const seenInRotation = (title: string, situation: string, ...properties: string[]) => ({
     ...{ title, situation, properties, scenarios: rotation },
@@ -100,7 +102,7 @@ function denials(driver: Backups): readonly BackupBug[] {
       properties: ['SN-1', 'SN-2'],
     },
     ...(driver.backup ? ofCalledJobs : []),
-    ...(driver.keepDays && !cannotExpire(driver) ? [byAge] : []),
+    ...(daysToExpiry(driver) > 0 ? [byAge] : []),
     deletion('the clean-up does not catch up after deletions were denied', 'deletions are denied', {
       do: 'deny',
       request: 'delete',

@@ -1,5 +1,6 @@
 import type { Session } from '../kind.ts';
 import type { Run } from '../run.ts';
+import { daysToExpiry } from './bugs.ts';
 import { CalledJob, type Job } from './calledJob.ts';
 import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
@@ -87,8 +88,9 @@ export class BackupSession implements Session<BackupStep> {
   async #nights(until: number): Promise<void> {
     const [runs, { ids }] = [this.run.view(Runs), this.#store.repository];
     const [first, beganMs] = [runs.count, performance.now()];
-    do await this.#recover(1);
-    while (runs.count < until);
+    // Days have passed between earlier runs, so only these show a snapshot at each age up to its expiry.
+    const last = Math.max(until, first + 1 + daysToExpiry(this.driver));
+    while (runs.count < last) await this.#recover(1);
     const isNear = (more = Number.POSITIVE_INFINITY): boolean =>
       more <= forCounter.runs && (more * (performance.now() - beganMs)) / (runs.count - first) <= forCounter.ms;
     // The day in a date passes for a counter until its month ends.

@@ -43,6 +43,7 @@ export type BackupFreedom =
   | 'takes a lock'
   | 'waits for its mutex'
   | 'can be unlocked'
+  | 'lists a copy'
   | 'racy listing';
 
 type Trait = BackupFlaw | BackupFreedom;
@@ -108,12 +109,14 @@ class MemoryJob {
     this.#listings += 1;
     const isTorn = this.has('racy listing') && this.#listings % 5 === 0;
     const isLockedOut = this.has('locks for a restore') && this.denials.refuses('put', ['lock']);
-    return [...this.#store].map(([id, parts]) => ({
+    const all = [...this.#store].map(([id, parts]) => ({
       id: `s${id}`,
       restorable: parts.size === this.#parts.length && !isTorn && !isLockedOut && !this.#sources.get(id)?.fault,
       partial: !parts.has('manifest'),
       version: this.#sources.get(id)?.day ?? 0,
     }));
+    const newest = all.findLast(({ partial }) => !partial);
+    return newest && this.has('lists a copy') ? [...all, { ...newest, id: 'latest' }] : all;
   }
 
   async #rotate(id: number): Promise<void> {

@@ -17,6 +17,14 @@ interface Finished {
 /** Where the content is known it tells snapshots apart, since a job may rename them or use an id again. */
 const identityOf = ({ id, version }: ComparedSnapshot): string | number => version ?? id;
 
+/** One snapshot of each version but the `repeated` ones, since a job may also offer a backup under a name such as `latest`. */
+function withoutCopies(all: readonly ComparedSnapshot[], repeated?: ReadonlySet<unknown>): readonly ComparedSnapshot[] {
+  return all.filter(
+    ({ version }, nth) =>
+      version === undefined || repeated?.has(version) || all.findIndex((each) => each.version === version) === nth,
+  );
+}
+
 /** The listings of the store, and what retention demands of the last. */
 export class Repository implements View {
   /** That of the last listing. */
@@ -36,6 +44,8 @@ export class Repository implements View {
   readonly #owed = new Map<string | number, Finished>();
   /** The versions whose run has reported that it could not read everything. */
   readonly #admitted = new Set<number | undefined>();
+  /** The versions whose run has met a fault at a request. A retry or a second run may have saved them twice. */
+  readonly #disturbed = new Set<number | undefined>();
   #last: readonly ComparedSnapshot[] = [];
 
   constructor(private readonly context: CheckContext) {
@@ -47,8 +57,9 @@ export class Repository implements View {
   readonly follow: Follower = (event, line) => {
     const listing = observed.listing.in(event);
     if (listing === undefined) return;
-    const [before, { disturbance, success, version }] = [this.contents, this.#runs.latest];
+    const [before, { disturbance, success, version, hit }] = [this.contents, this.#runs.latest];
     if (disturbance?.do === 'breakSource' && success === undefined) this.#admitted.add(version);
+    if (hit) this.#disturbed.add(version);
     [this.line, this.#last] = [line, listing.snapshots];
     for (const snapshot of this.restorable) this.#add(snapshot);
     for (const [identity, gone] of this.#gone()) {
@@ -78,7 +89,9 @@ export class Repository implements View {
   get needsCleanUp(): boolean {
     if (this.#keepDays > 0 && !this.hasExpired) return false;
     if (this.#last.some(({ partial }) => partial)) return true;
-    const ranks = this.#last.map((each) => this.#rankOf(each)).sort((one, other) => other - one);
+    const ranks = withoutCopies(this.#last)
+      .map((each) => this.#rankOf(each))
+      .sort((one, other) => other - one);
     // Tools round ages to whole days, in either direction.
     if (this.#keepDays > 0) return ranks.slice(this.keepAtMost).some((rank) => this.#ageOf(rank) > this.#keepDays + 1);
     if (ranks.length > this.keepAtMost) return true;
@@ -122,7 +135,9 @@ export class Repository implements View {
 
   #whyOwed({ rank }: Finished): string | undefined {
     const newer = this.restorable.filter((each) => this.#rankOf(each) >= rank);
-    if (newer.length < this.keep) return `${counted(this.keep, 'newer snapshot')} could be restored`;
+    const shortage = `${counted(this.keep, 'newer snapshot')} could be restored`;
+    if (newer.length < this.keep) return shortage;
+    if (withoutCopies(newer, this.#disturbed).length < this.keep) return `${shortage} (copies count once)`;
     return this.#ageOf(rank) < this.#keepDays ? `it was ${counted(this.#keepDays, 'day')} old` : undefined;
   }
 

@@ -105,7 +105,8 @@ export class CommandJob {
     try {
       return await this.its.shell.run(name, variables, name === 'backup' && this.#fault === 'unreadable');
     } catch (error) {
-      throw this.#runs > 1 ? error : new JobError(`without any fault, ${messageOf(error)}`);
+      const given = more.SNAPSHOT === undefined ? '' : ` and with SNAPSHOT="${more.SNAPSHOT}"`;
+      throw this.#runs > 1 ? error : new JobError(`without any fault${given}, ${messageOf(error)}`);
     }
   }
 

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -66,6 +66,18 @@ test('a restore is compared byte for byte, at any depth', () => {
   expect(source.damage()).toBe('constant.txt is missing');
 });
 
+test('a change that one run has missed is not made good by the next, and need not show in a size', () => {
+  const source = new Source(join(tempFolder(), 'source'), {});
+  const [first = [], second = [], third = []] = [2, 4, 6].map((version) => {
+    source.write(version, new Date(version * 1000));
+    const names = readdirSync(source.path, { recursive: true, encoding: 'utf8' }).sort();
+    return names.map((name) => statSync(join(source.path, name)));
+  });
+  const missed = second.findIndex(({ mtimeMs }, nth) => mtimeMs === 4000 && third[nth]?.mtimeMs === 4000);
+  expect(missed).not.toBe(-1);
+  expect(second[missed]?.size).toBe(first[missed]?.size);
+});
+
 test('names from the real clock are recognised', () => {
   const names = ['db-2030-05-17', '20300517T1200', 'b1905206400', '2031-05-17', 'b17'];
   expect(names.filter((name) => hasRealTime(name, Date.UTC(2030, 4, 17)))).toEqual(names.slice(0, 3));
@@ -113,12 +125,25 @@ describe.runIf(process.platform === 'linux')('with programs', { tags: 'long' }, 
   test.each([
     [{ backup: 'echo no such table >&2; exit 3' }, /job.yaml:2\) ended with exit code 3: no such table/],
     [{ list: 'true' }, /job.yaml:3\) prints nothing/],
+    [{ list: 'echo 3107 latest', restore: 'false' }, /SNAPSHOT="3107 latest", restore .*job.yaml:4/],
     [{ restore: 'true' }, /job.yaml:4\) of "latest" fails: the restore gives nothing/],
   ])('a failing first run is named with its place (%#)', async (changes, message) => {
     expect(await checkSystem(jobWith(changes))).toMatchObject({
       verdict: 'unknown',
       interrupted: { message: expect.stringMatching(message) },
     });
+  });
+
+  test('a job finds what is above its folder, and changes only a copy of what is in it', async () => {
+    const [project, scope] = [tempFolder(), new Scope()];
+    onTestFinished(() => scope.close());
+    const folder = join(project, 'conformance/backup');
+    mkdirSync(join(folder, 'dumps'), { recursive: true });
+    for (const file of ['../../above', 'log', 'dumps/old']) writeFileSync(join(folder, file), 'real');
+    const job = await scope.run(jobWith({ unlock: 'rm dumps/old && : >log; cat ../../above' }, folder));
+    const output = await job.unlock?.().catch(String);
+    expect(['log', 'dumps/old'].map((file) => readFileSync(join(folder, file), 'utf8'))).toEqual(['real', 'real']);
+    expect(output).toBe('real');
   });
 
   test('a job inherits no credentials, and reaches no other server unless the verdict says so', async () => {

@@ -22,14 +22,7 @@ import { Source } from './source.ts';
  */
 export function backupJob(path: string): OpenSystem<Backups> {
   const [job, lines] = [readAs(jobFile, path), readTextFile(path).split('\n')];
-  const placeOf = (name: string) =>
-    `${path}:${
-      1 +
-      Math.max(
-        0,
-        lines.findIndex((line) => line.startsWith(`${name}:`)),
-      )
-    }`;
+  const placeOf = (name: string) => `${path}:${1 + lines.findIndex((line) => line.startsWith(`${name}:`)) || 1}`;
   let isWarned = false;
   const warn = (problem: string): void => {
     if (!isWarned) process.stderr.write(`warning: the job can reach this machine's network (${problem})\n`);

@@ -1,12 +1,13 @@
 /** Runs the commands of a job file, in scratch folders and without the user's variables. */
-import { existsSync, lstatSync, lutimesSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, delimiter, dirname, join } from 'node:path';
+import { existsSync, lstatSync, lutimesSync, writeFileSync } from 'node:fs';
+import { basename, delimiter, join } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { locate } from '../../support/guard.ts';
 import type { Processes } from '../../support/processes.ts';
 import { DATE_SCRIPT, type JobClock } from './clock.ts';
 import type { Fence } from './fence.ts';
 import type { JobFile } from './file.ts';
+import { mirror, pathsIn } from './mirror.ts';
 
 /** The members of a job file that are commands. */
 export type CommandName = 'setup' | 'backup' | 'list' | 'restore' | 'unlock' | 'leftovers';
@@ -36,24 +37,6 @@ function storeVariables(port: number, bucket = 'backups'): Variables {
     ...{ AWS_REGION: region, AWS_DEFAULT_REGION: region, AWS_EC2_METADATA_DISABLED: 'true' },
     ...{ AWS_ACCESS_KEY_ID: 'any-access-key-will-do', AWS_SECRET_ACCESS_KEY: 'any-secret-key-will-do' },
   };
-}
-
-/** Links a folder's entries, and its parent's, so that `./nightly.sh` is found while new files stay in the scratch folder. */
-function mirror(folder: string, scratch: string): string {
-  const inner = join(scratch, basename(folder) || 'root');
-  mkdirSync(inner);
-  for (const name of readdirSync(folder)) symlinkSync(join(folder, name), join(inner, name));
-  for (const name of entriesOf(dirname(folder)))
-    if (name !== basename(inner)) symlinkSync(join(dirname(folder), name), join(scratch, name));
-  return inner;
-}
-
-function entriesOf(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
 }
 
 /** One for each open job. */
@@ -106,7 +89,7 @@ export class JobShell {
     const visit = (path: string, depth: number): void => {
       const entry = lstatSync(path, { throwIfNoEntry: false });
       if (entry && depth > 0 && /lock|\bpid|running/i.test(basename(path))) lutimesSync(path, time, time);
-      if (entry?.isDirectory() && depth < 3) for (const name of entriesOf(path)) visit(join(path, name), depth + 1);
+      if (entry?.isDirectory() && depth < 3) for (const child of pathsIn(path)) visit(child, depth + 1);
     };
     if (this.clock.isMoved)
       for (const root of [this.#cwd, this.processes.folder('home'), this.processes.folder('tmp')]) visit(root, 0);

@@ -1,4 +1,4 @@
-/** The data that a job saves. Each version follows from its number, so whatever is restored can be compared. */
+/** The data that a job saves. Each version follows from the numbers of those up to it, so whatever is restored can be compared. */
 import { createHash } from 'node:crypto';
 import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,14 +10,17 @@ type Files = ReadonlyMap<string, Buffer>;
 /** What a restore has given. */
 export type Comparison = Omit<ComparedSnapshot, 'id'>;
 
-const names = { constant: 'constant.txt', data: 'db/data.bin', version: 'version.txt' };
+const names = { data: 'db/data.bin', version: 'version.txt' };
 
-/** A folder of three files, of which one never changes, or one line of text. */
+/**
+ * One line of text, or a folder in which two files change each time, one never, and two in turn without changing their size.
+ * A change that an incremental backup has missed is thus still missing from the next.
+ */
 export class Source {
   readonly isFile: boolean;
   readonly #bytes: number;
-  #written: { readonly version: number; readonly fault?: SourceFault | undefined } = { version: 0 };
-  #createdAt: Date | undefined;
+  readonly #versions: number[] = [];
+  #fault: SourceFault | undefined;
 
   constructor(
     readonly path: string,
@@ -27,26 +30,28 @@ export class Source {
     this.#bytes = sourceMegabytes ? sourceMegabytes * 2 ** 20 : 3000;
   }
 
-  /** Sizes and times change with the content, since tools look at those first. */
+  /** Times change with the content, since tools look at those first. */
   write(version: number, now: Date, fault?: SourceFault): void {
-    this.#written = { version, fault };
-    this.#createdAt ??= now;
-    if (fault === 'missing') rmSync(this.path, { recursive: true, force: true });
-    for (const [name, content] of fault === 'missing' ? [] : this.#files(version)) {
-      const [file, time] = [join(this.path, name), name === names.constant ? this.#createdAt : now];
-      if (name === names.constant && filesIn(file).get('')?.equals(content)) continue;
+    this.#fault = fault;
+    if (fault === 'missing') {
+      rmSync(this.path, { recursive: true, force: true });
+      return;
+    }
+    this.#versions.push(version);
+    for (const [name, content] of this.#files(version)) {
+      const file = join(this.path, name);
+      if (filesIn(file).get('')?.equals(content)) continue;
       mkdirSync(dirname(file), { recursive: true });
       rmSync(file, { force: true });
       writeFileSync(file, content);
-      utimesSync(file, time, time);
+      utimesSync(file, now, now);
     }
     if (fault === 'unreadable') chmodSync(join(this.path, this.isFile ? '' : names.data), 0);
   }
 
   /** How it differs from what was written. */
   damage(): string | undefined {
-    const { version, fault } = this.#written;
-    return fault ? undefined : this.#differences(filesIn(this.path), version)[0];
+    return this.#fault ? undefined : this.#differences(filesIn(this.path), this.#versions.at(-1) ?? 0)[0];
   }
 
   /** Tools restore below the source's name or whole path, and may put files of their own beside it. */
@@ -87,8 +92,10 @@ export class Source {
     const [head, extra] = [`version ${version} `, version % 251];
     if (this.isFile)
       return new Map([['', Buffer.from(head + noise(0.75 * this.#bytes + 3 * extra).toString('base64url'))]]);
+    const inTurn = (turn: number) => this.#versions.findLast((each, nth) => each <= version && nth % 2 === turn);
     return new Map([
-      [names.constant, Buffer.from('This file is the same in every backup.\n')],
+      ['constant.txt', Buffer.from('This file is the same in every backup.\n')],
+      ...[0, 1].map((turn) => [`db/${turn}.log`, Buffer.from(`${inTurn(turn)}`.padEnd(9))] as const),
       [names.data, noise(this.#bytes + extra)],
       [names.version, Buffer.from(`${head}${'.'.repeat(extra)}\n`)],
     ]);
