@@ -9,7 +9,7 @@ import { answeredBeside, FORMER_LEADER, situations } from './situations.ts';
 import { type NodeRef, placesOf, type ReplicatedStep, rolesOf } from './steps.ts';
 
 const { writers, write, patientWrite, read, patientRead, heal } = plain;
-const [stop, start, freeze] = [action('stop'), action('start'), action('freeze')];
+const [stop, start, freeze, resume] = [action('stop'), action('start'), action('freeze'), action('resume')];
 
 /** The most common misconfigurations come first. */
 export function bugsOf(driver: Replicated): readonly ReplicatedBug[] {
@@ -107,7 +107,10 @@ function staleReadBugs(driver: Replicated): readonly ReplicatedBug[] {
   });
   const leftBehind = (stale: NodeRef, all: readonly NodeRef[]) => {
     const others = all.filter((each) => each !== stale);
-    return [...startsAlone(stale, others), ...(driver.freeze ? resumesAlone(stale, others) : [])];
+    if (!driver.freeze) return startsAlone(stale, others);
+    return isDynamic(driver)
+      ? [...resumesAfterEviction(stale, others), ...startsAlone(stale, others)]
+      : [...startsAlone(stale, others), ...resumesAlone(stale, others)];
   };
   return [
     ...driver.nodes.flatMap((node, nth) =>
@@ -130,8 +133,13 @@ function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
 /** Some nodes answer nobody until they have joined. The restart keeps the write out of the frozen node's sockets. */
 function resumesAlone(stale: NodeRef, others: readonly NodeRef[]) {
   const restart: ReplicatedStep = { do: 'restart', nodes: others };
-  const resume: ReplicatedStep = { do: 'resume', nodes: [stale] };
-  return scenario(`${stale} resumes alone`, freeze(stale), restart, write, stop(...others), resume, patientRead);
+  return scenario(`${stale} resumes alone`, freeze(stale), restart, write, stop(...others), resume(stale), patientRead);
+}
+
+/** A dynamic quorum would not survive that restart. It evicts the frozen node, and sends it nothing more. */
+function resumesAfterEviction(stale: NodeRef, others: readonly NodeRef[]) {
+  const outage = [freeze(stale), write, stop(...others), resume(stale)];
+  return scenario(`${stale} resumes after its eviction`, writers, ...outage, patientRead);
 }
 
 function failoverBugs(driver: Replicated): readonly ReplicatedBug[] {

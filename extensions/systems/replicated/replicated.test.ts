@@ -69,6 +69,16 @@ test.each<Freedom[]>([
   expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
 });
 
+test('a sound cluster conforms whose quorum is that of its last members, like Galera', { tags: 'long' }, async () => {
+  const open = changed({ leader: undefined }, 'waits for its last members', 'silent until joined');
+  expect(await check(open, { runs: isWhole ? 5 : 1 })).toMatchObject({ verdict: 'conforms', findings: [] });
+});
+
+test('a stale read shows in such a cluster too', async () => {
+  const open = changed({ leader: undefined }, 'reads any node', 'waits for its last members', 'silent until joined');
+  expect(failed(await check(open, { properties: ['DU-1'], bail: true }))).toEqual(['DU-1']);
+});
+
 test('a quorum that is lowered after ten seconds shows, although each write is refused at once', async () => {
   const open = (): Replicated => {
     const sound = memoryCluster('fixed leader');

@@ -41,6 +41,7 @@ export type Freedom =
   | 'writes wait for a quorum'
   | 'rejects instead of answering'
   | 'silent until joined'
+  | 'waits for its last members'
   | 'machine faults';
 
 interface Member {
@@ -70,6 +71,7 @@ class MemoryCluster {
   links: readonly Link[] = [];
   #leader: Member | undefined;
   #term = 0;
+  #hasLostMajority = false;
   #replicatesFromMs = 0;
 
   constructor(readonly has: (trait: Flaw | Freedom) => boolean) {
@@ -163,16 +165,24 @@ class MemoryCluster {
     if (member.stored && this.has('ignores a full disk')) member.ids = member.stored;
     if (member === this.#leader) this.#leader = undefined;
     Object.assign(member, { state: 'stopped', hasJoined: false, believesToLead: false });
+    if (!this.hasMajority && this.has('waits for its last members'))
+      [this.#leader, this.#hasLostMajority] = [undefined, true];
     member.needsFullCopy ||= this.has('always copies in full');
   }
 
   #elect(): void {
+    if (
+      this.has('waits for its last members') &&
+      this.#hasLostMajority &&
+      this.that('running').length < this.members.length
+    )
+      return;
     const ahead = (a: Member, b: Member): number => b.term - a.term || b.ids.length - a.ids.length;
     const isUpToDate = (member: Member): boolean => this.peersOf(member).every((peer) => ahead(member, peer) <= 0);
     const able = this.members.filter((each) => this.canLead(each)).toSorted(ahead);
     const winner = this.has('elects a stale node') ? able.at(-1) : able.find(isUpToDate);
     if (winner === undefined) return;
-    this.#leader = winner;
+    [this.#leader, this.#hasLostMajority] = [winner, false];
     this.#term += 1;
   }
 
