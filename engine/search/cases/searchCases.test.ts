@@ -138,6 +138,14 @@ test('a property passes only if a fixed case shows the situation of its goal', a
   expect(await withCases([1], [0])).toMatchObject({ verdict: 'conforms', caught: ['zero is lost'], runs: 40 });
 });
 
+test('the other cases of a goal do not run once its property has failed', async () => {
+  const cases = [[70], [0]].map((scenario) => ({ name: `${scenario}`, scenario }));
+  const goals = [{ situation: 'zero was stored', bug: 'zero is lost', decides: ['P-1'], cases }];
+  const names: string[] = [];
+  await searched({ ...failingIf(hasLarge), goals }, { runs: 0, onCase: ({ name }) => names.push(name) });
+  expect(names).toEqual(['70']);
+});
+
 test('a known bug excuses only the goals whose cases it has ended', async () => {
   const withCase = async (scenario: number[]) => {
     const goals = [{ situation: 'zero was stored', bug: '', decides: ['P-1'], cases: [{ name: 'one', scenario }] }];

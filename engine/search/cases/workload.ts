@@ -143,8 +143,15 @@ class FixedCases<Case, Run, F extends CaseFailure> {
         }
         const [failure] = checked?.failures ?? [];
         obstacle = failure ? failedFirst(failure.property) : (checked?.obstacle ?? obstacle);
+        // The other cases could only show a situation for a property that has failed.
+        if (failure && goal.decides.includes(failure.property) && this.#hasStatus(failure, 'violation'))
+          return { ...goal, obstacle };
       }
     return { ...goal, obstacle };
+  }
+
+  #hasStatus(failure: CaseFailure, status: FindingStatus): boolean {
+    return this.#context.result.findings.some((each) => isSameKind(each.failure, failure) && each.status === status);
   }
 
   /** A case is not repeated once it has shown a failure that stands. */
