@@ -32,10 +32,7 @@ const only = (name: string, ...steps: readonly BackupStep[]): BackupBug['scenari
 /** More runs than snapshots are kept. */
 export const outageRuns = ({ keep, keepAtMost = keep }: Backups): number => keepAtMost + 1;
 
-/** Whether the job expires by age, and the kit cannot let that time pass. */
-const cannotExpire = ({ keepDays, without }: Backups): boolean => Boolean(keepDays && without?.clock);
-
-/** The age at which the kit can see a snapshot expire; 0 if there is none. */
+/** The age at which the kit can see a snapshot expire; 0 if there is none, or it cannot let that time pass. */
 export const daysToExpiry = ({ keepDays = 0, without }: Backups): number => (without?.clock ? 0 : keepDays);
 
 /** Whether the kit sees each request of each run. */
@@ -183,7 +180,7 @@ function sweeps(driver: Backups): readonly BackupBug[] {
 
 /** The bugs that the fixed scenarios look for in this job. */
 export function bugsOf(driver: Backups): readonly BackupBug[] {
-  const undecidable = cannotExpire(driver) ? ['SN-4', 'SN-5'] : [];
+  const undecidable = driver.keepDays && daysToExpiry(driver) === 0 ? ['SN-4', 'SN-5'] : [];
   const isAboutCleanUp = ({ properties: [first = ''] }: BackupBug): boolean => undecidable.includes(first);
   return [...withoutFaults(driver), ...denials(driver), ...surroundings(driver), ...sweeps(driver)]
     .filter((bug) => !isAboutCleanUp(bug) && bug.scenarios[0]?.steps.every((step) => isOffered(step, driver)))

@@ -7,7 +7,7 @@ import { type BackupStep, type Interrupt, isOffered, nouns, type RequestFault } 
 import type { WatchedStore } from './store.ts';
 
 /** A request of a clean run. */
-export interface Point {
+interface Point {
   readonly row: number;
   readonly text: string;
   readonly like: string;
@@ -22,7 +22,7 @@ const MOST_OBJECTS = 100_000;
 const usualMs = (points: number): number => (points <= 30 ? 40_000 : 20_000);
 
 /** The requests of a run as points, in their order. */
-export function pointsOf(requests: readonly Pick<SeenRequest, 'number' | 'text' | 'kind'>[]): readonly Point[] {
+function pointsOf(requests: readonly SeenRequest[]): readonly Point[] {
   const counts = new Map<string, number>();
   return requests
     .toSorted((one, other) => one.number - other.number)
@@ -38,7 +38,7 @@ export function pointsOf(requests: readonly Pick<SeenRequest, 'number' | 'text' 
  * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
  * where a flaw most likely shows. Then comes one request of each form, then the rest; changes before reads, and late before early.
  */
-export function byPriority(points: readonly Point[], fault: RequestFault) {
+function byPriority(points: readonly Point[], fault: RequestFault) {
   const isChange = ({ kind }: Point): boolean => kind === 'put' || kind === 'delete';
   const ordered = points.toReversed().sort((one, other) => Number(isChange(other)) - Number(isChange(one)));
   const lastOfForm = new Map(points.map((point) => [point.like, point]));

@@ -11,7 +11,7 @@ import type { CommandName, JobShell, LoadedJob } from './shell.ts';
 import type { Comparison, Source } from './source.ts';
 
 /** The job does not work even without faults, so its file is more likely wrong than its design. */
-export class JobError extends DriverError {
+class JobError extends DriverError {
   constructor(problem: string) {
     super('backup', problem);
     this.message = `the job cannot be checked: ${problem}`;
