@@ -134,6 +134,16 @@ describe.runIf(process.platform === 'linux')('with programs', { tags: 'long' }, 
     });
   });
 
+  test('a loss after an unread time says that two clocks may explain it', async () => {
+    const backup = `${overwriting.backup} && { curl -fsSI $URL || curl -fsS -X DELETE $URL; }`;
+    const { findings } = await checkSystem(jobWith({ backup, keepDays: 1 }), {
+      runs: 0,
+      bail: true,
+      properties: ['SN-2'],
+    });
+    expect(findings[0]?.failure.message).toMatch(/`HEAD db1.latest`.*real time/);
+  });
+
   test('a job finds what is above its folder, and changes only a copy of what is in it', async () => {
     const [project, scope] = [tempFolder(), new Scope()];
     onTestFinished(() => scope.close());
