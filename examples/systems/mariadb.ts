@@ -17,7 +17,15 @@ while :; do
   AT= BOOTSTRAP=; sleep 1
 done`;
 
-export default async function open(size = 3, ...moreOptions: string[]): Promise<Replicated> {
+/**
+ * By default Galera restores its last membership after a crash, and can then take a node that has missed commits for the
+ * newest. Here `restoreQuorum` does that instead.
+ */
+export default async function open(
+  size = 3,
+  moreOptions: string[] = [],
+  recovery = 'pc.recovery=false',
+): Promise<Replicated> {
   const processes = new Processes({ nemesis: 'all' });
   if (!existsSync(library)) throw new Error(`there is no ${library}: install Galera 4, or set GALERA_LIBRARY`);
   const [nodes, servers] = [[...'abcde'].slice(0, size), mariadbServers(processes)];
@@ -31,7 +39,7 @@ export default async function open(size = 3, ...moreOptions: string[]): Promise<
     // Writes wait like reads: a DELETE does nothing on a node that has not yet applied the row.
     '--wsrep-sync-wait=7',
     ...['--skip-networking', '--binlog-format=ROW', '--wsrep-on', `--wsrep-provider=${library}`],
-    `--wsrep-provider-options=gmcast.listen_addr=tcp://${at(node)};ist.recv_addr=${at(`${node}-ist`)};gcache.size=8M;${timeouts}`,
+    `--wsrep-provider-options=gmcast.listen_addr=tcp://${at(node)};ist.recv_addr=${at(`${node}-ist`)};gcache.size=8M;${timeouts};${recovery}`,
     ...[
       `--wsrep-node-name=${node}`,
       `--wsrep-node-address=${at(node)}`,
@@ -59,7 +67,10 @@ export default async function open(size = 3, ...moreOptions: string[]): Promise<
   const origin = `${randomUUID()}:0`;
   await startAt('a', origin, true);
   await retry(() => servers.createTables('a'));
-  for (const node of nodes.slice(1)) await startAt(node, origin, false);
+  for (const node of nodes.slice(1)) {
+    await startAt(node, origin, false);
+    await retry(() => servers.version(node));
+  }
   return {
     nodes,
     quorum: (size + 1) / 2,
