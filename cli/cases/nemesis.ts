@@ -12,8 +12,7 @@ function nemesisValue(text: string, earlier: readonly string[] = []): readonly s
 
 /** Adds `--nemesis`, for the kinds of target that list it in their `options`. It must follow `--config`, which may name the target. */
 export function withNemesis(command: Command): Command {
-  const text =
-    'further faults for system:, all, none, or some of partition, power, disk-full, corruption, rolling-restart';
+  const text = 'further faults for system:, such as partition,power, or all or none; doctor lists them';
   return command.option('--nemesis <faults>', text, nemesisValue).hook('preAction', async () => {
     if (command.getOptionValueSource('nemesis') !== 'cli') return;
     const loaded = await caseTargetFor(command.getOptionValue('target') ?? '')?.load();

@@ -71,8 +71,8 @@ export interface Reply {
 export type Link = readonly [from: string, to: string];
 
 /**
- * What a fault does to its nodes. Those that are `stopped` or `frozen` store nothing. An `impaired` one may or may not work.
- * A `damaged` one may also hold anything.
+ * What a fault does to its nodes. Those that are `stopped` or `frozen` store nothing. An `impaired` one may or may not work,
+ * and neither starts nor loses power meanwhile. A `damaged` one may hold anything.
  */
 export const effects = ['stopped', 'frozen', 'impaired', 'damaged'] as const;
 

@@ -1,7 +1,12 @@
 /** The fixed scenarios of the faults that `--nemesis` selects. */
 import type { Replicated } from '../driver.ts';
-import { faults } from '../faults/index.ts';
+import { corruption } from '../faults/corruption.ts';
+import { diskFull } from '../faults/diskFull.ts';
+import type { Fault } from '../faults/fault.ts';
+import { partition } from '../faults/partition.ts';
+import { power } from '../faults/power.ts';
 import { tookEffect, wasMet } from '../faults/proofs.ts';
+import { rollingRestart } from '../faults/rollingRestart.ts';
 import { offeredBy } from '../faults/selection.ts';
 import { seconds } from '../run.ts';
 import { isDynamic, isLeaderless, longestOutageMs, toleratedOutages } from './quorum.ts';
@@ -18,13 +23,13 @@ function lossWhen(name: string, ...steps: ReplicatedStep[]): Loss {
 }
 
 function powerLosses(driver: Replicated): readonly Loss[] {
-  const [roles, power] = [rolesOf(driver), action('power')];
-  const all = power(...roles);
+  const [roles, cut] = [rolesOf(driver), action('power')];
+  const all = cut(...roles);
   const title = 'no node syncs a write before it is acknowledged';
   const majority = roles.slice(-Math.floor(roles.length / 2) - 1);
   return [
     { title, scenarios: scenario('all nodes lose power under load', writers, all, heal, all) },
-    lossWhen('the leader loses power, and then a majority', power('leader'), write, heal, power(...majority)),
+    lossWhen('the leader loses power, and then a majority', cut('leader'), write, heal, cut(...majority)),
     // The leader's disk must not hide that the followers do not sync.
     ...(driver.leader && !isDynamic(driver) && toleratedOutages(driver) > 0
       ? [lossWhen('only the followers return from a power loss', all, action('start')(...roles.slice(0, -1)), write)]
@@ -78,23 +83,23 @@ function damagedFiles(driver: Replicated): readonly Loss[] {
   ];
 }
 
-/** By the name of the fault. Those that most often lose data come first. */
-const scenariosOf: Readonly<Record<string, (driver: Replicated) => readonly Loss[]>> = {
-  power: powerLosses,
-  partition: partitions,
-  'disk-full': fullDisks,
-  corruption: damagedFiles,
-  'rolling-restart': (driver) => [
-    lossWhen('the nodes are shut down in turn', action('rolling-restart')(...rolesOf(driver))),
-  ],
-};
+function rollingRestarts(driver: Replicated): readonly Loss[] {
+  return [lossWhen('the nodes are shut down in turn', action('rolling-restart')(...rolesOf(driver)))];
+}
+
+/** The faults that most often lose data come first. */
+const lossesOf = new Map<Fault, (driver: Replicated) => readonly Loss[]>([
+  [power, powerLosses],
+  [partition, partitions],
+  [diskFull, fullDisks],
+  [corruption, damagedFiles],
+  [rollingRestart, rollingRestarts],
+]);
 
 /** Those of the faults that the driver has. */
 export function nemesisBugs(driver: Replicated): readonly ReplicatedBug[] {
-  const offered = offeredBy(driver, faults).map(({ name }) => name);
-  return Object.entries(scenariosOf)
-    .filter(([name]) => offered.includes(name))
-    .flatMap(([name, losses]) =>
-      losses(driver).map((loss) => ({ properties: ['DU-1'], situation: tookEffect(name), ...loss })),
-    );
+  return offeredBy(driver, [...lossesOf.keys()]).flatMap((fault) => {
+    const losses = lossesOf.get(fault)?.(driver) ?? [];
+    return losses.map((loss) => ({ properties: ['DU-1'], situation: tookEffect(fault.name), ...loss }));
+  });
 }

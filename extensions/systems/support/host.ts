@@ -6,6 +6,7 @@ export type Nemesis = string | readonly string[];
 /** What a host needs of `Processes`. */
 export interface HostedProcesses {
   stop(node: string): Promise<void>;
+  freeze(node: string, on: boolean): Promise<void>;
   terminate(node: string, timeoutMs: number): Promise<boolean>;
 }
 

@@ -34,7 +34,9 @@ test('a second copy of the kit has the same scope and secrets', async () => {
   const secrets = await copyOf<{ secret: typeof secret }>('secrets');
   expect([scopes.Scope === Scope, secrets.secret === secret]).toEqual([false, false]);
   const scope = new Scope();
-  scope.run(() => scopes.Scope.adopt({ exits: () => [{ node: 'a', text: secrets.secret('of-the-copy') }] }));
+  scope.run(() =>
+    scopes.Scope.adopt({ close: async () => {}, exits: () => [{ node: 'a', text: secrets.secret('of-the-copy') }] }),
+  );
   expect(scope.crashes().map(redact)).toEqual(['***']);
 });
 
