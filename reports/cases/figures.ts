@@ -45,7 +45,7 @@ export function dateLine(
   { kit, version }: { kit?: string | undefined; version?: string | undefined },
 ): string {
   const time = `${began.slice(0, 10)} at ${began.slice(11, 16)} UTC for ${durationText(Date.parse(ended) - Date.parse(began))}`;
-  return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'unknown (add serverVersion to the driver)'}.`;
+  return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'not given'}.`;
 }
 
 /** The counts of writes and reads; nothing for a system that takes no writes. */

@@ -1,5 +1,5 @@
 import type { Kind } from '../kind.ts';
-import { bugsOf, isIntercepted } from './bugs.ts';
+import { bugsOf, daysToExpiry, isIntercepted } from './bugs.ts';
 import { coverage } from './checks/coverage.ts';
 import { cleanUp, progress } from './checks/progress.ts';
 import { ownership, readability, safety, success } from './checks/safety.ts';
@@ -21,6 +21,8 @@ function notTried(driver: Backups): readonly string[] {
     !isIntercepted(driver) &&
       'failed reads, lost answers, kills, overlaps and short pages (they need backup() and s3Proxy)',
     !renewSource && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
+    daysToExpiry(driver) > 0 &&
+      'failing only a HEAD after a listing, which can mix up two clocks (try it with `clock: real`)',
     overlaps === false && 'overlapping runs (declared impossible)',
     ...Object.entries(without).map(([name, why]) => `${omissions.get(name) ?? `the fault "${name}"`} (${why})`),
     'a source that changes during a run, a full local disk, and damage to stored objects',

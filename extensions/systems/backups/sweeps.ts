@@ -1,4 +1,5 @@
 /** Tries a fault at one request of the job after the other. */
+import { daysToExpiry } from './bugs.ts';
 import type { CalledJob } from './calledJob.ts';
 import type { StoreRequest } from './driver.ts';
 import { formOf } from './interception.ts';
@@ -17,6 +18,7 @@ interface Point {
 }
 
 const MOST_OBJECTS = 100_000;
+const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 'lose-answer'];
 
 /** A job with few requests gets more time for each fault, since that may suffice for all of them. */
 const usualMs = (points: number): number => (points <= 30 ? 40_000 : 20_000);
@@ -50,6 +52,15 @@ function byPriority(points: readonly Point[], fault: RequestFault) {
       : changes.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
   const certain = new Set([...points.slice(-2), ...likely]);
   return { certain, all: new Set([...certain, ...forms, ...ordered]) };
+}
+
+/**
+ * Without the requests for the times of listed objects. A tool such as rclone takes the real time for one that it cannot read.
+ * That is harmless in production, but by the job's moved clock a new backup would look old.
+ */
+function withoutTimes(points: readonly Point[]): readonly Point[] {
+  const listing = points.findIndex(({ kind }) => kind === 'list');
+  return points.filter(({ text }, nth) => listing < 0 || nth < listing || !text.startsWith('HEAD'));
 }
 
 /** Faults at the requests of a job that the kit calls and intercepts. */
@@ -111,6 +122,7 @@ export class RequestSweeps {
   #open(points: readonly Point[], fault: RequestFault): readonly Point[] {
     const { isProcess, store } = this.job;
     if (fault === 'kill') return isProcess ? points : [];
+    if (failingOneRequest.includes(fault) && daysToExpiry(store.driver) > 0) return withoutTimes(points);
     if (fault !== 'overlap' || store.driver.overlaps) return points;
     return isProcess ? points.slice(points.findIndex(({ kind }) => kind === 'put') + 1) : [];
   }

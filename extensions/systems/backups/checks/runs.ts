@@ -65,12 +65,10 @@ export class Runs implements View {
     context.fail({ ...violation, message, lines, ...(steps && { steps }) });
   }
 
-  /** What the job may have forgotten to declare, or the kit may have caused. */
-  #advice({ property, message }: Violation): string {
+  /** What the job may have forgotten to declare. */
+  #advice({ message }: Violation): string {
     if (this.cause?.text.startsWith(causes.overlap))
       return ' (if the scheduler forbids overlaps, declare `overlaps: false`)';
-    if (property === 'SN-2' && this.context.header.driver.keepDays && this.latest.hit?.text.startsWith('HEAD'))
-      return " (a false alarm if a tool takes the real time for an unread one, since the job's clock is ahead; rclone does without --use-server-modtime)";
     const isLocked = /\block(ed)?\b/i.test(message) && !this.context.header.methods.includes('unlock');
     return isLocked ? ' (if a command removes stale locks, declare it as `unlock`)' : '';
   }

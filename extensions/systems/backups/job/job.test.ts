@@ -134,14 +134,16 @@ describe.runIf(process.platform === 'linux')('with programs', { tags: 'long' }, 
     });
   });
 
-  test('a loss after an unread time says that two clocks may explain it', async () => {
-    const backup = `${overwriting.backup} && { curl -fsSI $URL || curl -fsS -X DELETE $URL; }`;
-    const { findings } = await checkSystem(jobWith({ backup, keepDays: 1 }), {
-      runs: 0,
-      bail: true,
-      properties: ['SN-2'],
+  test('the time of a listed object is refused only on the real clock, and the verdict says so', async () => {
+    const list = 'curl -fsS "$AWS_ENDPOINT_URL/$BUCKET?list-type=2"';
+    const backup = `${overwriting.backup} && ${list} && { curl -fsSI $URL || curl -fsS -X DELETE $URL; }`;
+    const checked = (clock: object) =>
+      checkSystem(jobWith({ backup, keepDays: 1, ...clock }), { runs: 0, bail: true, properties: ['SN-2'] });
+    expect(await checked({})).toMatchObject({
+      findings: [],
+      notTried: expect.arrayContaining([expect.stringContaining('HEAD after a listing')]),
     });
-    expect(findings[0]?.failure.message).toMatch(/`HEAD db1.latest`.*real time/);
+    expect((await checked({ clock: 'real' })).findings[0]?.failure.message).toContain('`HEAD db1/latest`');
   });
 
   test('a job finds what is above its folder, and changes only a copy of what is in it', async () => {
