@@ -17,15 +17,8 @@ while :; do
   AT= BOOTSTRAP=; sleep 1
 done`;
 
-/**
- * By default Galera restores its last membership after a crash, and can then take a node that has missed commits for the
- * newest. Here `restoreQuorum` does that instead.
- */
-export default async function open(
-  size = 3,
-  moreOptions: string[] = [],
-  recovery = 'pc.recovery=false',
-): Promise<Replicated> {
+/** A cluster that `recovers` by itself, as by default, can take a node that has missed commits for the newest. */
+export default async function open(size = 3, moreOptions: string[] = [], recovers = false): Promise<Replicated> {
   const processes = new Processes({ nemesis: 'all' });
   if (!existsSync(library)) throw new Error(`there is no ${library}: install Galera 4, or set GALERA_LIBRARY`);
   const [nodes, servers] = [[...'abcde'].slice(0, size), mariadbServers(processes)];
@@ -39,12 +32,9 @@ export default async function open(
     // Writes wait like reads: a DELETE does nothing on a node that has not yet applied the row.
     '--wsrep-sync-wait=7',
     ...['--skip-networking', '--binlog-format=ROW', '--wsrep-on', `--wsrep-provider=${library}`],
-    `--wsrep-provider-options=gmcast.listen_addr=tcp://${at(node)};ist.recv_addr=${at(`${node}-ist`)};gcache.size=8M;${timeouts};${recovery}`,
-    ...[
-      `--wsrep-node-name=${node}`,
-      `--wsrep-node-address=${at(node)}`,
-      `--wsrep-sst-receive-address=${at(`${node}-sst`)}`,
-    ],
+    `--wsrep-provider-options=gmcast.listen_addr=tcp://${at(node)};ist.recv_addr=${at(`${node}-ist`)};gcache.size=8M;${timeouts};pc.recovery=${recovers}`,
+    ...[`--wsrep-node-name=${node}`, `--wsrep-node-address=${at(node)}`],
+    `--wsrep-sst-receive-address=${at(`${node}-sst`)}`,
     ...[`--wsrep-cluster-address=gcomm://${nodes.map(at)}`, ...moreOptions],
   ];
   const start = async (node: string, env = {}) =>

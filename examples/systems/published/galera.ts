@@ -8,4 +8,4 @@ export const lazyFlush = () => open(3, ['--innodb-flush-log-at-trx-commit=0']);
 export const noSyncWait = () => open(3, ['--wsrep-sync-wait=0']);
 
 /** The default: after a crash, the nodes restore their last membership by themselves. */
-export const selfRecovery = () => open(3, [], 'pc.recovery=true');
+export const selfRecovery = () => open(3, [], true);
