@@ -193,6 +193,7 @@ export class Agent {
     const Kind = schema.keysType === keysTypes.primary ? PrimaryTablet : Tablet;
     const tablet = known ?? new Kind(identity, base?.disk ?? storage.diskFor(medium), empty);
     tablet.isReady = known?.isReady ?? base === undefined;
+    storage.willChange(tablet.disk, tabletId, this.#life.context.clock.now());
     storage.tablets.set(tabletId, tablet);
     this.#life.context.witness.holds(this.#life.machine, tablet);
     this.#reportVersion += 1;
@@ -210,6 +211,7 @@ export class Agent {
       if (rules.refusalDiscardsLoads) tablet.pending.clear();
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
     }
+    machine.storage.willChange(tablet.disk, tabletId, context.clock.now());
     if (isForced && !rules.keepsMetadata) tablet.hasMetadata = false;
     machine.storage.drop(tablet, isForced);
     context.witness.note(machine, tabletId, { saw: 'dropped' });

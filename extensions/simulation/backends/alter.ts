@@ -18,13 +18,19 @@ export async function alter(life: Life, { baseTabletId, tabletId, version }: Alt
 }
 
 /** All that the base has at the start is converted, and replaces what loads have written up to that version. */
-async function convert({ context, signal }: Life, base: Tablet, tablet: Tablet, version: number): Promise<void> {
+async function convert(
+  { machine, context, signal }: Life,
+  base: Tablet,
+  tablet: Tablet,
+  version: number,
+): Promise<void> {
   const copy = base.snapshot()?.copy;
   if (copy === undefined) throw new Refusal('alter failed: capture consistent versions failed');
   if (copy.version < version)
     throw new Refusal(`alter failed: max_version ${copy.version} is less than request_version`);
   await wait(context.clock, context.cloneMs);
   signal.throwIfAborted();
+  machine.storage.willChange(tablet.disk, tablet.identity.tabletId, context.clock.now());
   tablet.fill(copy);
   tablet.rowBytes = base.rowBytes;
   tablet.isReady = true;

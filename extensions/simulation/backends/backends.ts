@@ -128,6 +128,16 @@ export class Backends {
     disturb(this.#at(host), action);
   }
 
+  /** These lose power at one instant. Those that ran start again. */
+  async cutPower(hosts: readonly string[]): Promise<void> {
+    const running = hosts.map((host) => this.#at(host)).filter(({ isUp }) => isUp);
+    for (const backend of running) backend.crash();
+    for (const backend of running) {
+      backend.storage.cutPower(this.#context.clock.now());
+      await backend.start();
+    }
+  }
+
   /** Starts the backends that have crashed, switches all faults off, and makes ruins usable again. Disks stay as they are. */
   async heal(): Promise<void> {
     for (const backend of this.#all.values()) {

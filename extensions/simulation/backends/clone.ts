@@ -34,6 +34,7 @@ async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult>
   if (isStale && tablet !== local && !dropRulesOf(life.context.version).keepsStaleClone) storage.drop(tablet, false);
   else {
     witness.holds(life.machine, tablet);
+    storage.willChange(tablet.disk, request.tabletId, life.context.clock.now());
     storage.tablets.set(request.tabletId, tablet);
   }
   if (isStale) throw new Refusal('new version less than committed version');
@@ -46,6 +47,7 @@ async function repair(life: Life, request: CloneRequest, local: Tablet): Promise
   if (missing.length === 0) return local;
   const { snapshot, original } = await download(life, request, local.disk, missing);
   local.rowBytes = original.rowBytes;
+  life.machine.storage.willChange(local.disk, request.tabletId, life.context.clock.now());
   local.load(snapshot, version);
   if (life.machine.storage.tablets.get(request.tabletId) !== local)
     throw new Refusal('clone success, but get tablet info failed.');

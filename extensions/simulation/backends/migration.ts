@@ -43,6 +43,7 @@ async function move(life: Life, tablet: Tablet, disk: Disk): Promise<Tablet> {
   if (tabletOn(machine, identity.tabletId) !== tablet || tablet.newest !== copy.version)
     throw new Refusal('Version does not match');
   const moved = tablet.copiedTo(disk, copy);
+  for (const each of [tablet.disk, disk]) machine.storage.willChange(each, identity.tabletId, life.context.clock.now());
   machine.storage.drop(tablet, false);
   machine.storage.tablets.set(identity.tabletId, moved);
   return moved;

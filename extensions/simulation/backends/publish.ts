@@ -29,7 +29,10 @@ export async function publish(
   const published = targets.filter(
     (each) => !broken.includes(each) && each.tablet.publish(transactionId, each.version),
   );
-  for (const { tablet } of published) context.witness.holds(machine, tablet);
+  for (const { tablet } of published) {
+    storage.log.sync(tablet.disk);
+    context.witness.holds(machine, tablet);
+  }
   // A tablet that lags counts as failed only if the backend had nothing at all to publish.
   const judged = isSynchronous === true && published.length === 0 ? targets : broken;
   const failed = judged.filter(({ tablet, version }) => tablet.copy.version < version);

@@ -28,7 +28,8 @@ interface Writer {
   /** It gets the rows first, and passes them on. */
   readonly isPrimary: boolean;
   readonly opened: Tablet | Refusal;
-  readonly isReached: boolean;
+  /** Absent where it cannot be reached. */
+  readonly peer: Machine | undefined;
 }
 
 interface Sent extends Written {
@@ -51,9 +52,15 @@ export function write(context: BackendContext, sink: TableSink, values: readonly
   const stored = indexes.flatMap((index) => index.stored);
   const writtenMs = clock.now();
   const ageMs = (): number => clock.now() - writtenMs;
-  for (const { tabletId, opened } of stored) {
-    if (!(opened instanceof Refusal)) opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], ageMs });
+  for (const { tabletId, peer, opened } of stored) {
+    if (opened instanceof Refusal) continue;
+    peer?.storage.willChange(opened.disk, tabletId, writtenMs);
+    opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], ageMs });
   }
+  // A backend syncs only the disks of the rows that it is sent itself (runtime/local_tablets_channel.cpp, add_chunk).
+  for (const { tabletId, peer, isPrimary, opened } of stored)
+    if (!(opened instanceof Refusal) && rows.has(tabletId) && (isPrimary || sink.hasPrimaries !== true))
+      peer?.storage.log.sync(opened.disk);
   onWrite?.({
     transactionId: sink.transactionId,
     stored,
@@ -119,7 +126,7 @@ function writersOf(
         backendId,
         isPrimary: hasPrimaries === true && nth === 0,
         opened,
-        isReached: peer !== undefined,
+        peer,
       };
     }),
   );
@@ -148,7 +155,7 @@ function hasFailed({ opened }: Writer): boolean {
 
 /** The sink has a channel to each backend, which fails as a whole, unless only secondary replicas do (_open_all_writers). */
 function breaksChannel({ hasPrimaries }: TableSink, writer: Writer): boolean {
-  return hasFailed(writer) && (writer.isPrimary || !writer.isReached || hasPrimaries !== true);
+  return hasFailed(writer) && (writer.isPrimary || writer.peer === undefined || hasPrimaries !== true);
 }
 
 /** It gives up for a channel with a primary replica, or for too many (exec/tablet_sink_index_channel.cpp, has_intolerable_failure). */

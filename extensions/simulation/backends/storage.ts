@@ -2,6 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { type DiskInfo, media, type TabletInfo } from '../wire/messages/agent.ts';
 import { HeldTablets } from './heldTablets.ts';
+import { MetadataLog } from './metadataLog.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
 
@@ -25,6 +26,7 @@ export class Storage {
   readonly dropped = new Map<number, { readonly tablet: Tablet; readonly isForced: boolean }>();
   /** What was dropped without force. It takes no room here, while a real one does until its disk is nearly full. */
   readonly trash: Tablet[] = [];
+  readonly log = new MetadataLog();
   #turn = 0;
 
   /** @param host tells the hashes of its paths from those of other backends (storage/data_dir.cpp) */
@@ -113,6 +115,23 @@ export class Storage {
       if (tablet.hasMetadata) this.dropped.set(tabletId, { tablet, isForced: false });
       else this.dropped.delete(tabletId);
     }
+  }
+
+  /** Comes before a task or load creates, fills, moves or drops a tablet on a disk. */
+  willChange(disk: Disk, tabletId: number, nowMs: number): void {
+    const tablet = this.tablets.get(tabletId);
+    this.log.noteChange(disk, tabletId, tablet?.disk === disk ? tablet : undefined, nowMs);
+  }
+
+  /** The backend has lost power, and with it the changes that were not synced. Of two copies it loads the newer. */
+  cutPower(nowMs: number): void {
+    const formers = this.log.lose(nowMs);
+    for (const { tabletId, disk } of formers) {
+      if (this.tablets.get(tabletId)?.disk === disk) this.tablets.delete(tabletId);
+      if (this.dropped.get(tabletId)?.tablet.disk === disk) this.dropped.delete(tabletId);
+    }
+    for (const { tabletId, restore } of formers)
+      if (restore !== undefined && !this.tablets.has(tabletId)) this.tablets.set(tabletId, restore());
   }
 
   /** The data of a tablet is destroyed. */

@@ -122,6 +122,19 @@ export class Tablet {
     for (const [id, { rows }] of this.pending) this.pending.set(id, { rows, ageMs: () => EXPIRED_MS + 1 });
   }
 
+  /** Gives a function that brings back the versions and unpublished rows that it has now. */
+  remember(): () => Tablet {
+    const [{ copy, isReady, hasMetadata, oldest }, saved, version] = [this, this.#savedIncrements, this.#savedVersion];
+    const pending = [...this.pending];
+    return () => {
+      this.pending.clear();
+      for (const [id, written] of pending) this.pending.set(id, written);
+      Object.assign(this, { copy, isReady, hasMetadata, oldest });
+      [this.#savedIncrements, this.#savedVersion] = [saved, version];
+      return this;
+    };
+  }
+
   /** The tablet that a clone or migration makes of these rowsets. */
   copiedTo(disk: Disk, copy: Copy): Tablet {
     const tablet = new Tablet(this.identity, disk, copy);
