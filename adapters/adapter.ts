@@ -1,3 +1,4 @@
+import type { DiskFault } from '../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { Capability } from './contract/capabilities.ts';
@@ -151,6 +152,8 @@ interface Described {
   readonly isDense?: boolean;
   /** It runs in real time, and a campaign begins with a few scenarios that check the core promises as a client sees them. */
   readonly isAuditedFromOutside?: boolean;
+  /** The user has asked for these. All its scenarios have them, and are checked as a client sees them. */
+  readonly diskFaults?: readonly DiskFault[];
   /** It obeys `isSkewed` of `createTable`, so that some of its scenarios get tablets of unequal sizes. */
   readonly takesSkew?: boolean;
   /** Present where it is a real system on a virtual clock. */

@@ -21,7 +21,7 @@ export interface Config {
   readonly profile?: ProfileName;
   readonly allowDestructive?: boolean;
   readonly faults?: string;
-  /** For `system:`: names of faults, `all` or `none`. */
+  /** Names of further faults, `all` or `none`. */
   readonly nemesis?: string | readonly string[];
   readonly tune?: boolean;
   readonly without?: readonly CommandKind[];

@@ -9,6 +9,7 @@ import { byConventions, type Fixture, profileNameOf, type Replayable } from '../
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
+import { diskFaultsIn } from '../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { allProperties } from '../properties/catalog.ts';
 import type { Property } from '../properties/questions/index.ts';
@@ -25,6 +26,7 @@ import { UsageError } from './errors.ts';
 import { closedOnInterrupt } from './interrupt.ts';
 import { replayCompared } from './library.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
+import { corePromises } from './targets/diskFaults.ts';
 import type { OpenTarget } from './targets/target.ts';
 import type { TargetOptions } from './targets/wishes.ts';
 
@@ -114,12 +116,13 @@ export async function replayNamed(
 
 type Judging = { readonly properties: readonly Property[]; readonly profile: Profile };
 
-/** A finding of a running cluster needs no simulation to say what it is about. */
+/** A finding of a running cluster needs no simulation to say what it is about. Nor does one with faults of disks, whose waits are real. */
 function needsStaging({ properties, scenario, story = '' }: Fixture, { target, save }: ReplayOptions): boolean {
   const isOfRunning = /\b(?:cluster|containers|mysql):/.test(story);
   return (
     target.startsWith('cluster:') &&
     save === undefined &&
+    diskFaultsIn(scenario).length === 0 &&
     ((properties.length > 0 && !isOfRunning) || scenario.commands.some(({ do: kind }) => singleUseKinds.includes(kind)))
   );
 }
@@ -154,8 +157,11 @@ async function openFor(
   const { openTarget, parseTarget } = await import('./targets/registry.ts');
   const { wishesOf } = await import('./targets/wishes.ts');
   const fixture = replayable.form === 'law' ? undefined : replayable.fixture;
-  return openTarget(parseTarget(options.target, env), profile, options.allowDestructive === true, {
+  const spec = parseTarget(options.target, env);
+  const diskFaults = fixture === undefined ? [] : diskFaultsIn(fixture.scenario);
+  return openTarget(spec, profile, options.allowDestructive === true, {
     ...(await wishesOf(options, env)),
+    ...(spec.diskFaults && diskFaults.length > 0 && { diskFaults, only: corePromises }),
     isProfileGiven: true,
     topology: fixture?.scenario.topology,
     mustRepeat: fixture?.compared !== undefined,

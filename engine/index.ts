@@ -61,6 +61,7 @@ export type { Alias, Row, Subject, Timeline } from './running/timeline/types.ts'
 export { subjects } from './running/timeline/types.ts';
 export { witness, witnessSync } from './running/witness.ts';
 export { campaignDefaults, scenarioList } from './scenarios/defaults.ts';
+export { diskFaultCluster } from './scenarios/diskFaults.ts';
 export { cutAfter, type Prefix } from './scenarios/edits.ts';
 export { fixedScenarios } from './scenarios/fixed/catalog.ts';
 export { FIXED_SOURCE } from './scenarios/fixed/definition.ts';

@@ -43,7 +43,7 @@ function variant(changes: Partial<OpenCaseTarget>, ofKind: Partial<CaseKind> = {
   const kind: CaseKind = {
     ...toy,
     ...ofKind,
-    open: async (...given) => ({ ...(await toy.open(...given)), ...changes }),
+    open: async (name, { cases: _, ...options }) => ({ ...(await toy.open(name, options)), ...changes }),
   };
   caseTargets.push({ form: `${scheme}:LIMIT`, load: async () => ({ kind }) });
   return scheme;

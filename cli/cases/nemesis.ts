@@ -10,12 +10,14 @@ function nemesisValue(text: string, earlier: readonly string[] = []): readonly s
   return names;
 }
 
-/** Adds `--nemesis`, for the kinds of target that list it in their `options`. It must follow `--config`, which may name the target. */
+/** Adds `--nemesis`, for the kinds of target that list it in their `options`, and those with faults of disks. It must follow `--config`, which may name the target. */
 export function withNemesis(command: Command): Command {
-  const text = 'further faults for system:, such as partition,power, or all or none; doctor lists them';
+  const text = 'further faults for system:, backend:, cluster: and frontend:, such as power,disk-full, or all or none';
   return command.option('--nemesis <faults>', text, nemesisValue).hook('preAction', async () => {
     if (command.getOptionValueSource('nemesis') !== 'cli') return;
-    const loaded = await caseTargetFor(command.getOptionValue('target') ?? '')?.load();
+    const target: string = command.getOptionValue('target') ?? '';
+    if (command.name() === 'certify' && /^(?:cluster|frontend):/.test(target)) return;
+    const loaded = await caseTargetFor(target)?.load();
     if (!loaded?.kind.options?.includes('nemesis'))
       throw new UsageError('leave out --nemesis: it has no effect on this target');
   });

@@ -3,6 +3,7 @@ import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } fro
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { holdsHistories } from '../../reports/cases/histories.ts';
+import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
@@ -49,8 +50,9 @@ import {
   withOtherFrontends,
 } from '../sharding/division.ts';
 import { termsOf } from '../sharding/terms.ts';
+import { corePromises, diskFaultsNamed } from '../targets/diskFaults.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
-import type { OpenTarget, TargetSpec } from '../targets/target.ts';
+import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 import type { OtherFrontends } from '../threads/otherFrontends.ts';
 import { timeBudget } from '../timeBudget.ts';
@@ -61,7 +63,9 @@ type CertifyOptions = ReportingOptions &
   JudgeOptions &
   DivisionOptions &
   CustomOptions &
-  SelectOptions & { readonly list?: true };
+  SelectOptions &
+  Pick<TargetChoices, 'nemesis'> &
+  Pick<TargetWishes, 'diskFaults'> & { readonly list?: true };
 
 const otherDefaults = `
 Some targets have other defaults:
@@ -93,11 +97,20 @@ export function defineCertify(command: Command, context: Context): void {
     // A file of deviations may name another profile.
     const profile = options.deviations === undefined ? options.profile : undefined;
     const custom = await loadCustomProperties(options);
-    const time = options.time ?? (isGiven('runs') ? undefined : parseTarget(options.target, context.env).usualTimeMs);
-    context.exitWith(
-      await certify(narrowed({ ...options, ...(time !== undefined && { time }), custom }, profile), isGiven, context),
-    );
+    const spec = parseTarget(options.target, context.env);
+    const time = options.time ?? (isGiven('runs') ? undefined : spec.usualTimeMs);
+    const chosen = { ...options, ...(time !== undefined && { time }), ...diskFaultOptions(options, spec), custom };
+    context.exitWith(await certify(narrowed(chosen, profile), isGiven, context));
   });
+}
+
+/** With `--nemesis`, StarRocks gets scenarios of their own, which the core promises check. A configuration file may name it for another target. */
+function diskFaultOptions({ nemesis, property, clause }: CertifyOptions, spec: TargetSpec): Partial<CertifyOptions> {
+  const diskFaults = spec.diskFaults && diskFaultsNamed(nemesis, spec.diskFaults);
+  if (diskFaults === undefined) return {};
+  if (clause !== undefined || property?.some((id) => !corePromises.includes(id)))
+    throw new UsageError(`with --nemesis, only ${corePromises.join(', ')} are checked on this target`);
+  return { diskFaults, property: property ?? corePromises };
 }
 
 /** Adds the options of `certify`, which are also the keys of the configuration file. */
@@ -130,6 +143,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
     hasSharedData: given.suite.every(isSharedDataSuite),
     search: { jobs: given.jobs },
     only: given.only,
+    diskFaults: given.diskFaults,
     tell: note,
     terminal: context.stderr,
     endMs: startMs + (timeBudget(given.time, 0, true).timeLimitMs ?? Number.POSITIVE_INFINITY),

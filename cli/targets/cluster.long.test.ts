@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { askRows } from '../../adapters/starrocks/connection/ask.ts';
@@ -7,6 +7,9 @@ import { openWire } from '../../adapters/starrocks/connection/wire.ts';
 import { cell, rowsIn } from '../../adapters/starrocks/sharedData/catalog.ts';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { type ClusterPlan, launchOf, startCluster } from '../../extensions/cluster/local/cluster.ts';
+import { ClusterDisks } from '../../extensions/cluster/local/clusterDisks.ts';
+import { cutPower } from '../../extensions/cluster/local/diskFaults.ts';
+import { Disk } from '../../extensions/systems/nemesis/disk.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { certify } from '../testing/judging.ts';
@@ -28,6 +31,8 @@ function canStart(): boolean {
     return false;
   }
 }
+
+const hasNoDisks = (await Disk.obstacle()) !== undefined;
 
 /** The processes of this machine, with their commands and namespaces. */
 function processes() {
@@ -64,6 +69,31 @@ describe.runIf(canStart())(
       await expect.poll(living, patience).toEqual([]);
       for (const each of outages) await backends.bringBack(...each);
       await expect.poll(living, patience).toEqual(hosts);
+    });
+
+    test.skipIf(hasNoDisks)('cuts the power of backends, and fills their disks', async () => {
+      // Each start shows what the one before has left, and writes one file with a sync and one without.
+      const plan = planOf('disks');
+      const script = join(plan.folder, 'be/bin/start_be.sh');
+      const writes =
+        'echo "found: $(cat disk0/synced disk0/unsynced 2>&- | xargs)"; echo a >disk0/synced; sync disk0/synced; echo b >disk0/unsynced';
+      writeFileSync(script, `${writes}\n${readFileSync(script, 'utf8')}`);
+      const cluster = await startCluster({ ...plan, hasDiskFaults: true });
+      onTestFinished(() => cluster.supervisor.close());
+      const [disks, host] = [new ClusterDisks(cluster, () => false), '10.77.0.11'];
+      const found = async () => /found: (.*)/.exec(await cluster.supervisor.order('lastWords', host))?.[1];
+
+      await disks.cutPower([host]);
+      expect(await found()).toBe('a');
+      await disks.fill([host]);
+      await disks.makeRoom();
+      expect(await found()).toBe('a b');
+    });
+
+    test('does not take a kill for a power loss', async () => {
+      const { supervisor } = await startCluster(planOf('plain'));
+      onTestFinished(() => supervisor.close());
+      await expect(cutPower(supervisor, ['10.77.0.11'])).rejects.toThrow('has had no effect');
     });
 
     test('names a node that dies, with the end of its log', async () => {

@@ -1,4 +1,6 @@
 import { profileOfRelease } from '../../adapters/starrocks/live/profileInForce.ts';
+import { diskFaultCluster } from '../../engine/index.ts';
+import { diskFaults } from '../../model/commands/unmodelled.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import { FRONTEND_LOG } from '../../reports/logs.ts';
@@ -30,6 +32,7 @@ export const clusterTargets: TargetKind = {
       name,
       isRecorded: true,
       picksDeviations: true,
+      diskFaults,
       usualTimeMs: USUAL_TIME_MS,
       open: (profile, wishes) => open(name, { release: wishes.release, ...cluster }, profile, wishes),
     };
@@ -65,8 +68,10 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   if (wishes.isTuned === true) tell('--tune has no effect: this cluster is started with short intervals');
   const { startForSearch } = await import('../../extensions/cluster/local/search.ts');
   tell(`starting ${name}`);
+  const hasDiskFaults = wishes.diskFaults !== undefined;
+  const topology = wishes.topology ?? (hasDiskFaults ? diskFaultCluster : plainCluster(4));
   const adapter = await startForSearch(
-    { ...named, topology: wishes.topology ?? plainCluster(4), logFolder, tell },
+    { ...named, topology, hasDiskFaults, logFolder, tell },
     {
       ...{ name, release: named.release, hasPrimaryKeys: named.hasPrimaryKeys, endMs, without, tell },
       ...(wishes.isProfileGiven === true && { profile }),

@@ -24,6 +24,15 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     if (clock === 'real') expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
   });
 
+  test('a power loss shows what simulated backends forget, and its fixture fails again', async () => {
+    const [out, target] = [join(root, 'power'), `frontend:${folder}`];
+    const options = ['--nemesis', 'power', '--seed', '1', '--runs', '9', '--shrink', '0', '--out', out];
+    expect((await tabletproof(['certify', '--target', target, ...options])).code).toBe(1);
+    expect(
+      (await tabletproof(['replay', join(out, 'counterexamples/CP-1/fixture.json'), '--target', target])).code,
+    ).toBe(1);
+  });
+
   test('the gate for snapshots is green, on the virtual clock', async () => {
     const options = ['--suite', 'snapshot,restore', '--time', '5m', '--out', join(root, 'snapshots')];
     const said = await tabletproof(['certify', '--target', `frontend:${folder}`, ...options]);

@@ -41,7 +41,7 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   const spec = specOf(
     `frontend:${text}`,
     source,
-    ({ hasSharedData, search, mustRepeat, wasInRealTime, needsDefaultTimings }) => ({
+    ({ hasSharedData, search, mustRepeat, wasInRealTime, needsDefaultTimings, diskFaults }) => ({
       clock: wasInRealTime === true ? 'real' : 'auto',
       ...(needsDefaultTimings === true && options.clock !== 'real' ? timingsIn('default') : {}),
       isLogged: search === undefined,
@@ -49,12 +49,12 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
         ? {}
         : { frontends: search.jobs }),
       ...options,
-      ...(mustRepeat === true ? { clock: 'virtual', frontends: 1 } : {}),
+      ...(mustRepeat === true || diskFaults !== undefined ? { clock: 'virtual', frontends: 1 } : {}),
       ...(hasSharedData === true && mustRepeat !== true && options.clock !== 'virtual' ? storeIn(env) : {}),
       ...(conf === null ? {} : { configuration: configurationIn(conf) }),
     }),
   );
-  return { ...spec, isRepeatable: options.clock !== 'real' };
+  return { ...spec, isRepeatable: options.clock !== 'real', diskFaults: options.clock === 'real' ? [] : ['power'] };
 }
 
 function storeIn(env: Io['env']): Pick<FrontendOptions, 'store'> {

@@ -7,6 +7,7 @@ import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { clusterTargets } from './cluster.ts';
 import { containerTargets } from './containers.ts';
+import { withDiskFaults } from './diskFaults.ts';
 import { frontendTargets } from './frontend.ts';
 import { memoryTargets } from './memory.ts';
 import { moduleTargets } from './module.ts';
@@ -73,7 +74,10 @@ export async function openTarget(
   if (spec.harm !== undefined && !allowDestructive) {
     throw new UsageError(`testing ${spec.name} ${spec.harm}. Add --allow-destructive to allow that`);
   }
-  const target = withoutCommands(await spec.open(profile, wishes), wishes.without ?? []);
+  const target = withDiskFaults(
+    withoutCommands(await spec.open(profile, wishes), wishes.without ?? []),
+    wishes.diskFaults,
+  );
   if (target.adapter.capabilities.has('virtualTime')) {
     if (wishes.isTuned === true) {
       wishes.tell?.('--tune has no effect: this target has a virtual clock, so that no timeout takes real time');

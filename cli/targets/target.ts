@@ -4,6 +4,7 @@ import type { OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.ts';
 import type { KnownBuild } from '../../extensions/simulation/knownBugs/replayed.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
+import type { DiskFault } from '../../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind, Topology } from '../../model/scenario.ts';
 import type { Redact } from '../../reports/text.ts';
@@ -61,6 +62,8 @@ export interface TargetWishes {
   readonly hasSharedData?: boolean;
   /** The backends of the only scenario that will come, for a target that the kit starts. */
   readonly topology?: Topology | undefined;
+  /** Its scenarios will have these faults. Absent where they have none. */
+  readonly diskFaults?: readonly DiskFault[] | undefined;
   /** Its runs must repeat, so that a frontend gets a virtual clock. */
   readonly mustRepeat?: boolean;
   /** The only properties that will judge it. */
@@ -97,6 +100,8 @@ export interface TargetSpec {
   readonly picksDeviations?: true;
   /** How long `certify` may take, in milliseconds, if the user limits neither its time nor its runs. */
   readonly usualTimeMs?: number;
+  /** Those that `--nemesis` can add to it. */
+  readonly diskFaults?: readonly DiskFault[];
   /** Whether a run is recorded: what it saw cannot be had again. */
   readonly isRecorded?: true;
   /** Whether it can be opened so that its runs repeat. */

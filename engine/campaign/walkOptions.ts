@@ -19,6 +19,7 @@ export function walkOptionsOf({
     ...(adapter.stepping && capabilities.has('beginSchemaChange') && withScriptedSchemaChanges(adapter)),
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
+    ...(adapter.diskFaults && { diskFaults: adapter.diskFaults }),
     ...(adapter.takesSkew === true && (baseline ?? adapter).takesSkew === true && { takesSkew: true }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
     ...(targetSources && { targetSources }),

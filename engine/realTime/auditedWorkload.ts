@@ -5,8 +5,9 @@ import type { ScenarioTrial } from '../campaign/trial.ts';
 import { walkOptionsOf } from '../campaign/walkOptions.ts';
 import type { RealTimeWorkload } from '../campaign/workload.ts';
 import { auditedFromOutside } from '../running/outsideAudit.ts';
+import { diskFaultScenario } from '../scenarios/diskFaults.ts';
 import { sizedInTurn } from '../scenarios/edits.ts';
-import { chanceFor, generate } from '../scenarios/seeded.ts';
+import { chanceFor, generate, generateOnce } from '../scenarios/seeded.ts';
 import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
@@ -58,8 +59,11 @@ export function* openingAudits(whole: CampaignContext): Generator<readonly Scena
 function* walks(context: CampaignContext, drawing: WalkOptions, runs: number): Generator<readonly ScenarioTrial[]> {
   const { options, totals } = context;
   while (totals.runs < runs) {
-    const drawn = generate(new ScenarioArbitrary(drawing), chanceFor(options.seed, source, totals.runs));
-    const scenario = sizedInTurn(drawn, totals.runs, drawing);
+    const chance = chanceFor(options.seed, source, totals.runs);
+    const scenario =
+      drawing.diskFaults === undefined
+        ? sizedInTurn(generate(new ScenarioArbitrary(drawing), chance), totals.runs, drawing)
+        : generateOnce(chance, (random) => diskFaultScenario(totals.runs, drawing, random));
     yield [{ origin: { scenario, run: totals.runs + 1, source }, context, survivesUnrest: true }];
   }
 }

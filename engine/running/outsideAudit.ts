@@ -49,10 +49,15 @@ export function auditedFromOutside(adapter: Adapter, profile: Profile, asked: re
   return {
     ...adapter,
     mode: 'async',
-    capabilities: new Set([...kept.filter(has), 'inspection', 'unmodelled']),
+    capabilities: new Set([
+      ...(adapter.diskFaults ? adapter.capabilities : kept.filter(has)),
+      'inspection',
+      'unmodelled',
+    ]),
     refusalOf: (command) => {
-      if (command.do !== 'unmodelled') return adapter.refusalOf?.(command);
-      return command.action === 'settle' ? undefined : `holds ${command.action}, which needs a stepped frontend`;
+      if (eventOf(command) === 'settle') return undefined;
+      if (command.do !== 'unmodelled' || adapter.diskFaults) return adapter.refusalOf?.(command);
+      return `holds ${command.action}, which needs a stepped frontend`;
     },
     open: async (topology, commands) => {
       const session = await adapter.open(
@@ -84,6 +89,8 @@ class AuditedSession implements AsyncSession, Client {
 
   async apply(command: Command, choices: readonly number[]): Promise<Outcome> {
     this.#lasting = eventOf(command) === 'settle' ? await this.#settle() : undefined;
+    // What a power loss is to follow, such as a migration, may not show in any view.
+    if (command.do === 'advance' && this.#adapter.diskFaults) return this.waitUntil(command.seconds);
     if (this.#lasting === undefined) return this.play(command.do === 'inspection' ? wait(0) : command, choices);
     const rows = this.#lasting.map((each, _, all) => [isLoss(each, all) ? 'lost' : 'stuck', each.text]);
     return rows.length === 0 ? { kind: 'done' } : { kind: 'listed', results: [{ columns: ['Harm', 'Symptom'], rows }] };

@@ -5,6 +5,7 @@
 
 import type { Scenario } from '../../model/scenario.ts';
 import { campaignDefaults, EQUAL_RUNS, UNEQUAL_RUNS } from './defaults.ts';
+import { diskFaultScenario } from './diskFaults.ts';
 import type { Random } from './random.ts';
 import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
 import { interruptions } from './scripts/interruptions.ts';
@@ -33,6 +34,8 @@ export interface Drawing {
 export function sourcesFor(drawing: Drawing): readonly Source[] {
   const { options, opening } = drawing;
   const own = options.targetSources;
+  if (options.diskFaults !== undefined)
+    return table([['disk-faults', true, share(1, 1), (nth, random) => diskFaultScenario(nth, options, random)]]);
   if (own !== undefined && isSteppedSharedData(options)) return table(own.sharedData(options));
   const suites = suitesOf(options);
   const ownsCluster = options.topology === undefined && options.capabilities.has('virtualTime');

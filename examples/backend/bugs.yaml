@@ -1,6 +1,18 @@
 # The bugs of the backend, the worst first. `npm run docs` adds them to docs/reference/bugs.md.
 # tools/bugs/backend.ts describes the fields. A bug's title is that of its report.
 
+- report: backend/power-loss-takes-back-a-task
+  harm: lost for good
+  needs: a power loss within about 30 s, before the next load on that disk. After a schema change, three replicas do not help if all lose power
+  seenOn: 4.1 of March 2026
+  on41: reproduced
+  fixtures:
+    - power-loss-takes-back-a-schema-change
+    - power-loss-takes-back-a-clone
+    - power-loss-takes-back-a-migration
+    - power-loss-takes-back-a-creation
+    - power-loss-after-a-repair-breaks-the-replica
+
 - report: backend/deleted-row-stays-after-a-migration
   harm: lost for good
   listedAs: wrong rows
@@ -15,6 +27,13 @@
   seenOn: 3.4.3
   on41: reproduced
   fixtures: [killed-migration-loses-the-replica]
+
+- report: backend/power-loss-takes-a-prepared-load
+  harm: stuck
+  needs: a power loss of most replicas within about 30 s of the write, before any publication on their disks
+  seenOn: 4.1 of March 2026
+  on41: reproduced
+  fixtures: [power-loss-takes-a-prepared-load]
 
 - report: backend/compaction-after-migration-breaks-a-replica
   harm: stuck
@@ -57,6 +76,12 @@
   fixedIn: 2026-04, by its source
   onCluster: true
   fixtures: []
+
+- report: backend/drop-during-a-creation-crashes
+  needs: a race between two tasks. Whether a frontend sends them so is not known
+  seenOn: 4.1 of March 2026
+  on41: reproduced
+  fixtures: [drop-during-a-creation-crashes]
 
 - report: backend/load-fails-under-an-older-frontend
   needs: shared data, and compute nodes that are upgraded before the frontends

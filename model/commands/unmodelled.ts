@@ -54,6 +54,15 @@ export const clusterActions = [
 ] as const;
 export type ClusterAction = (typeof clusterActions)[number];
 
+/** The faults of disks that `--nemesis` names, each with its action. */
+export const diskFaultActions = { power: 'cutPower', 'disk-full': 'fillDisks' } as const;
+export const diskFaults = ['power', 'disk-full'] as const satisfies readonly (keyof typeof diskFaultActions)[];
+export type DiskFault = (typeof diskFaults)[number];
+
+/** The actions on several nodes at once. */
+export const nodeActions = ['cutOff', 'cutPower', 'fillDisks'] as const;
+export type NodeAction = (typeof nodeActions)[number];
+
 /** What can be under way in a cluster while something else happens. */
 export const activities = [
   'open load',
@@ -80,8 +89,8 @@ export type Activity = (typeof activities)[number];
  */
 export interface Unmodelled {
   readonly do: 'unmodelled';
-  readonly action: TableAction | BackendAction | ClusterAction | 'cutOff';
-  /** For `cutOff`, which needs a real cluster: the first cannot reach the others. Each is a backend, `leader`, `follower1` or `follower2`. */
+  readonly action: TableAction | BackendAction | ClusterAction | NodeAction;
+  /** For an action on nodes. Each is a backend, `leader`, `follower1` or `follower2`; `cutPower` also takes `frontends`, which is all of them. */
   readonly nodes?: readonly string[];
   /** For an action on a table. */
   readonly table?: string;
@@ -109,4 +118,13 @@ export function isAmong<Action extends Unmodelled['action']>(
 /** Whether a scenario cuts nodes off from each other. */
 export function hasPartition({ commands }: { readonly commands: readonly { readonly do: string }[] }): boolean {
   return commands.some((command) => eventOf(command) === 'cutOff');
+}
+
+/** The faults of disks that a scenario has. */
+export function diskFaultsIn({
+  commands,
+}: {
+  readonly commands: readonly { readonly do: string }[];
+}): readonly DiskFault[] {
+  return diskFaults.filter((fault) => commands.some((command) => eventOf(command) === diskFaultActions[fault]));
 }

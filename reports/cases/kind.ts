@@ -10,7 +10,7 @@ export interface CaseKind<Case = unknown, Run = unknown, F extends CaseFailure =
    * @param name the value of `--target` after its first colon.
    * @throws TargetError if it cannot be reached.
    */
-  open(name: string, options: OpenOptions): Promise<OpenCaseTarget<Case, Run, F>>;
+  open(name: string, options: OpenOptions<Case>): Promise<OpenCaseTarget<Case, Run, F>>;
   /** How its cases are stored, usually by `fixtureFormat`. */
   readonly fixture: FixtureFormat<Case>;
   /** A case in words. It comes with its failure, or with its run where `replay --trace` shows one that passes. */
@@ -35,11 +35,11 @@ export interface TargetChoices {
 }
 
 /** How a target is opened. */
-export interface OpenOptions extends TargetChoices {
+export interface OpenOptions<Case = unknown> extends TargetChoices {
   /** For `list`, only its properties are read. */
   readonly purpose: 'search' | 'baseline' | 'replay' | 'doctor' | 'list';
   /** The cases that will be replayed, for which a target may have to prepare. */
-  readonly cases?: readonly unknown[];
+  readonly cases?: readonly Case[];
   /** Aborted when the user interrupts the command. */
   readonly signal: AbortSignal;
   /** When `--time` is over, as `performance.now()` counts. */

@@ -10,6 +10,7 @@ import {
   type Sequence,
   type Write,
 } from '../../extensions/cluster/backend/model/operations.ts';
+import { diskFaults } from '../../model/commands/unmodelled.ts';
 import {
   between,
   type Cases,
@@ -52,7 +53,7 @@ const requests: Cases<BackendTask | Write, 'do'> = {
   write: ['Writes the rows of a load.', { load, to, keys, deletes: optional(keys), direct: optional(yes) }],
 };
 
-const during = optional(named('task', tagged<BackendTask, 'do'>('do', tasks)));
+const request = named('task', tagged<BackendTask | Write, 'do'>('do', requests));
 const operation = tagged<Operation, 'do'>('do', {
   ...requests,
   open: ['Opens the writer of a load on a further, slow replica.', { on, load }],
@@ -62,12 +63,21 @@ const operation = tagged<Operation, 'do'>('do', {
   race: [
     'Sends requests without waiting for their answers.',
     {
-      between: listOf(tagged<BackendTask | Write, 'do'>('do', requests), 4, 1),
+      between: listOf(request, 4, 1),
       gapMs: optional('Between one request and the next.', between(0, 1_000)),
     },
   ],
   retry: ['Sends a clone again while it fails.', { clone: closed<Clone>({ do: exactly('clone'), ...clone }) }],
-  kill: ['Kills a backend, and starts it again.', { on, during, at: optional(between(0, 100)) }],
+  kill: [
+    'Kills a backend, and starts it again.',
+    {
+      on,
+      by: optional('It loses power, or its disks are full until the restart.', oneOf(diskFaults)),
+      synced: optional('This disk is synced just before a power loss.', oneOf(diskKinds)),
+      during: optional(request),
+      at: optional(between(0, 100)),
+    },
+  ],
   sweep: ['All backends delete what is replaced or dropped.', {}],
 });
 

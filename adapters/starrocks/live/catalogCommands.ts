@@ -1,5 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { isAmong, tableActions, type Unmodelled } from '../../../model/commands/unmodelled.ts';
+import {
+  isAmong,
+  type NodeAction,
+  nodeActions,
+  tableActions,
+  type Unmodelled,
+} from '../../../model/commands/unmodelled.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Wire } from '../connection/wire.ts';
 import type { Names } from '../names.ts';
@@ -20,7 +26,7 @@ export const realActions: readonly Unmodelled['action'][] = [
   'endDelays',
   'rejoin',
   'cleanQueue',
-  'cutOff',
+  ...nodeActions,
 ];
 
 /** Two rounds of the daemon that starts alter jobs, with the kit's configuration. */
@@ -79,11 +85,12 @@ export class CatalogCommands {
     for (const table of this.#altered) await this.#act({ do: 'unmodelled', action: 'cancelAlter', table });
   }
 
-  async #cutOff(nodes: readonly string[]): Promise<Outcome> {
-    const { names, owner } = this.#parts;
-    await owner?.cutOff?.(
+  async #onNodes(action: NodeAction, nodes: readonly string[]): Promise<Outcome> {
+    const { connection, names, owner } = this.#parts;
+    await owner?.[action]?.(
       nodes.map((name) => (names.hasBackend(name) ? names.backendAddress(name).replace(/:.*/, '') : name)),
     );
+    if (action === 'cutPower') await connection.configureAgain();
     return { kind: 'done' };
   }
 
@@ -92,7 +99,7 @@ export class CatalogCommands {
     const place = { wire: this.#wire, names: this.#parts.names, layouts: this.layouts };
     if (action === 'changeSchema' || action === 'addColumn' || action === 'addRollup') this.#altered.add(table);
     if (isAmong(tableActions, action)) return onTable(action, table, place);
-    if (action === 'cutOff') return this.#cutOff(command.nodes ?? []);
+    if (isAmong(nodeActions, action)) return this.#onNodes(action, command.nodes ?? []);
     if (action === 'rejoin') return rejoin(backend, place);
     return action === 'cleanQueue' ? ask(this.#wire, CLEAN_QUEUE) : this.#parts.inject(command);
   }

@@ -36,7 +36,11 @@ export interface Owner extends Partial<Simulated> {
   startBackend(): Promise<string>;
   /** Cuts the first of these nodes off from the others. Each is the host of a backend, `leader`, `follower1` or `follower2`. */
   cutOff?(nodes: readonly string[]): Promise<void>;
-  /** Ends all of those partitions. */
+  /** Cuts the power of these nodes, and starts them again. `frontends` stands for all frontends. */
+  cutPower?(nodes: readonly string[]): Promise<void>;
+  /** Fills the disks of these backends. */
+  fillDisks?(nodes: readonly string[]): Promise<void>;
+  /** Ends all partitions, and frees all full disks. */
   reconnect?(): Promise<void>;
   /** Takes the place of the script that loses a replica. Gives the reason if it has not. */
   dropTablet?(host: string, tabletId: number): Promise<string | undefined>;

@@ -79,6 +79,11 @@ export class NodeFaults implements FaultInjector {
     return this.#machines.expectRunning();
   }
 
+  /** Whether a backend has been crashed, and not restarted. */
+  isAway(host: string): boolean {
+    return this.#away.has(host);
+  }
+
   meansOf(): string {
     return this.#options.means;
   }

@@ -1,4 +1,5 @@
 import type { Abilities, Capability, ConfigSwitch, Stepping } from '../../../adapters/adapter.ts';
+import type { DiskFault } from '../../../model/commands/unmodelled.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
@@ -122,6 +123,8 @@ export interface WalkOptions extends PlanOptions {
   /** Those that the target's code reads. */
   readonly switches?: readonly ConfigSwitch[];
   readonly targetSources?: TargetSources;
+  /** With these, all scenarios are about them. */
+  readonly diskFaults?: readonly DiskFault[];
 }
 
 /** The scenario sources that a target brings, by their place in the table of `sources.ts`. */

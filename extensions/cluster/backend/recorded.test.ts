@@ -48,7 +48,7 @@ describe.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.
         failuresIn(sequence, steps, exercised).map((each) => ({ ...each, sequences: [sequence], steps: [] })),
       );
       expect(failures.filter((each) => !bugs.some((bug) => isCaseOf(each, bug)))).toEqual([]);
-      expect(backendProperties.filter(({ id }) => !exercised.get(id))).toEqual([]);
+      expect(backendProperties.filter(({ id, fault }) => !fault && !exercised.get(id))).toEqual([]);
     });
   },
 );
@@ -70,6 +70,8 @@ test('only the known bugs that backends show are tolerated on them', { tags: 'lo
   );
   expect(present.filter(({ sequences }) => !sequences.some(dependsOnTiming)).map(({ kind }) => kind)).toEqual([
     'each clone that is too old leaves files',
+    'unpublished load lost on a replica that was sent no rows',
+    ...['clone', 'creation', 'migration', 'schema change'].map((task) => `${task} taken back`),
   ]);
 });
 

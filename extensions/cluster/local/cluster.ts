@@ -4,7 +4,8 @@ import type { Topology } from '../../../model/scenario.ts';
 import { BOOT_MS } from '../../simulation/launching/started.ts';
 import { ports } from './addresses.ts';
 import { Backends } from './backends.ts';
-import { backendConfiguration, frontendConfiguration, type Timings } from './configuration.ts';
+import { backendConfiguration, durabilitySettings, frontendConfiguration, type Timings } from './configuration.ts';
+import { expectFaultyDisks } from './diskFaults.ts';
 import { Frontends } from './frontends.ts';
 import { Partitions } from './partitions.ts';
 import { type Launch, launchFor } from './preflight.ts';
@@ -21,6 +22,8 @@ export interface ClusterPlan {
   /** The least time that a clone takes. */
   readonly cloneMs: number;
   readonly logFiles?: SupervisorFiles['logFiles'];
+  /** Its nodes can lose power, and their disks can run full. */
+  readonly hasDiskFaults?: boolean | undefined;
   /** Ends it, also while it starts. */
   readonly signal?: AbortSignal | undefined;
   /** Receives warnings for the user. */
@@ -40,9 +43,10 @@ export interface Cluster {
  * @throws TargetError with the cause when it cannot run here, or a node does not come up
  */
 export async function startCluster(plan: ClusterPlan): Promise<Cluster> {
-  const { timings, cloneMs, logFiles, signal } = plan;
+  const { timings, cloneMs, logFiles, hasDiskFaults, signal } = plan;
   const launch = launchOf(plan);
-  const supervisor = new Supervisor(launch, { logFiles, cloneMs });
+  if (hasDiskFaults === true) await expectFaultyDisks();
+  const supervisor = new Supervisor(launch, { logFiles, cloneMs, hasDiskFaults });
   signal?.addEventListener('abort', () => void supervisor.close());
   const partitions = new Partitions(supervisor);
   const frontends = new Frontends(
@@ -51,7 +55,10 @@ export async function startCluster(plan: ClusterPlan): Promise<Cluster> {
     plan.frontends,
     frontendConfiguration(launch.folder, timings),
   );
-  const backends = new Backends(supervisor, partitions, backendConfiguration(timings));
+  const backends = new Backends(supervisor, partitions, [
+    ...backendConfiguration(timings),
+    ...durabilitySettings(launch.folder, 'be'),
+  ]);
   const cluster = { supervisor, frontends, backends, partitions };
   try {
     await startNodes(cluster, plan.topology);

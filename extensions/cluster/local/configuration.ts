@@ -36,6 +36,18 @@ const ofBackends = [
   'AWS_EC2_METADATA_DISABLED = true',
 ];
 
+/** What a node syncs is the user's choice, so these items come from the release's own files. */
+const durabilityItems = {
+  fe: ['master_sync_policy', 'replica_sync_policy', 'replica_ack_policy'],
+  be: ['sync_tablet_meta'],
+};
+
+/** The lines of a release's own `fe.conf` or `be.conf` that decide what survives a power loss. */
+export function durabilitySettings(folder: string, kind: 'fe' | 'be'): readonly string[] {
+  const lines = configurationIn(join(folder, kind), `${kind}.conf`);
+  return lines.filter((line) => durabilityItems[kind].includes(line.split('=')[0]?.trim() ?? ''));
+}
+
 /** The settings of the frontends that decide how they behave. A bug report names them. */
 export function frontendSettings(timings: Timings): readonly string[] {
   const simulated = steppedConfiguration.filter((line) => withoutTimings([line]).length === 0);
@@ -58,7 +70,7 @@ export function backendSettings(timings: Timings): readonly string[] {
 /** The lines of `fe.conf`. Of the release's own it takes the options for Java, which may open modules that the frontend needs. */
 export function frontendConfiguration(folder: string, timings: Timings): readonly string[] {
   const java = [...javaOptionLines(configurationIn(join(folder, 'fe'))), `JAVA_OPTS="$JAVA_OPTS ${JAVA_OPTIONS}"`];
-  return [...java, ...frontendSettings(timings)];
+  return [...java, ...frontendSettings(timings), ...durabilitySettings(folder, 'fe')];
 }
 
 /** The lines of `be.conf`. */

@@ -71,13 +71,22 @@ export class Frontends {
   /** A single frontend is killed, and takes over from its own journal. Of three, the other two elect a leader first. */
   async changeLeader(): Promise<void> {
     const former = this.#leader;
-    // What was set has reached all frontends, so the one that starts again must have it too.
-    const settings = changedLines(this.#atBoot, await this.#whenReady(former, configOfLeader));
+    const settings = await this.#changedSettings();
     if (this.hosts.length > 1) await this.#elect(former);
     else await this.#supervisor.order('kill', former);
     await this.#start(former, settings);
     await this.#awaitAll();
     this.#supervisor.mayEnd.delete(former);
+  }
+
+  /** Starts these again after `stop` has ended them, and waits until all agree on a leader. */
+  async restart(hosts: readonly string[], stop: () => Promise<void>): Promise<void> {
+    const settings = await this.#changedSettings();
+    await stop();
+    for (const host of hosts) await this.#start(host, settings);
+    await this.recover();
+    await this.#awaitAll();
+    if (hosts.length > 0) await this.warmUp();
   }
 
   /** The host of one that runs; the leader if it does. */
@@ -119,6 +128,11 @@ export class Frontends {
       POLL_MS,
     );
     this.#supervisor.mayEnd.clear();
+  }
+
+  /** What was set has reached all frontends, so one that starts again must have it too. */
+  async #changedSettings(): Promise<readonly string[]> {
+    return changedLines(this.#atBoot, await this.#whenReady(this.#leader, configOfLeader));
   }
 
   /** In turn the leader is killed, or cut off from the followers while it still commands the backends. */

@@ -8,6 +8,7 @@ import { firstUsable } from '../../simulation/launching/preflight/choice.ts';
 import { anyJava, javas } from '../../simulation/launching/preflight/javas.ts';
 import { isAllowed } from '../../simulation/supervisor/home.ts';
 import { GIB, gibText, memoryBytes } from '../../simulation/supervisor/memory.ts';
+import { outerNamespaces } from '../../systems/nemesis/namespaces.ts';
 
 /** How a supervisor is started on this machine. */
 export interface Launch {
@@ -61,7 +62,14 @@ export function launchFor(
   );
   const used = [folder, JAVA_HOME, process.execPath, fileURLToPath(import.meta.url), ...logFiles];
   const mountPoint = mountPointBeside(used);
-  const env = { ...supervisorEnvironment(process.env), PATH: systemPath(), JAVA_HOME, TMPDIR: mountPoint, TZ: 'UTC' };
+  const env = {
+    ...supervisorEnvironment(process.env),
+    ...outerNamespaces(),
+    PATH: systemPath(),
+    JAVA_HOME,
+    TMPDIR: mountPoint,
+    TZ: 'UTC',
+  };
   return { folder, mountPoint, env, confinement: confinementBy(env) };
 }
 

@@ -12,7 +12,7 @@ export interface OperatorScript {
   readonly limitSeconds: number;
 }
 
-const programs = { mysql: 'default-mysql-client', curl: 'curl', iptables: 'iptables' };
+const programs = { mysql: 'default-mysql-client', curl: 'curl', iptables: 'iptables', xfs_io: 'xfsprogs' };
 
 /**
  * Runs a script on a new cluster with one frontend, whose relay holds nothing up.

@@ -16,7 +16,7 @@ export interface ClusterAdapter extends AsyncAdapter {
 }
 
 /** What is started for a search. */
-export type SearchPlan = Pick<ClusterPlan, 'folder' | 'frontends' | 'topology' | 'tell'> & {
+export type SearchPlan = Pick<ClusterPlan, 'folder' | 'frontends' | 'topology' | 'tell' | 'hasDiskFaults'> & {
   readonly logFolder?: string | undefined;
 };
 
@@ -33,8 +33,10 @@ const CLONE_MS = 1_200;
 export async function startForSearch(plan: SearchPlan, given: SearchOptions): Promise<ClusterAdapter> {
   const options = { ...given, numbers: counting() };
   const both = { frontends: plan.frontends + 1, backends: 2 * plan.topology.backends.length };
-  const count = Number(usableCores() >= 2 && hasMemoryFor(both));
-  const laws = startLaws(launchOf({ ...plan, tell: undefined }), plan.tell);
+  // Scenarios with faults of disks run one at a time, and are checked by the core promises alone.
+  const isPlain = plan.hasDiskFaults !== true;
+  const count = Number(isPlain && usableCores() >= 2 && hasMemoryFor(both));
+  const laws = isPlain ? startLaws(launchOf({ ...plan, tell: undefined }), plan.tell) : undefined;
   const first = await startOne(plan, options, 1).catch(async (error: unknown) => {
     await (await laws)?.close();
     throw error;
@@ -54,7 +56,12 @@ async function startOne(
 ): Promise<ClusterAdapter> {
   const logs = logFolder === undefined ? undefined : new Logs(logFolder, true, nth);
   const cluster = await startCluster({ ...plan, timings: 'short', cloneMs: CLONE_MS, logFiles: logs?.files, signal });
-  const adapter = await adapterOn(cluster, { ...options, outages: ['kill', 'pause', 'disconnect'] });
+  const adapter = await adapterOn(cluster, {
+    ...options,
+    ...(plan.hasDiskFaults === true
+      ? { outages: ['kill'], isSingleUse: true }
+      : { outages: ['kill', 'pause', 'disconnect'] }),
+  });
   return {
     ...adapter,
     version: cluster.frontends.version,

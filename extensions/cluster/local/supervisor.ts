@@ -31,7 +31,10 @@ export class Supervisor {
   });
 
   /** Starts the process. */
-  constructor({ confinement, env, ...places }: Launch, options: Pick<SupervisorFiles, 'logFiles' | 'cloneMs'>) {
+  constructor(
+    { confinement, env, ...places }: Launch,
+    options: Pick<SupervisorFiles, 'logFiles' | 'cloneMs' | 'hasDiskFaults'>,
+  ) {
     const loader = program.endsWith('.ts') ? ['--import', 'tsx'] : [];
     const supervisorFiles: SupervisorFiles = { ...places, ...options };
     const [first = '', ...words] = [

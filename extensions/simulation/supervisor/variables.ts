@@ -8,8 +8,8 @@ const assignment = /^\s*([A-Z][A-Z\d_]*)\s*=\s*(.*?)\s*$/;
 const reserved = ['LOG_DIR', 'PID_DIR', 'STARROCKS_HOME', 'JAVA_HOME', 'JAVA_OPTS_FOR_JDK_11'];
 
 /** The lines of the `fe.conf` that comes with a frontend. */
-export function configurationIn(folder: string): readonly string[] {
-  const file = join(folder, 'conf', 'fe.conf');
+export function configurationIn(folder: string, name = 'fe.conf'): readonly string[] {
+  const file = join(folder, 'conf', name);
   return existsSync(file) ? new TextDecoder().decode(readFileSync(file)).split(/\r?\n/) : [];
 }
 

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { codeOf } from '../../../fixtures/errors.ts';
 import { administer, administerSync, isRoot, obstacleTo } from './namespaces.ts';
 
-const SIZE = '4G';
+const USUAL_BYTES = 4 * 2 ** 30;
 const BLOCK = 4096;
 const canary = { synced: 'old', unsynced: 'new' };
 
-// The scripts get the disk's own folder and the node's. The node sees only `data`, and so no file of the kit.
+// The scripts get the disk's own folder, the node's, and the size. The node sees only `data`, and so no file of the kit.
 // With its default options, ext4 saves much that nobody has synced.
 const MOUNT = 'mount -t ext4 -o loop,noinit_itable,noauto_da_alloc,commit=3600 "$1/image" "$1/root"';
 const BIND = 'mount --bind "$1/root/data" "$2"';
@@ -17,12 +17,13 @@ const SYNC = 'sync --file-system "$1/root"';
 const SHUT_DOWN = 'xfs_io -x -c shutdown "$1/root"';
 const CREATE = `mount -t tmpfs -o mode=700 images "$1"
   mkdir "$1/root"
-  truncate -s ${SIZE} "$1/image"
-  mkfs.ext4 -q -m0 -b${BLOCK} -O^resize_inode -Elazy_journal_init=1 "$1/image"
+  truncate -s "$3" "$1/image"
+  mkfs.ext4 -q -m0 -b${BLOCK} -N262144 -Jsize=64 -O^resize_inode -Elazy_journal_init=1 "$1/image"
   ${MOUNT}
   mkdir -m700 "$1/root/data"
   printf ${canary.synced} >"$1/root/canary"
-  : >"$1/root/filler"`;
+  : >"$1/root/filler"
+  ${SYNC}`;
 const UNMOUNT = `umount "$2" 2>&- || { sleep 1; umount "$2"; } || { echo 'the driver must keep no file open there' >&2; exit 1; }
   umount "$1/root"`;
 
@@ -34,14 +35,21 @@ export class Disk {
   static async obstacle(): Promise<string | undefined> {
     if (process.platform === 'linux' && !isRoot()) return 'run as root, who alone can mount a disk image';
     const tools = { mount: 'mount', fallocate: 'util-linux', 'mkfs.ext4': 'e2fsprogs', xfs_io: 'xfsprogs' };
-    return obstacleTo([`${CREATE}; ${SHUT_DOWN}`, '/dev/shm'], tools, 'allow loop devices and mounts of ext4');
+    return obstacleTo(
+      [`${CREATE}; ${SHUT_DOWN}`, '/dev/shm', '', `${USUAL_BYTES}`],
+      tools,
+      'allow loop devices and mounts of ext4',
+    );
   }
 
   /** Mounts an empty disk on an existing folder. */
-  constructor(private readonly folder: string) {
+  constructor(
+    private readonly folder: string,
+    private readonly bytes = USUAL_BYTES,
+  ) {
     this.#home = `${folder}+disk`;
     mkdirSync(this.#home);
-    administerSync(`${CREATE}; ${BIND}`, this.#home, folder);
+    administerSync(`${CREATE}; ${BIND}`, this.#home, folder, `${bytes}`);
   }
 
   sync(): void {
@@ -64,7 +72,7 @@ export class Disk {
 
   /** Takes all room, and says whether a write then failed for that reason. */
   async fill(): Promise<boolean> {
-    await this.#run(`fallocate -l ${SIZE} "$1/root/filler" || sync "$1/root/filler"`);
+    await this.#run('fallocate -l "$3" "$1/root/filler" || sync "$1/root/filler"');
     try {
       for (let blocks = 0; blocks < 10_000; blocks += 1)
         await appendFile(join(this.#home, 'root/filler'), Buffer.alloc(BLOCK));
@@ -92,6 +100,6 @@ export class Disk {
   }
 
   #run(script: string): Promise<string> {
-    return administer(script, this.#home, this.folder);
+    return administer(script, this.#home, this.folder, `${this.bytes}`);
   }
 }

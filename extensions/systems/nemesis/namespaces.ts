@@ -22,6 +22,11 @@ const failureOf = (error: unknown): string => lastLines(String(Object(error).std
 /** Whether the kit runs as root. */
 export const isRoot = (): boolean => process.getuid?.() === 0;
 
+/** The variable by which a process that is started in new network and mount namespaces may call {@link administer}. */
+export function outerNamespaces(): Readonly<Record<string, string>> {
+  return { [OUTER]: ownNamespaces().join() };
+}
+
 /** The user stays the same inside, since some servers refuse root. */
 function userOptions(): readonly string[] {
   if (isRoot()) return [];

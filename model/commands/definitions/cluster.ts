@@ -8,7 +8,14 @@ import { name, names, tableName, word } from '../members.ts';
 import { aWhile, crashed, onT1 } from '../probes.ts';
 import { changeLeader, heal, slotsPerPath } from '../script.ts';
 import { lower, shorter } from '../simpler.ts';
-import { activities, backendActions, clusterActions, tableActions, type Unmodelled } from '../unmodelled.ts';
+import {
+  activities,
+  backendActions,
+  clusterActions,
+  nodeActions,
+  tableActions,
+  type Unmodelled,
+} from '../unmodelled.ts';
 
 /** Commands that concern a whole cluster of either kind. */
 export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advance' | 'heal' | 'unmodelled'> = {
@@ -93,7 +100,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     description:
       'Does to StarRocks what the reference does not model. Only the checks that need no model go on after it.',
     members: {
-      action: oneOf([...tableActions, ...backendActions, ...clusterActions, 'cutOff']),
+      action: oneOf([...tableActions, ...backendActions, ...clusterActions, ...nodeActions]),
       nodes: optional(names),
       table: optional(tableName),
       backend: optional(name),
@@ -156,6 +163,8 @@ function unmodelledWords({ action, table, backend, activity, entries = 1, nodes 
     removeDisk: `take the last disk out of ${backend}`,
     rejoin: `drop backend ${backend}, and add it again with its data`,
     cutOff: `cut ${nodes[0]} off from ${nodes.slice(1).join(', ') || 'nobody'}`,
+    cutPower: `cut the power of ${nodes.join(', ') || 'nobody'}, and start them again`,
+    fillDisks: `fill the disks of ${nodes.join(', ') || 'nobody'}`,
     cleanQueue: "empty the scheduler's queue",
     recycleDatabase: 'drop the database without FORCE, and recover it some seconds later',
   };

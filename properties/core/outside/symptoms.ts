@@ -114,10 +114,16 @@ export async function ofLoad(
 }
 
 /** What the views show as unfinished or unhealthy. */
-export function ofViews({ seen }: Client): readonly ClientSymptom[] {
+export function ofViews({ seen, steps }: Client): readonly ClientSymptom[] {
   const staying = countOf(seen.backends, ({ decommissioned }) => !decommissioned);
   const hasRoom = Cluster.allTablets(seen).every(({ replicationNum }) => replicationNum <= staying);
   const ill = unrepairedTablets(seen).filter(({ replicationNum }) => replicationNum <= staying);
+  // With this setting a backend stays in the list, so its decommission has ended when it is empty.
+  const mayStay = steps.some(
+    ({ command }) =>
+      command.do === 'setConfig' && command.name === 'drop_backend_after_decommission' && command.value === 'false',
+  );
+  const holders = Cluster.allTablets(seen).flatMap(({ replicas }) => replicas.map(({ BackendId }) => BackendId));
   const symptom = (kind: ClientSymptom['kind'], subject: string, text: string): ClientSymptom => ({
     kind,
     subject,
@@ -129,7 +135,7 @@ export function ofViews({ seen }: Client): readonly ClientSymptom[] {
       .map(({ name }) => symptom('alter', name, `the alter of ${name} does not end`)),
     ...ill.map((tablet) => symptom('health', tablet.table, `${tabletText(tablet)} is not healthy`)),
     ...seen.backends
-      .filter(({ decommissioned }) => decommissioned && hasRoom)
+      .filter(({ id, decommissioned }) => decommissioned && hasRoom && (!mayStay || holders.includes(id)))
       .map(({ name }) => symptom('decommission', name, `the decommission of ${name} does not end`)),
   ];
 }

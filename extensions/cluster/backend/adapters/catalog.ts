@@ -9,7 +9,7 @@ import {
   type TableKind,
   type Write,
 } from '../model/operations.ts';
-import type { Exchange, Request, Seen } from '../model/steps.ts';
+import type { Exchange, Reported, Request, Seen } from '../model/steps.ts';
 
 /** An operation that is one request. */
 export type Single = BackendTask | Write | SlowWrite | Extract<Operation, { do: 'resume' | 'read' }>;
@@ -104,6 +104,14 @@ export class Catalog {
   noteKill(on: number): void {
     this.#open.delete(on);
     this.#held = this.#held.filter((each) => each.on !== on);
+  }
+
+  /** After a power loss, a shadow without the version of a load may be waiting for its schema change again. */
+  notePowerLoss(reported: readonly Reported[]): void {
+    for (const { on } of reported.filter(({ shadow, version }) => shadow && version <= 1)) {
+      this.#filled.delete(on);
+      this.#maybeFilled.add(on);
+    }
   }
 
   /** Files cannot be linked across disks, and a frontend does not balance a table that is being altered. */

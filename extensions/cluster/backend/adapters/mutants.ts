@@ -1,3 +1,4 @@
+import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
 import type { Kill, TableKind } from '../model/operations.ts';
 import type { Answer, Reported, Request } from '../model/steps.ts';
 import { failure } from './answers.ts';
@@ -10,6 +11,8 @@ export interface BackendEdit {
   readonly story: string;
   /** The property and the kind of failure that must catch it; absent if it conforms. */
   readonly expected?: readonly [property: string, kind: string];
+  /** Only a search with this fault tells it from the simulator. */
+  readonly fault?: DiskFault;
   /** Comes before a request, and may answer in its place. */
   readonly before?: (backends: SimulatedSession, request: Request) => Answer | undefined;
   readonly after?: (backends: SimulatedSession, request: Request, answer: Answer) => void;
@@ -192,6 +195,36 @@ export const backendEdits: readonly BackendEdit[] = [
       if (request.do === 'drop' && !backends.tablet(request))
         throw new BackendCrash(`b${request.on} has ended with SIGSEGV`);
       return undefined;
+    },
+  },
+  {
+    name: 'publications-are-not-synced',
+    story: 'a power loss takes back the newest version',
+    expected: ['BE-8', 'load taken back'],
+    fault: 'power',
+    afterKill: (backends, kill) => {
+      const tablet = kill.by === 'power' ? backends.tablet(kill) : undefined;
+      if (tablet?.copy.rowsets.some(({ first, last }) => first > 1 && last === tablet.copy.version))
+        tablet.loseVersion();
+    },
+  },
+  {
+    name: 'full-disk-is-overlooked',
+    story: 'a clone that finds no room answers with the version that it was asked for',
+    expected: ['BE-9', 'clone taken back'],
+    fault: 'disk-full',
+    answered: (_, request, answer) =>
+      request.do === 'clone' && answer.message?.includes('capacity limit')
+        ? { status: 'ok', claims: [{ on: request.on, shadow: request.shadow, version: request.version ?? 1 }] }
+        : answer,
+  },
+  {
+    name: 'every-task-is-synced',
+    story: 'conforms: as with sync_tablet_meta, a power loss takes nothing back',
+    fault: 'power',
+    after: (backends, request) => {
+      const storage = request.do === 'write' ? undefined : backends.machine(request.on).storage;
+      for (const disk of storage?.disks ?? []) storage?.log.sync(disk);
     },
   },
   { name: 'quick-tasks', story: 'conforms: a task that is killed has always taken effect', isQuick: true },

@@ -1,4 +1,4 @@
-import { backendNumbers, type Kill, type Operation, type Sequence } from '../model/operations.ts';
+import { backendNumbers, diskFaultOf, type Kill, type Operation, type Sequence } from '../model/operations.ts';
 import type { Answer, Exchange, Reported, Request, Seen, Step } from '../model/steps.ts';
 import { Catalog, type Single } from './catalog.ts';
 import type { TabletSession } from './session.ts';
@@ -43,7 +43,7 @@ class PlayedFrontend {
     const exchanges = await this.#exchange(operation);
     if (exchanges.length === 0 && operation.do !== 'kill' && operation.do !== 'sweep') return undefined;
     for (const exchange of exchanges) this.#catalog.note(exchange);
-    await Promise.all([...new Set(changedBy(operation))].map((on) => this.#observe(on)));
+    await Promise.all([...new Set(changedBy(operation))].map((on) => this.#observe(on, operation)));
     const { replicas } = this.#catalog;
     return { exchanges, replicas, ...(operation.do === 'sweep' && { files: await this.#session.files() }) };
   }
@@ -65,7 +65,9 @@ class PlayedFrontend {
   }
 
   async #kill(kill: Kill): Promise<readonly Exchange[]> {
-    const requests = this.#requestsFor(kill.during?.on === kill.on ? [kill.during] : []);
+    const { during } = kill;
+    const isThere = during?.do === 'write' ? during.to.includes(kill.on) : during?.on === kill.on;
+    const requests = this.#requestsFor(during && isThere ? [during] : []);
     const answers = await this.#session.kill(kill, requests);
     this.#catalog.noteKill(kill.on);
     return requests.map((request, nth) => {
@@ -85,8 +87,9 @@ class PlayedFrontend {
     return exchanges;
   }
 
-  async #observe(on: number): Promise<void> {
+  async #observe(on: number, after: Operation): Promise<void> {
     const reported = await this.#session.report(on);
+    if (diskFaultOf(after) === 'power') this.#catalog.notePowerLoss(reported);
     this.#catalog.noteReport(on, await Promise.all(reported.map((each) => this.#queried(each))));
   }
 

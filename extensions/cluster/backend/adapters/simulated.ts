@@ -90,15 +90,23 @@ export class SimulatedSession implements TabletSession {
       .map((info) => reportedOf(on, info, this.#processes.get(on)?.agent.reportVersion ?? 0));
   }
 
-  async kill({ on }: Kill, during: readonly Request[]): Promise<readonly Answer[]> {
-    const answers = during.length > 0 && this.#survivals.shift() ? await this.send(during) : [];
+  async kill({ on, by, synced, at }: Kill, during: readonly Request[]): Promise<readonly Answer[]> {
+    const { storage } = this.machine(on);
+    for (const disk of by === 'disk-full' ? storage.disks : []) disk.usedBytes = disk.totalBytes;
+    const answers = during.length > 0 && (at === 100 || this.#survivals.shift()) ? await this.send(during) : [];
     this.#processes.get(on)?.end.abort();
+    for (const disk of storage.disks) {
+      disk.usedBytes = 0;
+      if (disk.medium === synced) storage.log.sync(disk);
+    }
+    if (by === 'power') storage.cutPower(0);
     this.#start(on);
     return answers;
   }
 
   async sweep(): Promise<void> {
     for (const { storage } of this.#context.peers.values()) {
+      for (const disk of storage.disks) storage.log.sync(disk);
       storage.sweep();
       for (const tablet of storage.tablets.values()) tablet.expire();
     }

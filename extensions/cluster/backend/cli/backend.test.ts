@@ -33,6 +33,30 @@ test('a known bug is tolerated, unless the user says otherwise', { tags: 'long' 
   expect((await certify('backend:memory', '--runs', '48', '--shrink', '0', '--deviations', 'none')).code).toBe(1);
 });
 
+test('--nemesis adds its properties, and a replay has the faults of its fixture', { tags: 'long' }, async () => {
+  const [mutant, flags] = [
+    'backend:memory:publications-are-not-synced',
+    ['--nemesis', 'all', '--runs', '24', '--shrink', '0'],
+  ];
+  expect(await certify('backend:memory', ...flags)).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/BE-8 +known.*BE-9 +pass.*lost power/s),
+  });
+  expect(await certify(mutant, ...flags)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('BE-8, load taken back'),
+  });
+  expect(await codeOf('replay', join(out, 'counterexamples/BE-8/fixture.json'), '--target', mutant)).toBe(1);
+  expect((await certify(mutant, '--runs', '24', '--no-history')).code).toBe(0);
+});
+
+test('a fault that backends do not have is refused', async () => {
+  expect(await certify('backend:memory', '--nemesis', 'partition')).toMatchObject({
+    code: 64,
+    err: expect.stringContaining('it has: power, disk-full, all, none'),
+  });
+});
+
 test('an option without effect and a folder without a backend are refused', async () => {
   expect(await certify('backend:memory', '--jobs', '2')).toMatchObject({
     code: 64,

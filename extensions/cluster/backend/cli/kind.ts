@@ -1,10 +1,12 @@
 import { refined } from '../../../../adapters/documents/document.ts';
 import { UsageError } from '../../../../cli/errors.ts';
+import { diskFaultsNamed } from '../../../../cli/targets/diskFaults.ts';
+import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
 import type { CaseKind, OpenOptions } from '../../../../reports/cases/kind.ts';
 import { counted } from '../../../../reports/text.ts';
 import type { BackendGroup } from '../adapters/session.ts';
 import { type BackendFixture, backendFixtureFile, knownBackendBugs } from '../fixture.ts';
-import { dependsOnTiming } from '../model/operations.ts';
+import { dependsOnTiming, diskFaultsOf } from '../model/operations.ts';
 import { describeSequences } from '../reports/steps.ts';
 import { presentBugs } from '../search/known.ts';
 import { type BackendCase, type BackendCaseFailure, type BackendRun, backendTarget } from '../search/target.ts';
@@ -15,13 +17,15 @@ const REPLAY_ROUNDS = 10;
 
 /** `backend:FOLDER`: backends whose frontend the kit plays. */
 export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
-  options: ['deviations'],
+  options: ['deviations', 'nemesis'],
   open: async (folder, options) => {
     const { purpose, deviations = 'none', out, bail } = options;
     if (deviations !== 'none') throw new UsageError('backend:FOLDER takes only --deviations none');
-    const group = openBackends(`backend:${purpose === 'list' ? 'memory' : folder}`, out);
+    const faults = diskFaultsNamed(options.nemesis) ?? diskFaultsOf(options.cases?.flat() ?? []);
+    const group = openBackends(`backend:${purpose === 'list' ? 'memory' : folder}`, out, faults.length > 0);
     return {
-      ...backendTarget({ group, bail, known: await start(group, options) }),
+      ...backendTarget({ group, bail, faults, known: await start(group, faults, options) }),
+      canRun: (sequences) => diskFaultsOf(sequences).every((fault) => faults.includes(fault)),
       version: group.version,
       usualRuns: Number.POSITIVE_INFINITY,
       usualTimeMs: 300_000,
@@ -53,17 +57,23 @@ export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
     return { ...describeSequences(failure?.sequences ?? sequences, failure?.steps ?? []), expected };
   },
   stepNoun: 'operation',
-  extent: ({ steps, runs, counts: { alike = 0 } }, { seed, version }) =>
+  extent: ({ steps, runs, counts: { alike = 0, power, 'disk-full': full } }, { seed, version }) =>
     `${counted(steps, 'operation')} on ${counted(runs, 'tablet')}, with seed ${seed}${version ? `, on backends of ${version}` : ''}. ` +
-    `The simulator agrees in ${alike}; it is not compared after a race or a difference.`,
+    (power || full
+      ? `A backend lost power ${counted(power ?? 0, 'time')}, and had full disks ${counted(full ?? 0, 'time')}. `
+      : '') +
+    `The simulator agrees in ${alike}; it is not compared after a race${power || full ? ', a fault of a disk' : ''} or a difference.`,
 };
 
 /** Starts the backends, and gives the known bugs that they have and that a search is to tolerate. */
-async function start(group: BackendGroup, { purpose, deviations, signal }: OpenOptions) {
+async function start(group: BackendGroup, faults: readonly DiskFault[], { purpose, deviations, signal }: OpenOptions) {
   try {
     await group.withSessions([], async () => {});
     if (purpose !== 'search' || deviations === 'none') return [];
-    return await presentBugs(group, knownBackendBugs(), () => signal.aborted);
+    const bugs = knownBackendBugs().filter(({ sequences }) =>
+      diskFaultsOf(sequences).every((each) => faults.includes(each)),
+    );
+    return await presentBugs(group, bugs, () => signal.aborted);
   } catch (error) {
     await group.close();
     throw error;

@@ -14,17 +14,17 @@ import { backendNumbers } from '../model/operations.ts';
  * @param logFolder gets the warnings of real ones
  * @throws TargetError with the cause when they cannot run here
  */
-export function openBackends(target: string, logFolder?: string): BackendGroup {
+export function openBackends(target: string, logFolder?: string, hasDiskFaults = false): BackendGroup {
   const folder = target.slice('backend:'.length);
   if (folder === 'memory') return simulatedGroup((table) => new SimulatedSession(table));
   if (folder.startsWith('memory:')) return edited(folder.slice('memory:'.length));
   const plan = { folder, frontends: 0, topology: plainCluster(backendNumbers.length) };
   const launch = launchOf(plan);
-  if (logFolder === undefined) return new RealBackends(launch);
+  if (logFolder === undefined) return new RealBackends(launch, undefined, hasDiskFaults);
   const log = resolve(logFolder, 'backends.log');
   mkdirSync(logFolder, { recursive: true });
   writeFileSync(log, '');
-  return new RealBackends(launchOf({ ...plan, logFiles: [log, log] }), log);
+  return new RealBackends(launchOf({ ...plan, logFiles: [log, log] }), log, hasDiskFaults);
 }
 
 function edited(name: string): BackendGroup {

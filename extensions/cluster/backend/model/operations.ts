@@ -1,5 +1,7 @@
 /** What a frontend can send to backends about one tablet, and what can befall them. Backends are numbered from 1. */
 
+import { type DiskFault, diskFaults } from '../../../../model/commands/unmodelled.ts';
+
 /** The kinds of tables. `persistent` has primary keys, and their index on disk. */
 export const keyKinds = ['duplicate', 'primary', 'persistent'] as const;
 /** How a schema change fills its tablet: it links the files, converts a column, or sorts the rows anew. */
@@ -61,7 +63,11 @@ export interface SlowWrite {
 export interface Kill {
   readonly do: 'kill';
   readonly on: number;
-  readonly during?: BackendTask | undefined;
+  /** It loses power, or its disks are full from before `during` until the restart. */
+  readonly by?: DiskFault | undefined;
+  /** Just before a power loss, Linux or a load into another tablet syncs this disk. */
+  readonly synced?: DiskKind | undefined;
+  readonly during?: BackendTask | Write | undefined;
   /** The backend is killed when this percentage of the tasks that were sent together has ended. */
   readonly at?: number | undefined;
 }
@@ -106,5 +112,18 @@ export function isShared(operation: Operation): boolean {
 
 /** Whether its outcome depends on the moment of a race or a kill. */
 export function dependsOnTiming({ operations }: Sequence): boolean {
-  return operations.some((each) => each.do === 'race' || (each.do === 'kill' && each.during !== undefined));
+  return operations.some(
+    (each) => each.do === 'race' || (each.do === 'kill' && each.during !== undefined && each.at !== 100),
+  );
+}
+
+/** The fault of a disk that an operation is, if any. */
+export function diskFaultOf(operation: Operation): DiskFault | undefined {
+  return operation.do === 'kill' ? operation.by : undefined;
+}
+
+/** The faults of disks that these sequences have. */
+export function diskFaultsOf(sequences: readonly Sequence[]): readonly DiskFault[] {
+  const found = sequences.flatMap(({ operations }) => operations.map(diskFaultOf));
+  return diskFaults.filter((fault) => found.includes(fault));
 }

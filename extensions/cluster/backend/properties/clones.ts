@@ -17,6 +17,8 @@ export const onlyMissing: Check = function* (step, history) {
   const clone = loneClone(step, history);
   if (clone?.local === undefined || clone.answer.files === undefined) return;
   const { local, source, answer } = clone;
+  // Publications that have succeeded may have found nothing after a power loss.
+  if (history.of(local).exposed.size > 0) return;
   const later = Array.from({ length: history.committed - local.version }, (_, nth) => local.version + nth + 1);
   const missing = later.filter((version) => !history.of(local).published.has(version));
   if (source.hasGap || !missing.every((version) => history.of(source).fresh.has(version))) return;

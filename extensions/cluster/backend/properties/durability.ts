@@ -8,7 +8,8 @@ export const keptVersions: Check = function* (step, history) {
     if (after === before || hasSent(step, before, 'drop')) continue;
     const name = placeName(before);
     if (after === undefined) yield { kind: 'replica lost', message: `${name} is gone, although it was not dropped` };
-    else if (after.version < before.version)
+    // A schema change empties its shadow, which is not queried yet, before it fills it.
+    else if (after.version < before.version && before.query !== undefined)
       yield { kind: 'version lost', message: `${name} falls from version ${before.version} to ${after.version}` };
     else
       yield !history.of(after).published.has(after.version + 1) || {

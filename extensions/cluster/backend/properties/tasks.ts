@@ -41,7 +41,8 @@ function isUnhindered({ request }: Exchange, history: TabletHistory): boolean {
     case 'publish':
       return stored.has(request.load) && !replica.hasGap && replica.version < (request.version ?? 0);
     case 'migrate':
-      return replica.query !== undefined && !replica.hasGap && open.size === 0;
+      // A migration that meets such a folder fails, and the next takes another (storage/data_dir.cpp, get_shard).
+      return replica.query !== undefined && !replica.hasGap && open.size === 0 && !history.littered.has(request.on);
     case 'alter': {
       const [, shadow] = bothOn(request).map((place) => history.before(place));
       return replica.version === history.committed && shadow !== undefined && shadow.query === undefined;

@@ -1,5 +1,5 @@
 import type { CaseDescription } from '../../../../reports/cases/kind.ts';
-import { type Operation, placeName, type Sequence, type TableKind } from '../model/operations.ts';
+import { type Kill, type Operation, placeName, type Sequence, type TableKind } from '../model/operations.ts';
 import type { Answer, Request, Seen, Step } from '../model/steps.ts';
 
 const keyWords = {
@@ -42,7 +42,7 @@ export function operationText(table: TableKind, operation: Operation & Pick<Requ
     case 'drop':
       return `drop ${placeName(operation)}${operation.force ? ' by force' : ''}`;
     case 'kill':
-      return `kill and restart b${operation.on}${operation.during ? `, during: ${operationText(table, operation.during)}` : ''}`;
+      return killText(table, operation);
     case 'race':
       return `without waiting: ${operation.between.map((each) => operationText(table, each)).join('; ')}`;
     case 'retry':
@@ -52,6 +52,15 @@ export function operationText(table: TableKind, operation: Operation & Pick<Requ
     default:
       return `${operation.do} ${placeName(operation)}${version}`;
   }
+}
+
+function killText(table: TableKind, { on, by, synced, during, at }: Kill): string {
+  const task = during && operationText(table, during);
+  if (by === 'disk-full') return `fill the disks of b${on}${task ? `; ${task}` : ''}; make room and restart it`;
+  const stop =
+    by === undefined ? `kill and restart b${on}` : `${synced ? `sync the ${synced}, and ` : ''}cut the power of b${on}`;
+  if (task === undefined) return stop;
+  return at === 100 ? `${task}; then ${stop}` : `${stop}, during: ${task}`;
 }
 
 /** A case for reports, with the answers of the steps that were run. */

@@ -1,6 +1,6 @@
 import { play } from '../adapters/play.ts';
 import { SimulatedSession } from '../adapters/simulated.ts';
-import { placeName, type Sequence, type TableKind } from '../model/operations.ts';
+import { diskFaultOf, placeName, type Sequence, type TableKind } from '../model/operations.ts';
 import type { Answer, Request, Step } from '../model/steps.ts';
 
 /** The first step in which a backend and the simulator differ. */
@@ -23,14 +23,20 @@ const MOST_KILLS = 6;
 /**
  * Plays a sequence on the simulator, and compares that with the steps of a backend. A killed task may have taken effect or not. The
  * comparison ends at the first race, whose outcome is open.
+ * @param wasAlone no other tablet had loads meanwhile. Those sync the disk, so otherwise it also ends at the first fault of a disk
  */
 export async function compareWithSimulator(
   sequence: Sequence,
   steps: readonly Step[],
   version: string,
+  wasAlone = false,
 ): Promise<Agreement> {
-  const kills = steps.filter(({ operation, exchanges }) => operation.do === 'kill' && exchanges.length > 0);
-  const end = steps.findIndex((step) => step.operation.do === 'race' || step === kills[MOST_KILLS]);
+  const kills = steps.filter(
+    ({ operation, exchanges }) => operation.do === 'kill' && operation.at !== 100 && exchanges.length > 0,
+  );
+  const isOpen = ({ operation }: Step): boolean =>
+    operation.do === 'race' || (!wasAlone && diskFaultOf(operation) !== undefined);
+  const end = steps.findIndex((step) => isOpen(step) || step === kills[MOST_KILLS]);
   const compared = end < 0 ? steps : steps.slice(0, end);
   let best: Agreement = { alike: -1 };
   for (const survivals of outcomesOf(kills.slice(0, MOST_KILLS))) {

@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
 import {
   type BackendTask,
   backendNumbers,
@@ -69,6 +70,24 @@ class Writer {
     if (other.seldom) return other.often ? [kill] : this.#slowLoad([one, other, other], [kill]);
     const { before, task } = this.#prepared(one, other);
     return task.on === kill.on ? [...before, { ...kill, during: task }, task] : [...before, kill, task];
+  }
+
+  /** A fault of a disk after a task, a load or a schema change. The task is sent again, as a frontend would. */
+  strike(kill: Kill, [drawn, other, third]: Dices): readonly Operation[] {
+    const [{ on }, one] = [kill, aimedAt(kill.on, drawn)];
+    if (third.pick % 6 === 0) {
+      // A primary replica would wait long for a secondary one that has died.
+      const isCutShort = kill.by !== 'power' || kill.at !== 100;
+      const write: Write = { ...this.#write({ ...one, count: 3 }), ...(isCutShort && { direct: true }) };
+      return [
+        { ...kill, during: write },
+        ...write.to.map((each): Operation => ({ do: 'publish', load: write.load, on: each })),
+      ];
+    }
+    if (third.pick % 6 > 1 || this.#hasShadow) return this.kill(kill, [one, other, third]);
+    const alter: BackendTask = { do: 'alter', on };
+    const rest = this.#alter(one, other).filter((each) => each.do !== 'alter' || each.on !== on);
+    return [...this.#late.splice(0), ...rest, { ...kill, during: alter }, alter];
   }
 
   /** A replica misses a load, and is repaired after these operations. Then it gets a task. */
@@ -211,6 +230,9 @@ function aimedAt(on: number, drawn: Dice): Dice {
 
 const dices = fc.tuple(dice, dice, dice);
 const MOVES = { minLength: 1, maxLength: 5 };
+/** Between two faults of disks there are fewer, since a sequence has more of those than of kills. */
+const FEW_MOVES = { minLength: 0, maxLength: 2 };
+const FAULTS_PER_SWEEP = 5;
 const sweep: Operation = { do: 'sweep' };
 const kill = fc.record({
   do: fc.constant('kill' as const),
@@ -221,8 +243,30 @@ const kill = fc.record({
 /** The kills and sweeps that the sequences of a round share. */
 const events = fc.tuple(kill, kill).chain((kills) => fc.shuffledSubarray([...kills, sweep, sweep], { minLength: 4 }));
 
-function sequenceAround(shared: readonly Operation[]): fc.Arbitrary<Sequence> {
-  const phase = fc.record({ moves: fc.array(dices, MOVES), last: dices });
+/** Most come when all tasks have been acknowledged. On a full disk every task has its time to fail. */
+function diskFault(by: DiskFault): fc.Arbitrary<Kill> {
+  const choices = fc.record({ kill, isLate: fc.nat(3), synced: fc.constantFrom(undefined, undefined, ...diskKinds) });
+  return choices.map(({ kill, isLate, synced }) =>
+    by === 'power' ? { ...kill, by, synced, at: isLate > 0 ? 100 : kill.at } : { ...kill, by, at: 100 },
+  );
+}
+
+/** The same with these faults in place of the kills. */
+function eventsWith(faults: readonly DiskFault[]): fc.Arbitrary<readonly Operation[]> {
+  const some = fc.array(fc.oneof(...faults.map(diskFault)), {
+    minLength: FAULTS_PER_SWEEP,
+    maxLength: FAULTS_PER_SWEEP,
+  });
+  return fc.tuple(some, some).map(([first, second]) => [...first, sweep, ...second]);
+}
+
+/** @param picks where one is given for an event, all sequences have the same kind of work before it */
+function sequenceAround(
+  shared: readonly Operation[],
+  moves: typeof MOVES,
+  picks: readonly (Dices | undefined)[],
+): fc.Arbitrary<Sequence> {
+  const phase = fc.record({ moves: fc.array(dices, moves), last: dices });
   const drawn = fc.record({
     keys: fc.constantFrom<Sequence['keys']>('duplicate', 'duplicate', 'primary', 'persistent'),
     change: fc.constantFrom(...changeKinds),
@@ -236,14 +280,28 @@ function sequenceAround(shared: readonly Operation[]): fc.Arbitrary<Sequence> {
     for (const [nth, { moves, last }] of phases.entries()) {
       operations.push(...moves.flatMap((each) => writer.move(each, hasRaces === true)));
       const event = shared[nth];
-      if (event !== undefined)
-        operations.push(...(event.do === 'kill' ? writer.kill(event, last) : writer.repair(last, [event])));
+      if (event?.do === 'kill')
+        operations.push(...(event.by ? writer.strike(event, alike(last, picks[nth])) : writer.kill(event, last)));
+      else if (event !== undefined) operations.push(...writer.repair(last, [event]));
     }
     return { ...table, operations };
   });
 }
 
+/** A load of any tablet syncs the disk, so a missing sync shows best if no sequence has other work. */
+function alike([one, other, third]: Dices, [first, , last]: Dices = [one, other, third]): Dices {
+  return [
+    { ...one, pick: first.pick, seldom: first.seldom, backends: first.backends },
+    other,
+    { ...third, pick: last.pick },
+  ];
+}
+
 /** So many sequences with the same kills and sweeps, which can therefore run side by side. */
-export function rounds(size: number): fc.Arbitrary<readonly Sequence[]> {
-  return events.chain((shared) => fc.array(sequenceAround(shared), { minLength: size, maxLength: size }));
+export function rounds(size: number, faults: readonly DiskFault[] = []): fc.Arbitrary<readonly Sequence[]> {
+  const around = (...given: Parameters<typeof sequenceAround>) =>
+    fc.array(sequenceAround(...given), { minLength: size, maxLength: size });
+  if (faults.length === 0) return events.chain((shared) => around(shared, MOVES, []));
+  const picks = fc.array(fc.option(dices, { nil: undefined, freq: 2 }), { minLength: 2 * FAULTS_PER_SWEEP + 1 });
+  return fc.tuple(eventsWith(faults), picks).chain(([shared, each]) => around(shared, FEW_MOVES, each));
 }

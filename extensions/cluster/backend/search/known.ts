@@ -1,5 +1,5 @@
 import type { BackendGroup } from '../adapters/session.ts';
-import { backendNumbers, dependsOnTiming, type Operation, type Sequence } from '../model/operations.ts';
+import { backendNumbers, dependsOnTiming, diskFaultsOf, type Operation, type Sequence } from '../model/operations.ts';
 import { isAlike, runRound, type SequenceFailure } from './round.ts';
 
 /** A bug that StarRocks is known to have. */
@@ -9,11 +9,12 @@ export interface KnownBackendBug extends Pick<SequenceFailure, 'property' | 'kin
 
 /**
  * Whether a failure is of the bug's kind, and its sequence contains one of the bug's: it has the same sort of keys, and one backend gets
- * the same tasks in the same order.
+ * the same tasks in the same order. After a fault of a disk, the kind itself names the task.
  */
 export function isCaseOf(sequenceFailure: SequenceFailure, bug: KnownBackendBug): boolean {
+  if (!isAlike(sequenceFailure, bug)) return false;
   return (
-    isAlike(sequenceFailure, bug) &&
+    diskFaultsOf(bug.sequences).length > 0 ||
     sequenceFailure.sequences.some((whole) => bug.sequences.some((part) => contains(whole, part)))
   );
 }

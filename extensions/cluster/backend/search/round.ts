@@ -74,7 +74,7 @@ export function isAlike(
 function eventsOf({ operations }: Sequence): string {
   return operations
     .filter(isShared)
-    .map((each) => (each.do === 'kill' ? each.on : 's'))
+    .map((each) => (each.do === 'kill' ? `${each.on}${each.by ?? ''}${each.synced ?? ''};` : 's'))
     .join('');
 }
 

@@ -20,7 +20,7 @@ type Options = { seed?: number; runs?: number; shrinkExecutions?: number; bail?:
 
 function search(edit: BackendEdit, options: Options = {}) {
   const group = simulatedGroup((table) => new EditedSession(table, edit));
-  return searchCases(backendTarget({ group, known: [trash], ...options }), {
+  return searchCases(backendTarget({ group, known: [trash], faults: edit.fault ? [edit.fault] : [], ...options }), {
     seed: 1,
     runs: 16,
     shrinkExecutions: 0,

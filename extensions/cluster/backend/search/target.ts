@@ -1,6 +1,8 @@
 import type { CaseFailure, CaseTarget, RunOptions } from '../../../../engine/search/index.ts';
+import { type DiskFault, diskFaults } from '../../../../model/commands/unmodelled.ts';
+import { countOf } from '../../../../model/util/lists.ts';
 import type { BackendGroup } from '../adapters/session.ts';
-import type { Sequence } from '../model/operations.ts';
+import { diskFaultOf, type Sequence } from '../model/operations.ts';
 import { backendProperties } from '../properties/index.ts';
 import { rounds } from './draw.ts';
 import { isCaseOf, type KnownBackendBug } from './known.ts';
@@ -9,11 +11,15 @@ import { copiesOf, lengthOf, repeat, shrinkSequences } from './shrink.ts';
 
 /** So many tablets share each kill and sweep, which take seconds. */
 const ROUND_SIZE = 96;
+/** Each load of another tablet syncs a disk, so a power loss shows more with fewer. */
+const ROUND_SIZE_WITH_DISK_FAULTS = 24;
 
 /** The backends that are searched. */
 export interface BackendSetup {
   readonly group: BackendGroup;
   readonly known: readonly KnownBackendBug[];
+  /** They take the place of the kills. */
+  readonly faults?: readonly DiskFault[];
   /** A failure ends its round at once. */
   readonly bail?: boolean | undefined;
   /** Called after each round of generated sequences. */
@@ -27,12 +33,16 @@ export type BackendCase = readonly Sequence[];
 export type BackendCaseFailure = SequenceFailure & CaseFailure;
 
 /** What has come of a case. */
-export type BackendRun = Round & { readonly exercised?: ReadonlyMap<string, number> };
+export type BackendRun = Round & {
+  readonly exercised?: ReadonlyMap<string, number>;
+  readonly struck?: Readonly<Record<string, number>>;
+};
 
 /** Backends as a target of the search loop. */
 export function backendTarget({
   group,
   known,
+  faults = [],
   bail,
   onRound,
 }: BackendSetup): CaseTarget<BackendCase, BackendRun, BackendCaseFailure> {
@@ -40,11 +50,12 @@ export function backendTarget({
   const run = async (sequences: BackendCase, { isOver }: RunOptions): Promise<BackendRun> => {
     const exercised = new Map<string, number>();
     const ending = bail && { isEnough: (failure: SequenceFailure) => knownAs(failure) === undefined };
-    return { ...(await runRound({ group, exercised, isOver, ...ending }, sequences)), exercised };
+    const round = await runRound({ group, exercised, isOver, ...ending }, sequences);
+    return { ...round, exercised, struck: faultsIn(round) };
   };
   return {
-    properties: backendProperties,
-    arbitrary: rounds(1),
+    properties: backendProperties.filter(({ fault }) => fault === undefined || faults.includes(fault)),
+    arbitrary: rounds(1, faults),
     sizeOf: (sequences) => lengthOf({ sequences }),
     run: (sequences, options) => run(copiesOf(sequences), options),
     check: (_, round) => ({
@@ -54,12 +65,12 @@ export function backendTarget({
       })),
       exercised: Object.fromEntries(round.exercised ?? []),
       steps: round.played.reduce((sum, { steps }) => sum + steps.length, 0),
-      counts: { alike: round.played.reduce((sum, { alike }) => sum + alike, 0) },
+      counts: { alike: round.played.reduce((sum, { alike }) => sum + alike, 0), ...round.struck },
     }),
     cut: (_, { sequences }) => sequences,
     batch: {
-      size: ROUND_SIZE,
-      arbitrary: (count) => rounds(count).map((all) => all.map((each) => [each])),
+      size: faults.length > 0 ? ROUND_SIZE_WITH_DISK_FAULTS : ROUND_SIZE,
+      arbitrary: (count) => rounds(count, faults).map((all) => all.map((each) => [each])),
       run: async (cases, options) => {
         const round = await run(cases.flat(), options);
         onRound?.(round);
@@ -75,4 +86,13 @@ export function backendTarget({
       },
     },
   };
+}
+
+/** How often each fault of a disk has come. The sequences of a round share them. */
+function faultsIn({ played }: Round): Readonly<Record<string, number>> {
+  const counts = diskFaults.map((fault) => {
+    const ofEach = played.map(({ steps }) => countOf(steps, ({ operation }) => diskFaultOf(operation) === fault));
+    return [fault, Math.max(0, ...ofEach)] as const;
+  });
+  return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }

@@ -28,9 +28,18 @@ type Handlers = {
 
 const handlers: Handlers = {
   start: (node) => processes.start(node),
-  kill: (host) => processes.kill(host).then(() => relay.forget(host)),
+  kill,
   freeze: async ({ host, on }) => processes.signal(host, on ? 'SIGSTOP' : 'SIGCONT'),
   remove: (host) => processes.remove(host).then(() => relay.forget(host)),
+  cutPower: async (hosts) => {
+    await Promise.all(hosts.map(kill));
+    return areAllTrue(hosts.flatMap((host) => processes.faultyDisks(host)).map((disk) => disk.cutPower()));
+  },
+  fillDisks: ({ host, on }) =>
+    areAllTrue(processes.faultyDisks(host).map((disk) => (on ? disk.fill() : disk.free().then(() => false)))),
+  syncDisks: async (one) => {
+    for (const [nth, disk] of processes.faultyDisks(one?.host).entries()) if (nth === (one?.nth ?? nth)) disk.sync();
+  },
   partition: (pairs) => network.partition(pairs),
   turn: async ({ host, name, on, tabletIds }) => relay.switchesOf(host).turn(name, on, tabletIds),
   lastWords: async (host) => processes.logs.lastWords(host),
@@ -43,6 +52,14 @@ const handlers: Handlers = {
   countFiles: async ({ host, tabletIds }) => processes.disks(host).map((disk) => countFiles(disk, tabletIds)),
   runScript: (script) => processes.runScript(script),
 };
+
+function kill(host: string): Promise<void> {
+  return processes.kill(host).then(() => relay.forget(host));
+}
+
+async function areAllTrue(proofs: readonly Promise<boolean>[]): Promise<boolean> {
+  return proofs.length > 0 && (await Promise.all(proofs)).every(Boolean);
+}
 
 /** A MySQL server speaks first, and its greeting must reach the kit. */
 async function connectUnread(place: Given<'connect'>): Promise<Socket> {

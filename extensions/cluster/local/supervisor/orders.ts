@@ -12,6 +12,8 @@ export interface SupervisorFiles {
   readonly logFiles?: readonly [frontends: string, backends: string] | undefined;
   /** The least time that a clone takes. */
   readonly cloneMs: number;
+  /** The data of each node lies on disks that can lose power and run full. That needs root. */
+  readonly hasDiskFaults?: boolean | undefined;
 }
 
 /** A frontend or a backend. */
@@ -41,6 +43,12 @@ export interface Orders {
   freeze(node: { readonly host: string; readonly on: boolean }): null;
   /** Kills a node, and frees its disks. */
   remove(host: string): null;
+  /** Kills nodes at one instant, and discards what they have not synced. Says whether an unsynced test write is gone too. */
+  cutPower(hosts: readonly string[]): boolean;
+  /** Takes or frees all room on the disks of a node. Says whether a test write then fails. */
+  fillDisks(node: { readonly host: string; readonly on: boolean }): boolean;
+  /** Writes back the page cache: of all nodes, or of one disk. */
+  syncDisks(disk: { readonly host: string; readonly nth: number } | null): null;
   /** From now on exactly these pairs of hosts or subnets cannot reach each other. */
   partition(pairs: readonly (readonly [string, string])[]): null;
   turn(fault: {

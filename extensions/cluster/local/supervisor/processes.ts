@@ -2,13 +2,16 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { configureHome, diskIn, makeHome, removeHome } from './home.ts';
+import type { Disk } from '../../../systems/nemesis/disk.ts';
+import { configureHome, diskIn, makeHome, mountFaultyDisks, mountPlainDisks, removeHome } from './home.ts';
 import { NodeLogs } from './logs.ts';
 import type { Network } from './network.ts';
 import type { Given, NodeSpec, ScriptRun, SupervisorFiles } from './orders.ts';
 
 /** The last lines of a process arrive after the news of its end. */
 const LAST_LINES_MS = 100;
+/** A backend without optimisation needs minutes to print the stack of its crash, which would look like a hang. */
+const STACK_MS = 15_000;
 
 /** The processes of the nodes. */
 export class Processes {
@@ -17,6 +20,7 @@ export class Processes {
   readonly #network: Network;
   readonly #onDeath: (host: string, message: string) => void;
   readonly #nodes = new Map<string, NodeSpec>();
+  readonly #faultyDisks = new Map<string, readonly Disk[]>();
   readonly #running = new Map<string, ChildProcess>();
 
   /** @param onDeath called for a node that ends although nobody has killed it */
@@ -31,7 +35,7 @@ export class Processes {
   async start(node: NodeSpec): Promise<void> {
     const { host, kind, name, flags } = node;
     const home = this.#homeOf(node);
-    if (!this.#nodes.has(host)) await makeHome(home, join(this.#supervisorFiles.folder, kind), node);
+    if (!this.#nodes.has(host)) await this.#install(home, node);
     this.#nodes.set(host, node);
     await this.#network.add(host);
     configureHome(home, node);
@@ -39,12 +43,16 @@ export class Processes {
     const [program = '', ...words] = [...this.#network.on(host), ...script];
     // It leads a group of its own, so that a signal reaches all that the script has begun.
     const child = spawn(program, words, { cwd: home, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
-    this.logs.follow(node, [child.stdout, child.stderr]);
+    let crash: string | undefined;
+    this.logs.follow(node, [child.stdout, child.stderr], (signal) => {
+      crash = signal;
+      setTimeout(() => child.kill('SIGKILL'), STACK_MS);
+    });
     this.#running.set(host, child);
     child.on('exit', (code, signal) => {
       if (this.#running.get(host) !== child) return;
       this.#running.delete(host);
-      const ended = `${name} (${host}) ${endText(code, signal)}`;
+      const ended = `${name} (${host}) ${endText(code, crash ?? signal)}`;
       setTimeout(() => this.#onDeath(host, `${ended}. ${this.logs.lastWords(host)}`), LAST_LINES_MS);
     });
   }
@@ -69,7 +77,9 @@ export class Processes {
     const node = this.#nodes.get(host);
     await this.kill(host);
     this.#nodes.delete(host);
-    if (node !== undefined) await removeHome(this.#homeOf(node), node);
+    const faulty = this.#faultyDisks.get(host) ?? [];
+    this.#faultyDisks.delete(host);
+    if (node !== undefined) await removeHome(this.#homeOf(node), node, faulty);
   }
 
   /** Hands the nodes over to a script. */
@@ -97,12 +107,24 @@ export class Processes {
     return node?.disks.map((_, nth) => diskIn(this.#homeOf(node), nth)) ?? [];
   }
 
+  /** The disks of a node that can lose power and run full; without a host, those of all nodes. */
+  faultyDisks(host?: string): readonly Disk[] {
+    return [...this.#faultyDisks].flatMap(([each, disks]) => (each === (host ?? each) ? disks : []));
+  }
+
+  async #install(home: string, node: NodeSpec): Promise<void> {
+    const { folder, hasDiskFaults } = this.#supervisorFiles;
+    makeHome(home, join(folder, node.kind), node);
+    if (hasDiskFaults === true) this.#faultyDisks.set(node.host, mountFaultyDisks(home, node));
+    else await mountPlainDisks(home, node);
+  }
+
   #homeOf({ host, kind }: NodeSpec): string {
     return join(this.#supervisorFiles.mountPoint, 'nodes', host, kind);
   }
 }
 
-function endText(code: number | null, signal: NodeJS.Signals | null): string {
+function endText(code: number | null, signal: string | null): string {
   if (signal === 'SIGKILL') return 'was killed, perhaps because the machine has run out of memory';
   return signal === null ? `has ended with exit code ${code}` : `has ended with ${signal}`;
 }

@@ -30,6 +30,8 @@ export async function carryOutUnmodelled(command: Unmodelled, scene: Scene): Pro
   const { action, table = '', backend = '' } = command;
   if (action === 'cutOff')
     throw new TargetError('unable', 'the simulation has no network partitions: use cluster:FOLDER');
+  if (action === 'fillDisks') throw new TargetError('unable', 'the simulation has no ENOSPC: use cluster:FOLDER');
+  if (action === 'cutPower') return cutPower(command.nodes ?? [], scene);
   if (isAmong(tableActions, action)) return onTable(action, table, scene);
   if (isAmong(clusterActions, action)) return onCluster[action](scene, command);
   if (!scene.names.hasBackend(backend)) return refused(`there is no backend ${backend}`);
@@ -50,6 +52,15 @@ const onCluster: Record<ClusterAction, (scene: Scene, command: Unmodelled) => Pr
   await: (scene, { activity }) => awaitActivity(scene, activity),
   settle: ({ audit }) => audit.settle(),
 };
+
+/** A frontend syncs its journal, so the loss of its power is a change of the leader. */
+async function cutPower(nodes: readonly string[], { names, backends, act }: Scene): Promise<Outcome> {
+  const hosts = nodes
+    .filter((node) => names.hasBackend(node))
+    .map((node) => names.backendAddress(node).replace(/:.*/, ''));
+  await backends.cutPower(hosts);
+  return nodes.includes('leader') || nodes.includes('frontends') ? act({ do: 'changeLeader' }) : { kind: 'done' };
+}
 
 async function awaitActivity(scene: Scene, activity: Activity | undefined): Promise<Outcome> {
   if (activity === undefined) return refused('no activity is named');

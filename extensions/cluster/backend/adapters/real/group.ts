@@ -1,4 +1,6 @@
 import { GoneError, TargetError } from '../../../../../adapters/adapter.ts';
+import { durabilitySettings } from '../../../local/configuration.ts';
+import { expectFaultyDisks } from '../../../local/diskFaults.ts';
 import type { Launch } from '../../../local/preflight.ts';
 import { Supervisor } from '../../../local/supervisor.ts';
 import type { TableKind } from '../../model/operations.ts';
@@ -19,11 +21,13 @@ export class RealBackends implements BackendGroup {
   version = '';
   readonly #launch: Launch;
   readonly #logFile: string | undefined;
+  readonly #hasDiskFaults: boolean;
   #nodes: Nodes | undefined;
   #tablets = 0;
 
   /** @param logFile gets the warnings of all backends */
-  constructor(launch: Launch, logFile?: string) {
+  constructor(launch: Launch, logFile: string | undefined, hasDiskFaults: boolean) {
+    this.#hasDiskFaults = hasDiskFaults;
     this.#launch = launch;
     this.#logFile = logFile;
   }
@@ -58,8 +62,14 @@ export class RealBackends implements BackendGroup {
   }
 
   async #start(): Promise<Nodes> {
-    const log = this.#logFile;
-    const nodes = new Nodes(new Supervisor(this.#launch, { cloneMs: 0, logFiles: log ? [log, log] : undefined }));
+    const [log, hasDiskFaults] = [this.#logFile, this.#hasDiskFaults];
+    if (hasDiskFaults) await expectFaultyDisks();
+    const supervisor = new Supervisor(this.#launch, {
+      cloneMs: 0,
+      logFiles: log ? [log, log] : undefined,
+      hasDiskFaults,
+    });
+    const nodes = new Nodes(supervisor, durabilitySettings(this.#launch.folder, 'be'));
     this.#nodes = nodes;
     await nodes.start();
     this.version = nodes.at(1).version;

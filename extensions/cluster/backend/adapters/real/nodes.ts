@@ -1,13 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Backends } from '../../../local/backends.ts';
 import { backendConfiguration } from '../../../local/configuration.ts';
+import { cutPower, fillDisks, makeRoom } from '../../../local/diskFaults.ts';
 import { Partitions } from '../../../local/partitions.ts';
 import type { Supervisor } from '../../../local/supervisor.ts';
 import { backendNumbers, diskKinds, type Kill } from '../../model/operations.ts';
+import { within } from './calls.ts';
 import { BackendNode } from './node.ts';
 
 const DAY = 86_400;
 const DISK_BYTES = 2 ** 31;
+const POLL_MS = 200;
 
 const atRest = {
   max_garbage_sweep_interval: DAY,
@@ -48,9 +51,10 @@ export class Nodes {
   readonly #backends: Backends;
   #all: readonly BackendNode[] = [];
 
-  constructor(supervisor: Supervisor) {
+  /** @param own further lines of `be.conf` */
+  constructor(supervisor: Supervisor, own: readonly string[]) {
     this.supervisor = supervisor;
-    const configuration = [...backendConfiguration('default'), ...backendSettings, 'sys_log_level = WARNING'];
+    const configuration = [...backendConfiguration('default'), ...backendSettings, ...own, 'sys_log_level = WARNING'];
     this.#backends = new Backends(supervisor, new Partitions(supervisor), configuration);
   }
 
@@ -64,6 +68,7 @@ export class Nodes {
       return node;
     });
     this.#all = await Promise.all(starting);
+    await this.supervisor.order('syncDisks', null);
   }
 
   /** The backend with this number. */
@@ -73,11 +78,14 @@ export class Nodes {
     return node;
   }
 
-  /** Kills a backend when its share of these tasks has ended, and starts it again. */
-  async kill({ on, at = 50 }: Kill, tasks: readonly Promise<unknown>[]): Promise<void> {
+  /** Launches tasks, kills a backend when its share of them has ended, and starts it again. */
+  async kill(kill: Kill, launch: () => readonly Promise<unknown>[]): Promise<void> {
+    const { on, by, at = 50 } = kill;
     const node = this.at(on);
-    await someOf(tasks, Math.ceil((tasks.length * at) / 100));
-    await this.#backends.takeAway(node.host, 'kill');
+    if (by === 'disk-full') await fillDisks(this.supervisor, node.host);
+    const tasks = launch();
+    await this.#whileRunning(node.host, someOf(tasks, Math.ceil((tasks.length * at) / 100)));
+    await this.#stop(node.host, kill);
     node.forgetTasks();
     await this.#backends.bringBack(node.host, 'kill');
     await Promise.all([node.greet(), sleep(RECONNECT_MS)]);
@@ -85,6 +93,8 @@ export class Nodes {
 
   /** All backends sweep, as if all that is replaced or dropped had expired. */
   async sweep(): Promise<void> {
+    // That takes half an hour, in which Linux writes everything back.
+    await this.supervisor.order('syncDisks', null);
     const sweeps = this.#all.map(async (node) => {
       await sleep(HELD_MS);
       await node.configure(sweeping);
@@ -95,6 +105,19 @@ export class Nodes {
     });
     await Promise.all(sweeps);
     await sleep(IDLE_SWEEP_MS);
+  }
+
+  /** A backend may exit on a full disk, and then answers no task. */
+  async #whileRunning(host: string, work: Promise<void>): Promise<void> {
+    const done = work.then(() => true);
+    while (!this.supervisor.ended.has(host) && !(await within(POLL_MS, done, false)));
+  }
+
+  async #stop(host: string, { by, synced }: Kill): Promise<void> {
+    if (by === undefined) return this.#backends.takeAway(host, 'kill');
+    if (by === 'disk-full') return makeRoom(this.supervisor, host);
+    if (synced !== undefined) await this.supervisor.order('syncDisks', { host, nth: diskKinds.indexOf(synced) });
+    await cutPower(this.supervisor, [host]);
   }
 }
 

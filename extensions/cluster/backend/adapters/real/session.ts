@@ -71,13 +71,9 @@ export class RealSession implements TabletSession {
       answers = during.map((each) => this.#send(each));
       return answers;
     };
-    await this.#barrier.arrive(launch, (all) =>
-      this.#nodes.kill(
-        kill,
-        all.flatMap((each) => each()),
-      ),
-    );
-    return Promise.all(answers);
+    await this.#barrier.arrive(launch, (all) => this.#nodes.kill(kill, () => all.flatMap((each) => each())));
+    // Nothing tells a write that its backend is gone.
+    return Promise.all(answers.map((each) => within(0, each, { status: 'killed' })));
   }
 
   sweep(): Promise<void> {
