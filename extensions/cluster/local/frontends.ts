@@ -81,12 +81,13 @@ export class Frontends {
 
   /** Starts these again after `stop` has ended them, and waits until all agree on a leader. */
   async restart(hosts: readonly string[], stop: () => Promise<void>): Promise<void> {
+    if (hosts.length === 0) return stop();
     const settings = await this.#changedSettings();
     await stop();
     for (const host of hosts) await this.#start(host, settings);
     await this.recover();
     await this.#awaitAll();
-    if (hosts.length > 0) await this.warmUp();
+    await this.warmUp();
   }
 
   /** The host of one that runs; the leader if it does. */
