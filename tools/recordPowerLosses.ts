@@ -16,9 +16,13 @@ const cut = { do: 'kill', on: 2, by: 'power' } as const;
 const clone = { do: 'clone', on: 2, from: 1 } as const;
 const migrate = { do: 'migrate', on: 2, disk: 'SSD' } as const;
 const create = (on: number): Operation => ({ do: 'create', on });
-const write = (load: number, ...to: number[]): Operation => ({ do: 'write', load, to, keys: [load] });
+const write = (load: number, ...to: number[]) => ({ do: 'write', load, to, keys: [load] }) as const;
 const publish = (load: number, on: number): Operation => ({ do: 'publish', load, on });
-const loaded = (load: number, ...to: number[]) => [write(load, ...to), ...to.map((on) => publish(load, on))];
+/** Sent to each replica, since a primary one may not have found a restarted backend again. */
+const loaded = (load: number, ...to: number[]): readonly Operation[] => [
+  { ...write(load, ...to), direct: true },
+  ...to.map((on) => publish(load, on)),
+];
 const both = [create(1), create(2), ...loaded(1, 1, 2)];
 
 const lives: readonly (readonly Operation[])[] = [

@@ -130,8 +130,10 @@ export class Storage {
       if (this.tablets.get(tabletId)?.disk === disk) this.tablets.delete(tabletId);
       if (this.dropped.get(tabletId)?.tablet.disk === disk) this.dropped.delete(tabletId);
     }
-    for (const { tabletId, restore } of formers)
-      if (restore !== undefined && !this.tablets.has(tabletId)) this.tablets.set(tabletId, restore());
+    for (const tablet of formers.flatMap(({ restore }) => restore?.() ?? [])) {
+      const { tabletId } = tablet.identity;
+      if (tablet.newest > (this.tablets.get(tabletId)?.newest ?? 0)) this.tablets.set(tabletId, tablet);
+    }
   }
 
   /** The data of a tablet is destroyed. */

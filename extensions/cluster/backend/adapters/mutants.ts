@@ -1,5 +1,5 @@
 import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
-import type { Kill, TableKind } from '../model/operations.ts';
+import { backendNumbers, type Kill, type TableKind } from '../model/operations.ts';
 import type { Answer, Reported, Request } from '../model/steps.ts';
 import { failure } from './answers.ts';
 import { BackendCrash } from './session.ts';
@@ -222,9 +222,9 @@ export const backendEdits: readonly BackendEdit[] = [
     name: 'every-task-is-synced',
     story: 'conforms: as with sync_tablet_meta, a power loss takes nothing back',
     fault: 'power',
-    after: (backends, request) => {
-      const storage = request.do === 'write' ? undefined : backends.machine(request.on).storage;
-      for (const disk of storage?.disks ?? []) storage?.log.sync(disk);
+    after: (backends) => {
+      for (const { storage } of backendNumbers.map((on) => backends.machine(on)))
+        for (const disk of storage.disks) storage.log.sync(disk);
     },
   },
   { name: 'quick-tasks', story: 'conforms: a task that is killed has always taken effect', isQuick: true },
