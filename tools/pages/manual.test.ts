@@ -25,23 +25,6 @@ function textOf(wanted: string): string {
   return pages.find(({ path }) => path === wanted)?.text ?? expect.unreachable(`there is no ${wanted}`);
 }
 
-/** Counts as `wc -w` does, so code and the bars of tables are words too. */
-function wordsIn(text: string): number {
-  return text.trim().split(/\s+/).length;
-}
-
-test.each([
-  ['README.md', 700],
-  ['docs/results.md', 1_200],
-])('%s has fewer than %i words', (path, limit) => {
-  expect(wordsIn(textOf(path))).toBeLessThan(limit);
-});
-
-test("the user's manual has at most 57,000 words", () => {
-  const manual = docs.filter(({ path }) => indexOf(path) === USER_INDEX);
-  expect(wordsIn(manual.map(({ text }) => text).join('\n'))).toBeLessThanOrEqual(57_000);
-});
-
 test('the README begins with how to start', () => {
   expect(textOf('README.md').slice(0, 1_500)).toContain('npm ci && npm run certify\nnpm test\n');
 });

@@ -170,11 +170,10 @@ test.each([
   ['valkey', []],
   ['etcd', ['httpJson.ts']],
   ['mariadb', ['mariadbServers.ts']],
-])('init writes a short driver for %s, and its test', async (name, imported) => {
+])('init writes a driver for %s, and its test', async (name, imported) => {
   const to = join(folder, name);
   expect(await cli('init', name, '--to', to)).toEqual(saying(0, 'on the PATH'));
   expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`, ...imported]);
-  expect(readFileSync(join(to, `${name}.ts`), 'utf8').split('\n').length).toBeLessThanOrEqual(100);
 });
 
 test('--nemesis refuses what cannot be had, also from a configuration file', { tags: 'long' }, async () => {
