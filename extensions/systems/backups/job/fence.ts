@@ -14,6 +14,11 @@ export interface Fence {
   readonly problem?: string;
 }
 
+/** What a user can do where there is no fence. */
+export const FENCE_REMEDY =
+  'The fence needs Linux with unshare, nsenter and ip. On Ubuntu 24.04 and its GitHub runners, ' +
+  'allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`';
+
 /** A socket stays in the namespace in which it was made, so the kit can serve it from outside. The holder ends with the kit. */
 const HOLDER = `process.on('disconnect', () => process.exit());
 const server = net.createServer().listen(0, '127.0.0.1', () => process.send(server.address().port, server, () => server.close()));`;

@@ -8,7 +8,7 @@ import type { Backups } from '../driver.ts';
 import { JobBucket, startStore } from './bucket.ts';
 import { JobClock } from './clock.ts';
 import { CommandJob } from './commandJob.ts';
-import { fenceAround } from './fence.ts';
+import { FENCE_REMEDY, fenceAround } from './fence.ts';
 import { faultNames, type JobFile, jobFile } from './file.ts';
 import { Neighbours } from './neighbours.ts';
 import { JobShell, type LoadedJob } from './shell.ts';
@@ -23,10 +23,10 @@ import { Source } from './source.ts';
 export function backupJob(path: string): OpenSystem<Backups> {
   const [job, lines] = [readAs(jobFile, path), readTextFile(path).split('\n')];
   const placeOf = (name: string) => `${path}:${1 + lines.findIndex((line) => line.startsWith(`${name}:`)) || 1}`;
-  let isWarned = false;
-  const warn = (problem: string): void => {
-    if (!isWarned) process.stderr.write(`warning: the job can reach this machine's network (${problem})\n`);
-    isWarned = true;
+  const warnings = new Set<string>();
+  const warn = (warning: string): void => {
+    if (!warnings.has(warning)) process.stderr.write(`warning: ${warning}\n`);
+    warnings.add(warning);
   };
   return () => open({ job, folder: dirname(resolve(path)), placeOf }, warn);
 }
@@ -39,8 +39,10 @@ async function open(loaded: LoadedJob, warn: (problem: string) => void): Promise
   const bucket = new JobBucket(await startStore(job, processes), clock, job.keepDays !== undefined);
   const gate = new S3Gate(bucket);
   const fence = await fenceAround(gate.server);
-  if (fence.problem) warn(fence.problem);
+  if (fence.problem) warn(`the job can reach this machine's network (${fence.problem}). ${FENCE_REMEDY}`);
   const shell = new JobShell(loaded, processes, fence, clock);
+  if (shell.leftOut.length > 0)
+    warn(`the job's folder is too large to copy, so the job does not see ${shell.leftOut.slice(0, 5).join(', ')}`);
   const source = new Source(join(processes.folder('data'), 'source'), job);
   const commands = new CommandJob({ ...loaded, shell, clock, source, bucket, scratch: processes.folder('restored') });
   const neighbours = new Neighbours(bucket, job.prefix);

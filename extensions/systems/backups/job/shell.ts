@@ -41,6 +41,8 @@ function storeVariables(port: number, bucket = 'backups'): Variables {
 
 /** One for each open job. */
 export class JobShell {
+  /** What the copy of the job's folder lacks. */
+  readonly leftOut: readonly string[];
   readonly #variables: Variables;
   readonly #cwd: string;
   readonly #restriction: readonly string[];
@@ -51,7 +53,9 @@ export class JobShell {
     private readonly fence: Fence,
     private readonly clock: JobClock,
   ) {
-    this.#cwd = mirror(loaded.folder, processes.folder('work'));
+    const copy = mirror(loaded.folder, processes.folder('work'));
+    this.#cwd = copy.path;
+    this.leftOut = copy.leftOut;
     this.#restriction = fence.enter.length > 0 || process.getuid?.() === 0 ? WITHOUT_READING_ALL : [];
     if (clock.isMoved) writeFileSync(join(processes.folder('bin'), 'date'), DATE_SCRIPT, { mode: 0o755 });
     this.#variables = {
