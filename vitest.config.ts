@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { compilerFlags, shortRunFlags } from './cli/compiling.ts';
 import { testOnBuild } from './tools/testOnBuild.ts';
 import { skipReporter } from './tools/testSkips.ts';
+import { timeReporter } from './tools/testTimes.ts';
 
 function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
@@ -54,7 +55,9 @@ export default defineConfig({
       { extends: true, test: { name: 'long', include: tests('*.long.test.ts') } },
     ],
     tags: [{ name: 'long', description: 'What `npm test` leaves out and `npm run test:long` runs.' }],
-    ...(isQuick || isOnlyLong ? { reporters: ['default', skipReporter(isQuick ? 'everyday' : 'long')] } : {}),
+    ...(isQuick || isOnlyLong
+      ? { reporters: ['default', skipReporter(isQuick ? 'everyday' : 'long'), timeReporter] }
+      : {}),
     // A machine that others use as well may be ten times as slow, which is no failure.
     testTimeout: 600_000,
     hookTimeout: 600_000,

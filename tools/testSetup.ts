@@ -1,7 +1,24 @@
 import * as fc from 'fast-check';
+import { afterAll, beforeEach } from 'vitest';
 import { testSeed } from '../adapters/testing/effort.ts';
+import { processorSeconds } from './testTimes.ts';
 
 fc.configureGlobal({ seed: testSeed });
 
 // Tests reach nothing outside, and each process that they start would parse all of these certificates.
 delete process.env.NODE_EXTRA_CA_CERTS;
+
+// Vitest runs this file anew before it imports each test file, so a file's time includes its imports.
+const beforeFile = processorSeconds();
+
+// biome-ignore lint/correctness/noEmptyPattern: vitest reads the fixtures that a hook needs from this pattern.
+afterAll(({}, file) => {
+  file.meta.processorSeconds = processorSeconds() - beforeFile;
+});
+
+beforeEach(({ task }) => {
+  const beforeTest = processorSeconds();
+  return () => {
+    task.meta.processorSeconds = processorSeconds() - beforeTest;
+  };
+});
