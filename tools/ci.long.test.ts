@@ -52,6 +52,14 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     expect(status).toBe(1);
   });
 
+  test('--jobs lists each stage that a plain run checks after the build, and runs none', () => {
+    const checked = [...run([], {}).stdout.matchAll(/^(\S+) +\d+ s {2}passed$/gm)].map(([, name]) => name);
+    const jobs: { stage: string; shard?: string }[] = JSON.parse(run(['--jobs'], { lint: 'echo ran' }).stdout);
+    const listed = ['tools', 'dependencies', 'build', ...jobs.map(({ stage }) => stage)];
+    expect(new Set(listed)).toEqual(new Set(checked));
+    expect(jobs.flatMap(({ shard }) => shard ?? [])).toEqual(['1/3', '2/3', '3/3']);
+  });
+
   test('stops when the build fails', () => {
     expect(run([], { build: 'false' })).toMatchObject({ status: 1, stdout: expect.not.stringContaining('== lint') });
   });

@@ -85,8 +85,33 @@ finish() {
   exit "$code"
 }
 
+# Prints the stages that can run on machines of their own, as a JSON array. Each machine runs the required stages first,
+# and installs only the tools that its stage needs. The long tests are divided among three machines.
+list_jobs() {
+  local jobs=()
+  required() { :; }
+  wait_for_background() { :; }
+  in_background() { in_turn "$@"; }
+  in_turn() {
+    local stage part
+    for stage; do
+      case $stage in
+        tools) ;;
+        long-tests) for part in 1 2 3; do jobs+=("{\"stage\":\"$stage\",\"shard\":\"$part/3\"}"); done ;;
+        *) jobs+=("{\"stage\":\"$stage\"}") ;;
+      esac
+    done
+  }
+  all_stages
+  (IFS=, && echo "[${jobs[*]}]")
+}
+
 main() {
   local stage
+  if [ "${1:-}" = --jobs ]; then
+    list_jobs
+    return
+  fi
   if [ "${1:-}" = --all ]; then
     shift
     whole=1
