@@ -1,0 +1,49 @@
+/** What the built-in clients have in common. Each knows one protocol, and nothing of how its servers are started. */
+import type { Replicated } from '../driver.ts';
+
+/** A port on 127.0.0.1, or `host:port`. MySQL also takes the absolute path of a socket. */
+export type Address = number | string;
+
+/** Where the servers are, and which of them the application talks to. */
+export interface ClientOptions {
+  /** The nodes that speak the protocol. It may be empty if there is an `entry`. */
+  readonly nodes: readonly string[];
+  /** By the names in `nodes` and `entry`. Further names are ignored, so the result of `ports` fits. */
+  readonly addresses: Readonly<Record<string, Address>>;
+  /** Proxies or gateways through which the application writes and reads. */
+  readonly entry?: readonly string[] | undefined;
+  /** Without failover: the node that takes the writes. */
+  readonly leader?: string | undefined;
+  /**
+   * Whether the client asks the nodes which of them leads, or a function that it asks before each call.
+   * With neither this nor `leader`, calls go to any node.
+   */
+  readonly failover?: boolean | (() => Promise<string | undefined>) | undefined;
+  /** For S3, the access key. */
+  readonly user?: string | undefined;
+  /** For S3, the secret key. It is kept out of reports. */
+  readonly password?: string | undefined;
+  /** How long a call may take before its outcome counts as unknown. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** The members of a driver that write and read. */
+export type Operations = Pick<
+  Replicated,
+  'write' | 'read' | 'readNode' | 'putKey' | 'deleteKey' | 'readKeys' | 'fixedLeader' | 'leader' | 'serverVersion'
+> & {
+  readValue?(id: string): Promise<string | Uint8Array | undefined>;
+};
+
+/** A client of a whole cluster. It connects on demand, and the kit closes it with the driver that opened it. */
+export interface Client {
+  /**
+   * Waits until the cluster answers, and creates the tables or the bucket. Spread the result into the driver.
+   * @param timeoutMs a minute when absent.
+   */
+  prepare(timeoutMs?: number): Promise<Operations>;
+  /** Whether this node says that it takes writes as a primary. Rejects if it does not answer. */
+  leads(node: string): Promise<boolean>;
+  /** Drops all connections. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,122 @@
+import { createServer as createHttpServer, type RequestListener } from 'node:http';
+import { createServer, type Server, type Socket } from 'node:net';
+import { describe, expect, test } from 'vitest';
+import { listen } from '../../../adapters/loopback.ts';
+import { closeAfterTest } from '../../../adapters/testing/cleanup.ts';
+import { Refusal } from './answers.ts';
+import { Connections } from './connections.ts';
+import { isEtcdRefusal } from './etcd.ts';
+import { isMysqlRefusal } from './mysql.ts';
+import { isPostgresRefusal } from './postgres.ts';
+import { type RedisOptions, redisClient } from './redis.ts';
+import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { s3Client } from './s3.ts';
+import { KeyObjects } from './s3Keys.ts';
+
+const portOf = (server: Server): Promise<number> => listen(closeAfterTest(server), 0);
+
+test.each([
+  ['a read-only MySQL', isMysqlRefusal({ errno: 1290 }), true],
+  ['an error of MySQL during the commit', isMysqlRefusal({ errno: 1180 }), false],
+  ['a query that MySQL has interrupted', isMysqlRefusal({ errno: 1317 }), false],
+  ['a standby of PostgreSQL', isPostgresRefusal({ severity: 'ERROR', code: '25006' }), true],
+  ['a full disk under the log of PostgreSQL', isPostgresRefusal({ severity: 'PANIC', code: '53100' }), false],
+  ['a shutdown of PostgreSQL', isPostgresRefusal({ severity: 'FATAL', code: '57P01' }), false],
+  ['a busy etcd', isEtcdRefusal(new Error('8 RESOURCE_EXHAUSTED: etcdserver: too many requests')), true],
+  ['a full etcd', isEtcdRefusal(new Error('etcdserver: mvcc: database space exceeded')), false],
+  ['a new leader of etcd', isEtcdRefusal(new Error('14 UNAVAILABLE: etcdserver: leader changed')), false],
+])('only certain refusals count as such: %s', (_, isRefusal, expected) => {
+  expect(isRefusal).toBe(expected);
+});
+
+test('a call that was never sent is refused, and one that is overdue is not', async () => {
+  const dropped: string[] = [];
+  const connect = async (server: string) => (server === 'down' ? Promise.reject(new Error('ECONNREFUSED')) : server);
+  const connections = new Connections({ connect, drop: (name) => dropped.push(name) }, 5);
+  await expect(connections.use('down', async () => 'ok')).rejects.toBeInstanceOf(Refusal);
+  await expect(connections.use('frozen', () => new Promise(() => {}))).rejects.not.toBeInstanceOf(Refusal);
+  expect(dropped).toEqual(['frozen']);
+});
+
+test('calls follow the leader past a node that never answers, and are refused without one', async () => {
+  const nodes = ['frozen', 'a', 'b'];
+  const routeTo = (leader: string) => {
+    const leads = (node: string) =>
+      node === 'frozen' ? new Promise<boolean>(() => {}) : Promise.resolve(node === leader);
+    const asked = leader === '' ? nodes.slice(1) : nodes;
+    return routesFor({ nodes, addresses: {}, failover: true }, selfDeclaredLeader(asked, leads)).write(
+      async (to) => to,
+    );
+  };
+  expect(await routeTo('b')).toBe('b');
+  await expect(routeTo('')).rejects.toBeInstanceOf(Refusal);
+});
+
+describe('redis', () => {
+  /** A client of a server that answers by the name of the command, and closes the connection if it has no answer. */
+  async function scripted(replies: Readonly<Record<string, string>>, options: Partial<RedisOptions> = {}) {
+    const received: string[] = [];
+    const answer = (socket: Socket, request: Buffer) => {
+      const name = String(request).split('\r\n')[2]?.toUpperCase() ?? '';
+      if (name === 'INFO') return socket.write('+valkey_version:9.1.0\r\n');
+      received.push(name);
+      return name in replies ? socket.write(`${replies[name]}\r\n`) : socket.destroy();
+    };
+    const port = await portOf(createServer((socket) => socket.on('data', (request) => answer(socket, request))));
+    const client = closeAfterTest(await redisClient({ nodes: ['a'], addresses: { a: port }, ...options }));
+    return { received, operations: await client.prepare() };
+  }
+
+  test.each([
+    [{ SADD: ':1' }, undefined, 'ok', ['SADD']],
+    [{ SADD: ':1', WAIT: ':1' }, 1, 'ok', ['SADD', 'WAIT']],
+    [{ SADD: ':1', WAIT: ':0' }, 1, 'unknown', ['SADD', 'WAIT']],
+    [{ SADD: '-NOREPLICAS Not enough good replicas to write.' }, 1, 'failed', ['SADD']],
+    [{ SADD: ':1', WAIT: '-READONLY replica' }, 1, 'rejected', ['SADD', 'WAIT']],
+    [{}, undefined, 'rejected', ['SADD']],
+  ])('the replies %j with wait %s give %s', async (replies, wait, expected, sent) => {
+    const { received, operations } = await scripted(replies, { wait });
+    expect(await operations.write('w1').catch(() => 'rejected')).toBe(expected);
+    expect(received).toEqual(sent);
+  });
+});
+
+describe('s3', { tags: 'long' }, () => {
+  const emptyListing = '<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>';
+
+  test.each([
+    [403, 'AccessDenied', 'failed', 'rejected'],
+    [503, 'SlowDown', 'rejected', 'rejected'],
+    [404, 'NoSuchBucket', 'failed', 'rejected'],
+    [404, 'NoSuchKey', 'rejected', undefined],
+  ])('%d %s is asked for once', async (status, code, written, read) => {
+    const methods: unknown[] = [];
+    const answer: RequestListener = (request, response) => {
+      if (request.url?.includes('list-type')) return response.end(emptyListing);
+      methods.push(request.method);
+      return response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`);
+    };
+    const addresses = { a: await portOf(createHttpServer(answer)) };
+    const operations = await closeAfterTest(await s3Client({ nodes: ['a'], addresses })).prepare();
+    expect(await operations.write('w1').catch(() => 'rejected')).toBe(written);
+    expect(await operations.readValue?.('w1').catch(() => 'rejected')).toBe(read);
+    expect(methods).toEqual(['PUT', 'GET']);
+  });
+});
+
+test('the value of a key is fetched anew after a write, even if the listing is stale', async () => {
+  const keys = new KeyObjects();
+  const stored = new Map(['k1', 'k2', 'k3', 'k4'].map((key) => [key, 'old']));
+  const listed = [...stored.keys()].map((name) => ({ name, etag: 'old' }));
+  const fetched: string[] = [];
+  const fetch = async (key: string) => {
+    fetched.push(key);
+    const value = stored.get(key);
+    return value === undefined ? undefined : { bytes: Buffer.from(value), etag: value };
+  };
+  await keys.valuesOf(listed, fetch);
+  fetched.length = 0;
+  await keys.changing('k4', async () => stored.delete('k4'));
+  expect(await keys.valuesOf(listed, fetch)).toEqual({ k1: 'old', k2: 'old', k3: 'old' });
+  expect(fetched).toEqual(['k1', 'k2', 'k4']);
+});

@@ -1,0 +1,101 @@
+/**
+ * Connections that serve one call at a time and never send it again. The libraries' own pools queue or repeat calls,
+ * and do not say whether a call that failed had been sent.
+ */
+import { Refusal } from './answers.ts';
+
+/** Writes that wait for a replica pile up, and must leave some of PostgreSQL's usual 100 connections to reads. */
+const MOST_BUSY = 40;
+
+/** How long a server may take to accept a connection. */
+export const CONNECT_MS = 5000;
+/** Longer than any server waits for its replicas by default, so that the kit sees what the server then answers. */
+export const USUAL_TIMEOUT_MS = 60_000;
+
+/** How the connections of one library are made and dropped. */
+export interface Connector<Connection> {
+  /** @param onLost must be called when the connection ends by itself. */
+  connect(server: string, onLost: () => void): Promise<Connection>;
+  drop(connection: Connection): void;
+}
+
+/** The connections to all servers of a cluster. */
+export class Connections<Connection> {
+  /** The server of each connection that serves no call. */
+  readonly #idle = new Map<Connection, string>();
+  readonly #open = new Set<Connection>();
+  readonly #busy = new Map<string, number>();
+  #isClosed = false;
+
+  constructor(
+    private readonly connector: Connector<Connection>,
+    private readonly timeoutMs = USUAL_TIMEOUT_MS,
+  ) {}
+
+  /**
+   * Runs a call on a connection of its own. After an error the connection is dropped, since its state is unknown.
+   * @throws Refusal if there is no connection to be had.
+   */
+  async use<Reply>(server: string, call: (connection: Connection) => Promise<Reply>): Promise<Reply> {
+    const busy = this.#busy.get(server) ?? 0;
+    if (busy >= MOST_BUSY) throw new Refusal(`${busy} calls to ${server} are unanswered`);
+    this.#busy.set(server, busy + 1);
+    try {
+      return await this.#run(server, this.#takeIdle(server) ?? (await this.#connect(server)), call);
+    } finally {
+      this.#busy.set(server, (this.#busy.get(server) ?? 1) - 1);
+    }
+  }
+
+  /** Drops all connections, also those that serve a call. */
+  close(): void {
+    this.#isClosed = true;
+    for (const connection of this.#open) this.#drop(connection);
+  }
+
+  async #run<Reply>(server: string, connection: Connection, call: (connection: Connection) => Promise<Reply>) {
+    let timer: NodeJS.Timeout | undefined;
+    const overdue = new Promise<never>((_, reject) => {
+      const giveUp = () => reject(new Error(`${server} did not answer within ${this.timeoutMs} ms`));
+      timer = setTimeout(giveUp, this.timeoutMs).unref();
+    });
+    try {
+      const reply = await Promise.race([call(connection), overdue]);
+      if (this.#open.has(connection)) this.#idle.set(connection, server);
+      return reply;
+    } catch (error) {
+      this.#drop(connection);
+      throw error;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  #takeIdle(server: string): Connection | undefined {
+    for (const [connection, to] of this.#idle) {
+      if (to !== server) continue;
+      this.#idle.delete(connection);
+      return connection;
+    }
+    return undefined;
+  }
+
+  async #connect(server: string): Promise<Connection> {
+    let connection: Connection | undefined;
+    try {
+      if (!this.#isClosed) connection = await this.connector.connect(server, () => this.#drop(connection));
+    } catch (error) {
+      throw new Refusal(error);
+    }
+    if (connection !== undefined) this.#open.add(connection);
+    if (connection !== undefined && !this.#isClosed) return connection;
+    this.#drop(connection);
+    throw new Refusal('the client has been closed');
+  }
+
+  #drop(connection: Connection | undefined): void {
+    if (connection === undefined || !this.#open.delete(connection)) return;
+    this.#idle.delete(connection);
+    this.connector.drop(connection);
+  }
+}

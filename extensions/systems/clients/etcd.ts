@@ -1,0 +1,139 @@
+/** etcd 3, through etcd3. Any member takes calls, and passes writes on to the leader. */
+import type { Etcd3, IOptions } from 'etcd3';
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { Answer } from '../driver.ts';
+import { firstOf, retry } from '../support/attempts.ts';
+import { authorityOf } from './addresses.ts';
+import { answerTo, refusingIf } from './answers.ts';
+import type { Client, ClientOptions, Operations } from './client.ts';
+import { optionalLibrary } from './library.ts';
+import { adopted } from './lifetime.ts';
+import { routesFor, selfDeclaredLeader } from './routing.ts';
+
+const IDS = 'tabletproof/ids';
+const KEYS = 'tabletproof/keys';
+/** A member without a leader holds a call for seven seconds. Applications give up sooner, and try another member. */
+const USUAL_TIMEOUT_MS = 2000;
+/** A read of everything takes longer than a write. */
+const READ_FACTOR = 2.5;
+
+/**
+ * Errors from before a proposal. A timeout or a change of the leader leaves the outcome open, and so does
+ * "database space exceeded", as etcd's guide to maintenance says.
+ */
+const REFUSAL = /No connection established|etcdserver: (too many requests|request is too large|permission denied)/;
+
+/** Whether an error of etcd3 says that the call has changed nothing. */
+export function isEtcdRefusal(error: unknown): boolean {
+  return REFUSAL.test(messageOf(error));
+}
+
+/** A client of etcd's members. */
+export interface EtcdClient extends Client {
+  /** Removes the member with this peer URL and adds it anew, as is needed before it starts with an empty disk. */
+  readdMember(peerUrl: string): Promise<void>;
+  /** The name and the peer URLs of each member. */
+  members(): Promise<readonly { readonly name: string; readonly peerUrls: readonly string[] }[]>;
+}
+
+type Policy = NonNullable<NonNullable<IOptions['faultHandling']>['global']>;
+
+const neverAborted = new AbortController().signal;
+
+/** By default etcd3 repeats a call three times, also a write, and then shuns the member for five seconds. */
+const oneAttempt: Policy = {
+  get _altReturn(): never {
+    throw new Error('this member exists only for the type checker');
+  },
+  onSuccess: () => ({ dispose() {} }),
+  onFailure: () => ({ dispose() {} }),
+  execute: async (call, signal = neverAborted) => call({ signal }),
+};
+
+function settingsFor(options: ClientOptions, server: string): IOptions {
+  const { user = 'root', password, timeoutMs = USUAL_TIMEOUT_MS } = options;
+  return {
+    hosts: authorityOf(options, server),
+    ...(password !== undefined && { auth: { username: user, password } }),
+    faultHandling: { global: oneAttempt, host: () => oneAttempt },
+    defaultCallOptions: (call) => ({ deadline: Date.now() + timeoutMs * (call.method === 'range' ? READ_FACTOR : 1) }),
+    grpcOptions: {
+      'grpc.enable_retries': 0,
+      'grpc.enable_http_proxy': 0,
+      'grpc.enable_channelz': 0,
+      'grpc.initial_reconnect_backoff_ms': 100,
+      'grpc.max_reconnect_backoff_ms': 200,
+      'grpc.max_receive_message_length': -1,
+    },
+  };
+}
+
+function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Operations {
+  const routes = routesFor({ ...options, leader: undefined, failover: false }, async () => undefined);
+  async function send(server: string, call: (etcd: Etcd3) => Promise<unknown>): Promise<Answer> {
+    await call(on(server)).catch(refusingIf(isEtcdRefusal));
+    return 'ok';
+  }
+  const change = (call: (etcd: Etcd3) => Promise<unknown>) => answerTo(routes.write((server) => send(server, call)));
+  const put = (key: string, value = '') =>
+    change(({ kv }) => kv.put({ key: Buffer.from(key), value: Buffer.from(value) }));
+  // A serializable read is answered from the member's own copy.
+  async function range(folder: string, node?: string): Promise<readonly (readonly [string, string])[]> {
+    const all = {
+      key: Buffer.from(`${folder}/`),
+      range_end: Buffer.from(`${folder}0`),
+      serializable: node !== undefined,
+    };
+    const { kvs } = await (node === undefined
+      ? routes.read((server) => on(server).kv.range(all))
+      : on(node).kv.range(all));
+    return kvs.map(({ key, value }) => [key.toString('utf8', folder.length + 1), value.toString()]);
+  }
+  const readIds = async (node?: string) => (await range(IDS, node)).map(([id]) => id);
+  return {
+    write: (id) => put(`${IDS}/${id}`),
+    read: () => readIds(),
+    ...(options.nodes.length > 0 && { readNode: readIds }),
+    putKey: (key, value) => put(`${KEYS}/${key}`, value),
+    deleteKey: (key) => change(({ kv }) => kv.deleteRange({ key: Buffer.from(`${KEYS}/${key}`) })),
+    readKeys: async (node) => Object.fromEntries(await range(KEYS, node)),
+  };
+}
+
+/** A client that reads linearizably, and always finds the leader itself. */
+export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
+  const library = await optionalLibrary('etcd3', import('etcd3'));
+  const { nodes, entry = [] } = options;
+  const servers = [...nodes, ...entry];
+  const connections = new Map(servers.map((server) => [server, new library.Etcd3(settingsFor(options, server))]));
+  function on(server: string): Etcd3 {
+    const connection = connections.get(server);
+    if (connection === undefined) throw new Error(`${server} is none of the nodes`);
+    return connection;
+  }
+  const onAny = <Reply>(call: (etcd: Etcd3) => Promise<Reply>) => firstOf(servers, (server) => call(on(server)));
+  async function leads(node: string): Promise<boolean> {
+    const { leader, header } = await on(node).maintenance.status();
+    return leader === header.member_id;
+  }
+  const listMembers = async () => (await onAny(({ cluster }) => cluster.memberList({}))).members;
+  return adopted<EtcdClient>(options, {
+    async prepare(waitMs) {
+      const { version } = await retry(() => onAny(({ maintenance }) => maintenance.status()), waitMs);
+      const roles = nodes.length > 0 && { leader: selfDeclaredLeader(nodes, leads) };
+      return { ...operationsOn(options, on), ...roles, serverVersion: `etcd ${version}` };
+    },
+    leads,
+    members: async () => (await listMembers()).map(({ name, peerURLs }) => ({ name, peerUrls: peerURLs })),
+    // etcd refuses a change of members until the others have been connected for five seconds.
+    readdMember: (peerUrl) =>
+      retry(async () => {
+        const former = (await listMembers()).find(({ peerURLs }) => peerURLs.includes(peerUrl));
+        if (former !== undefined) await onAny(({ cluster }) => cluster.memberRemove({ ID: former.ID }));
+        await onAny(({ cluster }) => cluster.memberAdd({ peerURLs: [peerUrl] }));
+      }),
+    async close() {
+      for (const connection of connections.values()) connection.close();
+    },
+  });
+}

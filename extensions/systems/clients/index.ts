@@ -1,0 +1,7 @@
+export type { Address, Client, ClientOptions, Operations } from './client.ts';
+export { type EtcdClient, etcdClient } from './etcd.ts';
+export { mysqlClient } from './mysql.ts';
+export { postgresClient } from './postgres.ts';
+export { type RedisClient, type RedisOptions, redisClient } from './redis.ts';
+export { type S3Options, s3Client } from './s3.ts';
+export type { Row, SqlClient, SqlOptions } from './sql.ts';

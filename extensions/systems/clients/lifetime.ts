@@ -1,0 +1,10 @@
+import { Scope } from '../support/scope.ts';
+import { secret } from '../support/secrets.ts';
+import type { Client, ClientOptions } from './client.ts';
+
+/** Has the kit hide the password of a client, and close the client with the driver that opens it. */
+export function adopted<Opened extends Client>({ password }: ClientOptions, client: Opened): Opened {
+  if (password !== undefined) secret(password);
+  Scope.adopt({ close: () => client.close() });
+  return client;
+}

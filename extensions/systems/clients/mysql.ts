@@ -1,0 +1,117 @@
+/** MySQL, MariaDB, Galera and what else speaks their protocol, through mysql2. */
+import type { Connection, ResultSetHeader, RowDataPacket } from 'mysql2/promise';
+import { endpointOf } from './addresses.ts';
+import { memberOf, refusingIf } from './answers.ts';
+import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { adopted } from './lifetime.ts';
+import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { type Dialect, prepareSql, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
+
+/** Errors by which a server rejects a statement, or has rolled it back. An error during the commit is none of them. */
+const refusals: ReadonlySet<unknown> = new Set([
+  1044, // ER_DBACCESS_DENIED_ERROR
+  1047, // ER_UNKNOWN_COM_ERROR, from a Galera node outside the primary component
+  1049, // ER_BAD_DB_ERROR
+  1142, // ER_TABLEACCESS_DENIED_ERROR
+  1146, // ER_NO_SUCH_TABLE
+  1205, // ER_LOCK_WAIT_TIMEOUT
+  1290, // ER_OPTION_PREVENTS_STATEMENT, as by read_only
+  1792, // ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION
+  1836, // ER_READ_ONLY_MODE
+]);
+const ER_PARSE_ERROR = 1064;
+const ER_UNKNOWN_SYSTEM_VARIABLE = 1193;
+
+/** Whether an error of mysql2 says that the statement has changed nothing. */
+export function isMysqlRefusal(error: unknown): boolean {
+  return refusals.has(memberOf(error, 'errno'));
+}
+
+function running(connections: Connections<Connection>): RunSql {
+  return (server, statement, values = []) =>
+    connections.use(server, async (connection) => {
+      const [result] = await connection
+        .query<RowDataPacket[] | ResultSetHeader>(statement, [...values])
+        .catch(refusingIf(isMysqlRefusal));
+      return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
+    });
+}
+
+/** A Galera node otherwise waits for the others before a read, or refuses it while it is cut off. */
+async function allowStaleReads(connection: Connection): Promise<Connection> {
+  try {
+    await connection.query('SET SESSION wsrep_sync_wait = 0, wsrep_dirty_reads = ON');
+  } catch (error) {
+    if (memberOf(error, 'errno') === ER_UNKNOWN_SYSTEM_VARIABLE) return connection;
+    connection.destroy();
+    throw error;
+  }
+  return connection;
+}
+
+function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'write' | 'read' | 'readOwnCopy'> {
+  const ids = `${database}.tabletproof_ids`;
+  const keys = `${database}.tabletproof_keys`;
+  return {
+    create: [
+      ...(mustCreate ? [`CREATE DATABASE IF NOT EXISTS ${database}`] : []),
+      `CREATE TABLE IF NOT EXISTS ${ids} (id VARCHAR(64) PRIMARY KEY)`,
+      `CREATE TABLE IF NOT EXISTS ${keys} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(64))`,
+    ],
+    insertId: `INSERT INTO ${ids} VALUES (?)`,
+    selectIds: `SELECT id FROM ${ids}`,
+    putKey: `REPLACE INTO ${keys} VALUES (?, ?)`,
+    deleteKey: `DELETE FROM ${keys} WHERE k = ?`,
+    selectKeys: `SELECT k, v FROM ${keys}`,
+    selectVersion: 'SELECT VERSION() AS version',
+  };
+}
+
+/** Replicas are often left writable, so a server leads only if it also follows no other. */
+async function isPrimary(run: RunSql, node: string): Promise<boolean> {
+  const [settings] = (await run(node, 'SELECT @@read_only AS readOnly')).rows;
+  if (!['0', 'OFF'].includes(String(settings?.readOnly))) return false;
+  // MySQL before 8.0.22 knows only the older statement, and 8.4 only the newer one.
+  const sources = await run(node, 'SHOW REPLICA STATUS').catch((error: unknown) =>
+    memberOf(error, 'errno') === ER_PARSE_ERROR ? run(node, 'SHOW SLAVE STATUS') : Promise.reject(error),
+  );
+  return sources.rows.length === 0;
+}
+
+/** A client that logs in as `root` and creates the database `tabletproof`, unless the options name others. */
+export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
+  const { createConnection, escapeId } = await import('mysql2/promise');
+  const { user = 'root', password = '', database, timeoutMs } = options;
+  const connector: Connector<Connection> = {
+    async connect(server, onLost) {
+      const address = options.addresses[server];
+      const isSocket = typeof address === 'string' && address.startsWith('/');
+      const place = isSocket ? { socketPath: address } : endpointOf(options, server);
+      const connection = await createConnection({ ...place, user, password, connectTimeout: CONNECT_MS });
+      return connection.on('error', onLost).on('end', onLost);
+    },
+    drop: (connection) => connection.destroy(),
+  };
+  const forWrites = new Connections(connector, timeoutMs);
+  const forReads = new Connections(connector, timeoutMs);
+  const forOwnCopies = new Connections(
+    { ...connector, connect: (server, onLost) => connector.connect(server, onLost).then(allowStaleReads) },
+    timeoutMs,
+  );
+  const dialect: Dialect = {
+    ...statementsFor(escapeId(database ?? 'tabletproof', true), database === undefined),
+    write: running(forWrites),
+    read: running(forReads),
+    readOwnCopy: running(forOwnCopies),
+  };
+  const leads = (node: string) => isPrimary(dialect.read, node);
+  const routes = routesFor(options, selfDeclaredLeader(options.nodes, leads));
+  return adopted<SqlClient>(options, {
+    prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
+    leads,
+    query: async (server, statement, values) => (await dialect.read(server, statement, values)).rows,
+    async close() {
+      for (const connections of [forWrites, forReads, forOwnCopies]) connections.close();
+    },
+  });
+}

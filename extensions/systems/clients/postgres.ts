@@ -1,0 +1,85 @@
+/** PostgreSQL and what else speaks its protocol, through pg. */
+import type { Client as Connection, QueryResult } from 'pg';
+import { endpointOf } from './addresses.ts';
+import { memberOf, refusingIf } from './answers.ts';
+import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { optionalLibrary } from './library.ts';
+import { adopted } from './lifetime.ts';
+import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { type Dialect, prepareSql, type Row, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
+
+/** SQLSTATEs that abort a transaction before its commit. 40003, "statement completion unknown", is none of them. */
+const refusals: ReadonlySet<unknown> = new Set([
+  '25006', // read_only_sql_transaction
+  '40001', // serialization_failure
+  '40P01', // deadlock_detected
+  '42501', // insufficient_privilege
+  '42P01', // undefined_table
+  '53100', // disk_full
+]);
+
+/** Whether an error of pg says that the statement has changed nothing. A FATAL or PANIC may come after the commit. */
+export function isPostgresRefusal(error: unknown): boolean {
+  return memberOf(error, 'severity') === 'ERROR' && refusals.has(memberOf(error, 'code'));
+}
+
+function running(connections: Connections<Connection>): RunSql {
+  return (server, statement, values = []) =>
+    connections.use(server, async (connection) => {
+      // A text with several statements gives a list of results.
+      const results: QueryResult<Row> | QueryResult<Row>[] = await connection
+        .query<Row>(statement, [...values])
+        .catch(refusingIf(isPostgresRefusal));
+      const last = [results].flat().at(-1);
+      return { rows: last?.rows ?? [], changed: last?.rowCount ?? 0 };
+    });
+}
+
+const statements = {
+  create: [
+    'CREATE TABLE IF NOT EXISTS tabletproof_ids (id text PRIMARY KEY)',
+    'CREATE TABLE IF NOT EXISTS tabletproof_keys (k text PRIMARY KEY, v text)',
+  ],
+  insertId: 'INSERT INTO tabletproof_ids VALUES ($1)',
+  selectIds: 'SELECT id FROM tabletproof_ids',
+  putKey: 'INSERT INTO tabletproof_keys VALUES ($1, $2) ON CONFLICT (k) DO UPDATE SET v = excluded.v',
+  deleteKey: 'DELETE FROM tabletproof_keys WHERE k = $1',
+  selectKeys: 'SELECT k, v FROM tabletproof_keys',
+  selectVersion: "SELECT substring(version() from '^\\S+ \\S+') AS version",
+};
+
+/** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
+export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
+  const { default: pg } = await optionalLibrary('pg', import('pg'));
+  const { user = 'postgres', password = '', database = 'postgres', timeoutMs } = options;
+  const connector: Connector<Connection> = {
+    async connect(server, onLost) {
+      // As a function, so that pg never sends the PGPASSWORD or the ~/.pgpass of the kit's user instead.
+      const login = { user, password: () => password, database, ssl: false };
+      const connection = new pg.Client({
+        ...endpointOf(options, server),
+        ...login,
+        connectionTimeoutMillis: CONNECT_MS,
+      });
+      await connection.on('error', onLost).on('end', onLost).connect();
+      return connection;
+    },
+    drop: (connection) => void connection.end().catch(() => undefined),
+  };
+  const forWrites = new Connections(connector, timeoutMs);
+  const forReads = new Connections(connector, timeoutMs);
+  const read = running(forReads);
+  const dialect: Dialect = { ...statements, write: running(forWrites), read, readOwnCopy: read };
+  const leads = async (node: string) =>
+    (await read(node, 'SELECT pg_is_in_recovery() AS follows')).rows[0]?.follows === false;
+  const routes = routesFor(options, selfDeclaredLeader(options.nodes, leads));
+  return adopted<SqlClient>(options, {
+    prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
+    leads,
+    query: async (server, statement, values) => (await read(server, statement, values)).rows,
+    async close() {
+      forWrites.close();
+      forReads.close();
+    },
+  });
+}

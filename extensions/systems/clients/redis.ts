@@ -1,0 +1,151 @@
+/** Redis and Valkey, with or without Sentinel, through ioredis. The ids are one set, and the keys one hash. */
+import type { Redis } from 'ioredis';
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { Answer } from '../driver.ts';
+import { retry } from '../support/attempts.ts';
+import { secret } from '../support/secrets.ts';
+import { authorityOf, endpointOf } from './addresses.ts';
+import { answerTo, memberOf, refusingIf } from './answers.ts';
+import type { Client, ClientOptions, Operations } from './client.ts';
+import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { optionalLibrary } from './library.ts';
+import { adopted } from './lifetime.ts';
+import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
+
+const IDS = 'tabletproof:ids';
+const KEYS = 'tabletproof:keys';
+const WAIT_MS = 1000;
+
+/** The errors by which a server rejects a command before it runs. */
+const REFUSAL = /^(READONLY|NOREPLICAS|MISCONF|LOADING|MASTERDOWN|OOM|BUSY|NOAUTH|NOPERM|MOVED|CLUSTERDOWN) /;
+
+/** Where the servers are, and what the application waits for. */
+export interface RedisOptions extends ClientOptions {
+  /** For how many replicas each write waits by `WAIT`. When absent, no `WAIT` is sent. */
+  readonly wait?: number | undefined;
+  /** The Sentinels that the application asks for the primary, by their names in `addresses`. They imply `failover`. */
+  readonly sentinels?: readonly string[] | undefined;
+  readonly sentinelPassword?: string | undefined;
+  /** The node that a Sentinel means by an address, if that is not the one in `addresses`. */
+  readonly nodeAt?: ((host: string, port: number) => string | undefined) | undefined;
+}
+
+/** A client of Redis servers. */
+export interface RedisClient extends Client {
+  /** Sends a command to one server, for a driver's own setup. */
+  command(server: string, name: string, ...args: readonly (string | number)[]): Promise<unknown>;
+}
+
+/** Whether an error of ioredis says that the command has changed nothing. */
+export function isRedisRefusal(error: unknown): boolean {
+  return memberOf(error, 'name') === 'ReplyError' && REFUSAL.test(messageOf(error));
+}
+
+async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
+  const library = await optionalLibrary('ioredis', import('ioredis'));
+  return {
+    async connect(server, onLost) {
+      const isSentinel = options.sentinels?.includes(server);
+      const connection = new library.Redis({
+        ...endpointOf(options, server),
+        username: isSentinel ? '' : (options.user ?? ''),
+        password: (isSentinel ? options.sentinelPassword : options.password) ?? '',
+        protocol: 2,
+        lazyConnect: true,
+        enableReadyCheck: false,
+        disableClientInfo: true,
+        // By default ioredis connects again, and sends the unanswered commands a second time.
+        retryStrategy: () => null,
+        enableOfflineQueue: false,
+        connectTimeout: CONNECT_MS,
+        disconnectTimeout: 0,
+      });
+      // The rejection of `connect` only says that the connection is closed.
+      let cause: unknown;
+      connection.on('end', onLost).on('error', (error: unknown) => {
+        cause ??= error;
+      });
+      await connection.connect().catch((error: unknown) => Promise.reject(cause ?? error));
+      return connection;
+    },
+    drop: (connection) => connection.disconnect(),
+  };
+}
+
+/** Sentinel's protocol for clients: ask a Sentinel for the primary, and then verify its role. */
+function leaderBySentinels(options: RedisOptions, client: Pick<RedisClient, 'command' | 'leads'>): FindLeader {
+  const listedAt = (host: string, port: number) =>
+    options.nodes.find((node) => authorityOf(options, node) === `${host}:${port}`);
+  const { sentinels = [], nodeAt = listedAt } = options;
+  return leaderFinder(sentinels, async (sentinel) => {
+    const monitored = await client.command(sentinel, 'SENTINEL', 'MASTERS');
+    const nodes = (Array.isArray(monitored) ? monitored : []).flatMap((fields: readonly unknown[]) => {
+      const field = (name: string) => String(fields[fields.indexOf(name) + 1]);
+      return nodeAt(field('ip'), Number(field('port'))) ?? [];
+    });
+    const [node] = nodes;
+    return node !== undefined && (await client.leads(node)) ? node : undefined;
+  });
+}
+
+function versionIn(info: string): string {
+  if (/^redis_mode:cluster|^server_mode:cluster/m.test(info))
+    throw new Error('this is Redis Cluster, which is sharded; the client redis needs a primary with its replicas');
+  const valkey = /^valkey_version:(\S+)/m.exec(info)?.[1];
+  return valkey === undefined ? `Redis ${/^redis_version:(\S+)/m.exec(info)?.[1]}` : `Valkey ${valkey}`;
+}
+
+function operationsOn(
+  { nodes, wait = 0 }: RedisOptions,
+  routes: Routes,
+  forWrites: Connections<Redis>,
+  forReads: Connections<Redis>,
+): Operations {
+  // WAIT covers the earlier writes of its own connection.
+  async function send(connection: Redis, command: (connection: Redis) => Promise<unknown>): Promise<Answer> {
+    await command(connection).catch(refusingIf(isRedisRefusal));
+    return wait === 0 || (await connection.wait(wait, WAIT_MS)) >= wait ? 'ok' : 'unknown';
+  }
+  const change = (command: (connection: Redis) => Promise<unknown>) =>
+    answerTo(routes.write((server) => forWrites.use(server, (connection) => send(connection, command))));
+  const ask = <Reply>(node: string | undefined, command: (connection: Redis) => Promise<Reply>) =>
+    node === undefined ? routes.read((server) => forReads.use(server, command)) : forReads.use(node, command);
+  const readIds = (node?: string) => ask(node, (connection) => connection.smembers(IDS));
+  return {
+    ...routes.roles,
+    write: (id) => change((connection) => connection.sadd(IDS, id)),
+    read: () => readIds(),
+    ...(nodes.length > 0 && { readNode: readIds }),
+    putKey: (key, value) => change((connection) => connection.hset(KEYS, key, value)),
+    deleteKey: (key) => change((connection) => connection.hdel(KEYS, key)),
+    readKeys: (node) => ask(node, (connection) => connection.hgetall(KEYS)),
+  };
+}
+
+/** A client of a primary and its replicas. Redis Cluster is not supported. */
+export async function redisClient(options: RedisOptions): Promise<RedisClient> {
+  const { nodes, sentinels = [], sentinelPassword = '', timeoutMs } = options;
+  secret(sentinelPassword);
+  const connector = await connectorFor(options);
+  const forWrites = new Connections(connector, timeoutMs);
+  const forReads = new Connections(connector, timeoutMs);
+  const command: RedisClient['command'] = (server, name, ...args) =>
+    forReads.use(server, (connection) => connection.call(name, ...args));
+  const leads = async (node: string) => /^role:master/m.test(String(await command(node, 'INFO', 'replication')));
+  const routes =
+    sentinels.length > 0
+      ? routesFor({ ...options, failover: true }, leaderBySentinels(options, { command, leads }))
+      : routesFor(options, selfDeclaredLeader(nodes, leads));
+  return adopted<RedisClient>(options, {
+    async prepare(waitMs) {
+      const info = await retry(() => routes.read((server) => command(server, 'INFO', 'server')), waitMs);
+      return { ...operationsOn(options, routes, forWrites, forReads), serverVersion: versionIn(String(info)) };
+    },
+    leads,
+    command,
+    async close() {
+      forWrites.close();
+      forReads.close();
+    },
+  });
+}

@@ -1,0 +1,159 @@
+/** Object stores, through the AWS SDK. Each id and each key is one object. No node has a copy of its own to read. */
+import { Agent } from 'node:http';
+import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
+import { codeOf } from '../../../fixtures/errors.ts';
+import type { Answer } from '../driver.ts';
+import { retry } from '../support/attempts.ts';
+import { authorityOf } from './addresses.ts';
+import { answerTo, memberOf, refusingIf } from './answers.ts';
+import type { Client, ClientOptions, Operations } from './client.ts';
+import { adopted } from './lifetime.ts';
+import { routesFor } from './routing.ts';
+import { type Fetched, KeyObjects, type Listed } from './s3Keys.ts';
+
+const IDS = 'ids/';
+const KEYS = 'keys/';
+const USUAL_TIMEOUT_MS = 15_000;
+
+/** Where the gateways are, and the keys for them. */
+export interface S3Options extends ClientOptions {
+  /** It is created if need be; `tabletproof` when absent. */
+  readonly bucket?: string | undefined;
+  /** `us-east-1` when absent. */
+  readonly region?: string | undefined;
+}
+
+/** Errors that reject a request for what it is. After a 5xx, also after SlowDown, the object may have been stored. */
+const refusals: ReadonlySet<unknown> = new Set([
+  'AccessDenied',
+  'InvalidAccessKeyId',
+  'NoSuchBucket',
+  'RequestTimeTooSkewed',
+  'SignatureDoesNotMatch',
+]);
+
+/** Whether an error of the SDK says that the request has changed nothing. */
+export function isS3Refusal(error: unknown): boolean {
+  return codeOf(error) === 'ECONNREFUSED' || refusals.has(memberOf(error, 'name'));
+}
+
+/** The bucket as one server offers it. */
+class Gateway {
+  readonly #client: Sdk.S3Client;
+  readonly #bucket: string;
+  readonly #timeoutMs: number;
+
+  constructor(
+    private readonly sdk: typeof Sdk,
+    options: S3Options,
+    server: string,
+  ) {
+    this.#bucket = options.bucket ?? 'tabletproof';
+    this.#timeoutMs = options.timeoutMs ?? USUAL_TIMEOUT_MS;
+    this.#client = new sdk.S3Client({
+      endpoint: `http://${authorityOf(options, server)}`,
+      forcePathStyle: true,
+      // With all of these given, the SDK looks for nothing in the user's profile or at a metadata service.
+      region: options.region ?? 'us-east-1',
+      credentials: { accessKeyId: options.user ?? 'anonymous', secretAccessKey: options.password ?? 'anonymous' },
+      defaultsMode: 'legacy',
+      useFipsEndpoint: false,
+      useDualstackEndpoint: false,
+      // A second attempt could be refused after the first has taken effect.
+      maxAttempts: 1,
+      requestChecksumCalculation: 'WHEN_REQUIRED',
+      responseChecksumValidation: 'WHEN_REQUIRED',
+      requestHandler: { httpAgent: new Agent({ keepAlive: true }) },
+      cacheMiddleware: true,
+    });
+  }
+
+  async createBucket(): Promise<void> {
+    // The keys need no right to create a bucket that exists.
+    const exists = await this.list(IDS).then(Boolean, () => false);
+    if (exists) return;
+    await this.#client.send(new this.sdk.CreateBucketCommand({ Bucket: this.#bucket }), this.#limit());
+    await this.list(IDS);
+  }
+
+  async put(Key: string, Body: string): Promise<void> {
+    await this.#client.send(new this.sdk.PutObjectCommand({ Bucket: this.#bucket, Key, Body }), this.#limit());
+  }
+
+  async delete(Key: string): Promise<void> {
+    await this.#client.send(new this.sdk.DeleteObjectCommand({ Bucket: this.#bucket, Key }), this.#limit());
+  }
+
+  async get(Key: string): Promise<Fetched | undefined> {
+    try {
+      const command = new this.sdk.GetObjectCommand({ Bucket: this.#bucket, Key });
+      const { Body, ETag } = await this.#client.send(command, this.#limit());
+      return { bytes: (await Body?.transformToByteArray()) ?? new Uint8Array(), etag: ETag };
+    } catch (error) {
+      if (memberOf(error, 'name') === 'NoSuchKey') return undefined;
+      throw error;
+    }
+  }
+
+  async list(Prefix: string): Promise<readonly Listed[]> {
+    const listed: Listed[] = [];
+    let ContinuationToken: string | undefined;
+    do {
+      const command = new this.sdk.ListObjectsV2Command({ Bucket: this.#bucket, Prefix, ContinuationToken });
+      const page = await this.#client.send(command, this.#limit());
+      for (const { Key = '', ETag } of page.Contents ?? []) listed.push({ name: Key.slice(Prefix.length), etag: ETag });
+      if (page.IsTruncated && [undefined, ContinuationToken].includes(page.NextContinuationToken))
+        throw new Error('a listing is truncated, but has no new continuation token');
+      ContinuationToken = page.IsTruncated ? page.NextContinuationToken : undefined;
+    } while (ContinuationToken !== undefined);
+    return listed;
+  }
+
+  close(): void {
+    this.#client.destroy();
+  }
+
+  #limit(): { readonly abortSignal: AbortSignal } {
+    return { abortSignal: AbortSignal.timeout(this.#timeoutMs) };
+  }
+}
+
+/** A client over plain HTTP, with the bucket in the path. It makes one attempt at each request. */
+export async function s3Client(options: S3Options): Promise<Client> {
+  process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= 'true';
+  const sdk = await import('../../../adapters/objects/s3/bundled.ts');
+  const gateways = new Map<string, Gateway>();
+  function on(server: string): Gateway {
+    const gateway = gateways.get(server) ?? new Gateway(sdk, options, server);
+    gateways.set(server, gateway);
+    return gateway;
+  }
+  const routes = routesFor({ ...options, failover: false }, async () => undefined);
+  async function send(server: string, request: (gateway: Gateway) => Promise<void>): Promise<Answer> {
+    await request(on(server)).catch(refusingIf(isS3Refusal));
+    return 'ok';
+  }
+  const change = (request: (gateway: Gateway) => Promise<void>) =>
+    answerTo(routes.write((server) => send(server, request)));
+  const keys = new KeyObjects();
+  const operations: Operations = {
+    ...routes.roles,
+    write: (id: string, value = id) => change((gateway) => gateway.put(IDS + id, value)),
+    read: async () => (await routes.read((server) => on(server).list(IDS))).map(({ name }) => name),
+    readValue: async (id) => (await routes.read((server) => on(server).get(IDS + id)))?.bytes,
+    putKey: (key, value) => keys.changing(key, () => change((gateway) => gateway.put(KEYS + key, value))),
+    deleteKey: (key) => keys.changing(key, () => change((gateway) => gateway.delete(KEYS + key))),
+    readKeys: () =>
+      routes.read(async (server) => keys.valuesOf(await on(server).list(KEYS), (key) => on(server).get(KEYS + key))),
+  };
+  return adopted<Client>(options, {
+    async prepare(waitMs) {
+      await retry(() => routes.write((server) => on(server).createBucket()), waitMs);
+      return operations;
+    },
+    leads: async () => true,
+    async close() {
+      for (const gateway of gateways.values()) gateway.close();
+    },
+  });
+}
