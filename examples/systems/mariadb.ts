@@ -1,9 +1,9 @@
 // MariaDB Galera Cluster: three nodes that all take writes.
-// Needs mariadbd, mariadb-install-db, rsync and lsof on the PATH, Galera 4, and: npm install --save-dev mysql2
+// Needs mariadbd, mariadb-install-db, rsync and lsof on the PATH, and Galera 4.
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { balancer, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
-import { mariadbServers, operations, unprivileged } from './mariadbServers.ts';
+import { mysqlClient, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
+import { mariadbServers, unprivileged } from './mariadbServers.ts';
 
 const library = process.env.GALERA_LIBRARY ?? '/usr/lib/galera/libgalera_smm.so';
 const timeouts =
@@ -50,31 +50,24 @@ export default async function open(size = 3, moreOptions: string[] = [], recover
     const isWhole = position !== '' && !existsSync(`${servers.data(node)}/sst_in_progress`);
     return isWhole ? [{ node, position, seqno: Number(position.split(/[:,]/)[1]) }] : [];
   }
-  const [writer, reader] = [balancer(nodes), balancer(nodes)];
+  const client = await mysqlClient({ nodes, addresses: servers.sockets(nodes) });
 
   await servers.install(nodes);
   // Nodes that begin at the same position join without a full copy.
   const origin = `${randomUUID()}:0`;
   await startAt('a', origin, true);
-  await retry(() => servers.createTables('a'));
+  await retry(() => client.query('a', 'SELECT 1'));
   for (const node of nodes.slice(1)) {
     await startAt(node, origin, false);
-    await retry(() => servers.version(node));
+    await retry(() => client.query(node, 'SELECT 1'));
   }
   return {
+    ...(await client.prepare()),
     nodes,
     quorum: (size + 1) / 2,
     dynamicQuorum: true,
     settleMs: 45_000,
     jobs: 3,
-    serverVersion: await retry(() => servers.version('a')),
-    ...operations(
-      (...query) => writer((node) => servers.sql(node, ...query)),
-      (select, node) =>
-        node === undefined
-          ? reader((any) => servers.sql(any, select))
-          : servers.sql(node, `SET STATEMENT wsrep_sync_wait=0, wsrep_dirty_reads=ON FOR ${select}`),
-    ),
     start,
     stop: processes.stop,
     freeze: processes.freeze,

@@ -1,29 +1,27 @@
 // Redis-Raft of March 2020. Commit d589127 has stale reads, which dfd91d4 fixes.
 // Needs redis-server 6 on the PATH, the path of the module in REDISRAFT, and: npm install --save-dev ioredis
 import assert from 'node:assert';
-import type { Redis } from 'ioredis';
-import { Processes, ports, type Replicated, retry } from 'tabletproof/systems';
-import { connections } from '../valkey.ts';
+import { Processes, ports, type Replicated, redisClient, retry } from 'tabletproof/systems';
 
 const nodes = ['a', 'b', 'c'];
 
 export default async function open(): Promise<Replicated> {
   const processes = new Processes();
   const [port, library] = [await ports(nodes), process.env.REDISRAFT ?? assert.fail('REDISRAFT is not set')];
-  const [on, address] = [connections(port), (node: string) => `127.0.0.1:${port[node]}`];
+  const { command } = await redisClient({ nodes, addresses: port });
+  const address = (node: string) => `127.0.0.1:${port[node]}`;
   const start = async (node: string) =>
     processes.start(node, 'redis-server', [
       ...['--bind', '127.0.0.1', '--port', `${port[node]}`, '--save', ''],
       ...['--loadmodule', library, `id=${nodes.indexOf(node) + 1}`, `addr=${address(node)}`],
     ]);
-  const expectInfo = async (node: string, info: RegExp) =>
-    assert.match(`${await on(node, (db) => db.call('RAFT.INFO'))}`, info);
+  const expectInfo = async (node: string, info: RegExp) => assert.match(`${await command(node, 'RAFT.INFO')}`, info);
   // Followers refuse every command, and adding an id twice does no harm.
-  const onLeader = <T>(work: (db: Redis) => Promise<T>) => Promise.any(nodes.map((node) => on(node, work)));
+  const onLeader = (name: string, ...args: string[]) => Promise.any(nodes.map((node) => command(node, name, ...args)));
 
   await Promise.all(nodes.map(start));
   for (const [nth, node] of nodes.entries()) {
-    await retry(() => on(node, (db) => db.call('RAFT.CLUSTER', nth === 0 ? ['INIT'] : ['JOIN', address('a')])));
+    await retry(() => command(node, 'RAFT.CLUSTER', ...(nth === 0 ? ['INIT'] : ['JOIN', address('a')])));
     await retry(() => expectInfo(node, new RegExp(`num_voting_nodes:${nth + 1}`)));
   }
   return {
@@ -31,8 +29,8 @@ export default async function open(): Promise<Replicated> {
     quorum: 2,
     settleMs: 15_000,
     leader: () => Promise.any(nodes.map((node) => expectInfo(node, /role:leader/).then(() => node))),
-    write: (id) => onLeader((db) => db.sadd('ids', id)).then(() => 'ok'),
-    read: () => onLeader((db) => db.smembers('ids')),
+    write: (id) => onLeader('SADD', 'ids', id).then(() => 'ok'),
+    read: async () => [await onLeader('SMEMBERS', 'ids')].flat().map(String),
     start,
     stop: processes.stop,
     freeze: processes.freeze,

@@ -1,8 +1,8 @@
 // MariaDB with semi-synchronous replication: a fixed primary and two replicas.
-// Needs mariadbd and mariadb-install-db on the PATH, and: npm install --save-dev mysql2
+// Needs mariadbd and mariadb-install-db on the PATH.
 import { randomUUID } from 'node:crypto';
-import { Processes, ports, type Replicated, retry, secret } from 'tabletproof/systems';
-import { mariadbServers, operations, unprivileged } from '../mariadbServers.ts';
+import { mysqlClient, Processes, ports, type Replicated, retry, secret } from 'tabletproof/systems';
+import { mariadbServers, unprivileged } from '../mariadbServers.ts';
 
 const nodes = ['a', 'b', 'c'];
 const patient = ['--rpl-semi-sync-master-timeout=86400000', '--rpl-semi-sync-master-wait-point=AFTER_SYNC'];
@@ -16,6 +16,7 @@ export const strict = () => open(...patient);
 async function open(...moreOptions: string[]): Promise<Replicated> {
   const processes = new Processes();
   const [port, servers, password] = [await ports(['a']), mariadbServers(processes), secret(randomUUID())];
+  const client = await mysqlClient({ nodes, addresses: servers.sockets(nodes), leader: 'a' });
   const primary = ['--bind-address=127.0.0.1', `--port=${port.a}`, '--log-bin=bin', '--sync-binlog=1'];
   async function start(node: string) {
     const role =
@@ -29,26 +30,20 @@ async function open(...moreOptions: string[]): Promise<Replicated> {
   await servers.install(nodes);
   await Promise.all(nodes.map(start));
   await retry(() =>
-    servers.sql('a', "SET STATEMENT sql_log_bin=0 FOR ALTER USER root@'127.0.0.1' IDENTIFIED BY ?", password),
+    client.query('a', "SET STATEMENT sql_log_bin=0 FOR ALTER USER root@'127.0.0.1' IDENTIFIED BY ?", [password]),
   );
   const source = `MASTER_HOST='127.0.0.1', MASTER_PORT=${port.a}, MASTER_USER='root', MASTER_PASSWORD=?`;
   for (const node of nodes.slice(1)) {
     await retry(() =>
-      servers.sql(node, `CHANGE MASTER TO ${source}, MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1`, password),
+      client.query(node, `CHANGE MASTER TO ${source}, MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1`, [password]),
     );
-    await servers.sql(node, 'START SLAVE');
+    await client.query(node, 'START SLAVE');
   }
-  await servers.createTables('a');
   return {
+    ...(await client.prepare()),
     nodes,
     quorum: 2,
-    fixedLeader: 'a',
     settleMs: 40_000,
-    serverVersion: await servers.version('a'),
-    ...operations(
-      (...query) => servers.sql('a', ...query),
-      (select, node = 'a') => servers.sql(node, select),
-    ),
     start,
     stop: processes.stop,
     freeze: processes.freeze,

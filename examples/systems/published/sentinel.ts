@@ -3,9 +3,7 @@
 import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import type { Redis } from 'ioredis';
-import { Processes, ports, type Replicated, retry, secret } from 'tabletproof/systems';
-import { connections } from '../valkey.ts';
+import { Processes, ports, type Replicated, redisClient, retry } from 'tabletproof/systems';
 
 const nodes = ['a', 'b', 'c'];
 const sentinels = ['client1', 'client2', 'client3'];
@@ -18,8 +16,10 @@ export const wait = () => open(1);
 
 async function open(replicas: number): Promise<Replicated> {
   const processes = new Processes();
-  const [port, password] = [await ports([...nodes, ...sentinels]), secret(randomUUID())];
-  const on = connections(port, password);
+  const port = await ports([...nodes, ...sentinels]);
+  const password = randomUUID();
+  const login = { password, sentinelPassword: password };
+  const client = await redisClient({ nodes, addresses: port, sentinels, wait: replicas, ...login });
   const start = async (name: string) =>
     processes.start(name, 'valkey-server', ['./valkey.conf', ...(nodes.includes(name) ? [] : ['--sentinel'])]);
   // Sentinel has these files rewritten, so a node keeps its role over a restart.
@@ -29,14 +29,7 @@ async function open(replicas: number): Promise<Replicated> {
     return start(name);
   }
   const until = (name: string, info: RegExp) =>
-    retry(async () => assert.match(await on(name, (db) => db.info()), info));
-  async function leader() {
-    const address = await on('client1', (db) => db.call('SENTINEL', 'get-master-addr-by-name', 'm'));
-    return nodes.find((node) => `${address}` === `127.0.0.1,${port[node]}`) ?? assert.fail('there is no primary');
-  }
-  // The protocol for clients: ask a Sentinel, then verify the role.
-  const onLeader = async <T>(work: (db: Redis) => Promise<T>) =>
-    on(await leader(), async (db) => ((await db.role())[0] === 'master' ? work(db) : assert.fail('not the primary')));
+    retry(async () => assert.match(String(await client.command(name, 'INFO')), info));
 
   const settings = [`masterauth ${password}`, 'appendonly yes', 'appendfsync always', 'repl-diskless-sync-delay 0'];
   for (const node of nodes) await create(node, [...settings, node === 'a' ? '' : `replicaof 127.0.0.1 ${port.a}`]);
@@ -48,20 +41,13 @@ async function open(replicas: number): Promise<Replicated> {
   for (const name of sentinels) await create(name, lines);
   for (const name of sentinels) await until(name, /slaves=2,sentinels=3/);
   return {
+    ...(await client.prepare()),
     nodes,
     quorum: 1 + replicas,
     staleReads: true,
     notPromised: { 'WQ-12': 'Sentinel promotes no replica that has been out of touch with the primary for long' },
     settleMs: 30_000,
     jobs: 3,
-    leader,
-    write: (id) =>
-      onLeader(async (db) => {
-        await db.sadd('ids', id);
-        return replicas === 0 || (await db.wait(replicas, 1000)) >= replicas ? 'ok' : 'unknown';
-      }),
-    read: () => onLeader((db) => db.smembers('ids')),
-    readNode: (node) => on(node, (db) => db.smembers('ids')),
     start,
     stop: processes.stop,
     freeze: processes.freeze,

@@ -168,7 +168,7 @@ test('a wrong export or subject is a usage error', async () => {
 
 test.each([
   ['valkey', []],
-  ['etcd', ['httpJson.ts']],
+  ['etcd', []],
   ['mariadb', ['mariadbServers.ts']],
 ])('init writes a driver for %s, and its test', async (name, imported) => {
   const to = join(folder, name);
