@@ -1,5 +1,6 @@
 // MariaDB Galera Cluster: three nodes that all take writes.
 // Needs mariadbd, mariadb-install-db, rsync and lsof on the PATH, and Galera 4.
+import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { mysqlClient, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
@@ -56,13 +57,14 @@ export default async function open(size = 3, moreOptions: string[] = [], recover
   // Nodes that begin at the same position join without a full copy.
   const origin = `${randomUUID()}:0`;
   await startAt('a', origin, true);
-  await retry(() => client.query('a', 'SELECT 1'));
+  const operations = await client.prepare();
   for (const node of nodes.slice(1)) {
     await startAt(node, origin, false);
-    await retry(() => client.query(node, 'SELECT 1'));
+    // A SELECT that reaches a node while it joins can hang.
+    await retry(async () => assert((await client.query(node, "SHOW STATUS LIKE 'wsrep_ready'"))[0]?.Value === 'ON'));
   }
   return {
-    ...(await client.prepare()),
+    ...operations,
     nodes,
     quorum: (size + 1) / 2,
     dynamicQuorum: true,
