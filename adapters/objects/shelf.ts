@@ -3,7 +3,7 @@ import { compareKeys } from './keys.ts';
 
 /** The checksum that a client gave with an object, in base64. */
 export interface GivenChecksum {
-  readonly algorithm: 'crc32' | 'crc32c' | 'sha1' | 'sha256';
+  readonly algorithm: 'crc32' | 'crc32c' | 'crc64nvme' | 'sha1' | 'sha256';
   readonly value: string;
 }
 

@@ -17,6 +17,11 @@ export function checkWriteConditions(head: RequestHead, key: string, current: Sh
   if (noneMatch !== undefined && names(noneMatch, current)) throw failed('If-None-Match');
 }
 
+/** Whether a deletion with this ETag as its condition may go ahead. */
+export function allowsDeletion(match: string | undefined, current: ShelfObject | undefined): boolean {
+  return match === undefined || names(match, current);
+}
+
 /**
  * Checks the conditions of a read (RFC 9110, section 13.2.2).
  * @throws S3Error `PreconditionFailed`, or `NotModified` for a client that has the object already
@@ -67,6 +72,7 @@ function isLater(object: ShelfObject, date: string | undefined): boolean | undef
   return Math.floor(object.modifiedMs / 1000) * 1000 > dateMs;
 }
 
-function failed(condition: string): S3Error {
+/** The error for a condition that does not hold. */
+export function failed(condition: string): S3Error {
   return new S3Error('PreconditionFailed', `The condition ${condition} does not hold; read the object again.`);
 }

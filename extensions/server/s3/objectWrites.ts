@@ -1,6 +1,6 @@
 import { md5, type ShelfObject } from '../../../adapters/objects/shelf.ts';
 import { checksumHeader, givenChecksum } from './checksums.ts';
-import { checkCopyConditions, checkWriteConditions } from './conditions.ts';
+import { allowsDeletion, checkCopyConditions, checkWriteConditions, failed } from './conditions.ts';
 import { noSuchBucket, S3Error } from './errors.ts';
 import { storedHeaders } from './headers.ts';
 import { objectAt } from './objectReads.ts';
@@ -50,7 +50,10 @@ export function copyObject(call: Call): S3Reply {
 
 /** DeleteObject: a key with nothing under it counts as deleted. */
 export function deleteObject(call: Call): S3Reply {
-  bucketOf(call).shelf.remove(requestedKey(call));
+  const { shelf } = bucketOf(call);
+  const key = requestedKey(call);
+  if (!allowsDeletion(call.request.header('if-match'), shelf.get(key))) throw failed('If-Match');
+  shelf.remove(key);
   return emptyReply(204);
 }
 

@@ -194,10 +194,24 @@ describe('copies', () => {
   });
 });
 
+test('a deletion with the ETag of another object deletes nothing, alone or in a batch', async () => {
+  const { client, s3 } = rig;
+  const { ETag } = await rig.put('guarded', 'hello');
+  const remove = (IfMatch = '') => client.send(new s3.DeleteObjectCommand({ Bucket, Key: 'guarded', IfMatch }));
+  expect(await refusalOf(remove('"0"'))).toBe('PreconditionFailed 412');
+  const Delete = { Objects: [{ Key: 'guarded', ETag: '"0"' }] };
+  const { Errors } = await client.send(new s3.DeleteObjectsCommand({ Bucket, Delete }));
+  expect(Errors).toMatchObject([{ Code: 'PreconditionFailed' }]);
+  expect(await rig.read('guarded')).toBe('hello');
+  await remove(ETag);
+  expect(await refusalOf(get('guarded'))).toBe('NoSuchKey 404');
+});
+
 describe('checksums', () => {
   test.each([
     ['CRC32', 'ChecksumCRC32', 'NhCmhg=='],
     ['CRC32C', 'ChecksumCRC32C', 'mnG7TA=='],
+    ['CRC64NVME', 'ChecksumCRC64NVME', 'M3eFcAZSQlc='],
     ['SHA1', 'ChecksumSHA1', 'qvTGHdzF6KLavt4PO0gs2a6pQ00='],
     ['SHA256', 'ChecksumSHA256', 'LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ='],
   ] as const)('%s is verified, kept and told to those who ask', async (_name, field, right) => {

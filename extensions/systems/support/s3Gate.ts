@@ -7,7 +7,7 @@ import type { PlainReply, PlainRequest } from '../../../adapters/objects/signedR
 import { readHead } from '../../server/s3/request.ts';
 import { Denials } from '../backups/denials.ts';
 import type { Interceptor, JobRequest, RequestFaults, Served, StoreFaults } from '../backups/driver.ts';
-import { batchBody, failedCompletion, refusal, type S3Message, s3Message, stageOf } from './s3Messages.ts';
+import { batchBody, failsWith200, lateFailure, refusal, type S3Message, s3Message } from './s3Messages.ts';
 import { Scope } from './scope.ts';
 
 /** The store behind a gate. */
@@ -68,7 +68,7 @@ export class S3Gate {
   ): Promise<Handled> {
     const { kind, keys } = message;
     const exposed = keys.filter((key) => !this.upstream.spares(key));
-    if (how === 'refuse' && stageOf(message) === 'completion') return { reply: failedCompletion(message), changed: [] };
+    if (how === 'refuse' && failsWith200(message)) return { reply: lateFailure(message), changed: [] };
     if (how === 'refuse') return this.#refuse(message, exposed);
     const isChange = kind === 'put' || kind === 'delete';
     const denied = isChange ? this.#denials.deniedOf(kind, exposed) : [];

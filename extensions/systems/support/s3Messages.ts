@@ -32,7 +32,7 @@ function ofObject(head: RequestHead, key: string): Meaning {
 }
 
 /** Which request of a multipart upload it is, if any. */
-export function stageOf(head: RequestHead): string | undefined {
+function stageOf(head: RequestHead): string | undefined {
   if (parameter(head, 'uploads') !== undefined) return 'start of upload';
   if (parameter(head, 'uploadId') === undefined) return undefined;
   return { PUT: `part ${parameter(head, 'partNumber')}`, POST: 'completion' }[head.method] ?? 'parts';
@@ -70,9 +70,14 @@ export function refusal({ batch, keys, path }: S3Message, denied = keys): PlainR
   return xmlReply(200, xmlDocument(element('DeleteResult', lines)));
 }
 
-/** S3 sends the status of a completion before it joins the parts, so a failure comes with 200. */
-export function failedCompletion({ path }: S3Message): PlainReply {
-  return xmlReply(200, errorDocument('InternalError', 'The parts were not joined.', path, 'tabletproof'));
+/** S3 sends the status of a copy or a completion before it does the work, so their failures come with 200. */
+export function failsWith200(message: S3Message): boolean {
+  return stageOf(message) === 'completion' || message.header('x-amz-copy-source') !== undefined;
+}
+
+/** The answer to a copy or a completion that has failed. */
+export function lateFailure({ path }: S3Message): PlainReply {
+  return xmlReply(200, errorDocument('InternalError', 'The object was not written.', path, 'tabletproof'));
 }
 
 /** A batch that deletes these keys. */

@@ -76,6 +76,13 @@ test('a completion fails with 200, and a request whose answer is lost is carried
   expect(bodies).toEqual(['data']);
 });
 
+test('a refused copy fails with 200', async () => {
+  const { faults, endpoint, bodies } = await open();
+  faults.intercept?.(({ serve }) => serve('refuse').then(() => true));
+  const reply = await fetch(`${endpoint}/bucket/b`, { method: 'PUT', headers: { 'x-amz-copy-source': 'bucket/a' } });
+  expect([reply.status, await reply.text(), bodies]).toEqual([200, expect.stringContaining('InternalError'), []]);
+});
+
 test('SeaweedFS gets only the options that its release has, and no service on a fixed port', () => {
   const ofS3Ports = (help: string) => optionsFor(help).filter((option) => option.startsWith('-s3.port'));
   expect(ofS3Ports('  -s3.port int\n  -s3.port.grpc int\n')).toEqual([]);

@@ -8,22 +8,40 @@ import {
 } from '../../../../adapters/objects/signedRequest.ts';
 import { decodeChunks } from '../../../server/s3/chunked.ts';
 import { startObjectEndpoint } from '../../../server/s3/endpoint.ts';
-import { parameter } from '../../../server/s3/request.ts';
+import { decodePart, parameter } from '../../../server/s3/request.ts';
 import { childText, readXml } from '../../../server/s3/xmlReader.ts';
 import type { Processes } from '../../support/processes.ts';
 import type { Upstream } from '../../support/s3Gate.ts';
 import type { S3Message } from '../../support/s3Messages.ts';
 import { Scope } from '../../support/scope.ts';
 import { accessTo, startSeaweed } from '../../support/seaweed.ts';
-import type { JobClock } from './clock.ts';
+import { DAY_MS, type JobClock } from './clock.ts';
 import type { JobFile } from './file.ts';
 
-/** Encryption, tags, storage classes and further checksums change nothing that is checked, and not every store has them. */
+/** Encryption, tags, storage classes and Object Lock change nothing that is checked, and not every store has them. */
 const passedHeaders =
-  /^(content-(type|md5|disposition|language)|cache-control|range|if-(none-)?match|x-amz-(meta|copy-source(-range|-if-(none-)?match)?$))/;
+  /^(content-(type|md5|disposition|language)|cache-control|expires|range|if-(none-)?match|x-amz-(meta|checksum-|copy-source(-range|-if-(none-)?match)?$))/;
+const timeConditions = /^(x-amz-copy-source-)?if-(un)?modified-since$/;
 const signatureParameters = /^(x-amz-.*|AWSAccessKeyId|Signature|Expires)$/i;
 
+const uploadIdIn = (xml: string): string | undefined => /<UploadId>([^<]*)/.exec(xml)?.[1];
+
 const answer = (body: string): PlainReply => ({ status: 200, headers: {}, body: Buffer.from(body) });
+
+/** The body and the headers that are passed on. A body in chunks is joined, and the checksum that follows it becomes a header. */
+function plainContent({ header, headerNames, body }: S3Message) {
+  const chunks = header('x-amz-content-sha256')?.startsWith('STREAMING') ? decodeChunks(body) : undefined;
+  const given = new Map([
+    ...headerNames.map((name) => [name, header(name) ?? ''] as const),
+    ...(chunks?.trailers ?? []),
+  ]);
+  const headers = new Map([...given].filter(([name]) => passedHeaders.test(name)));
+  const codings = header('content-encoding')
+    ?.split(/\s*,\s*/)
+    .filter((coding) => coding !== 'aws-chunked');
+  if (codings?.length) headers.set('content-encoding', codings.join(','));
+  return { body: chunks?.bytes ?? body, headers: Object.fromEntries(headers) };
+}
 
 /** Starts the store that a job file names. It ends with the scope. */
 export async function startStore({ store, bucket = 'backups' }: JobFile, processes: Processes): Promise<BucketAccess> {
@@ -43,6 +61,8 @@ export class JobBucket implements Upstream {
   readonly watchers: ((message: S3Message) => void)[] = [];
   /** When each object was written. */
   readonly objects = new Map<string, number>();
+  /** When each multipart upload was started, by its id. */
+  readonly #uploads = new Map<string, number>();
 
   /** @param expiresByAge hides the time of the uploaded file, which rclone prefers to the object's, and which may be a real one. */
   constructor(
@@ -56,15 +76,12 @@ export class JobBucket implements Upstream {
   }
 
   forward(message: S3Message): Promise<PlainReply> {
-    const { method, key = '', header, headerNames } = message;
+    const { method, key = '' } = message;
     // Tags are not stored, but the AWS CLI asks for them before it copies a large object.
     if (parameter(message, 'tagging') !== undefined) return Promise.resolve(answer('<Tagging><TagSet/></Tagging>'));
-    const body = header('x-amz-content-sha256')?.startsWith('STREAMING')
-      ? decodeChunks(message.body).bytes
-      : message.body;
-    const headers = headerNames.filter((name) => passedHeaders.test(name)).map((name) => [name, header(name) ?? '']);
+    const { body, headers } = plainContent(message);
     const query = message.query.filter(([name]) => !signatureParameters.test(name));
-    return this.replace(message, { method, key, query, headers: Object.fromEntries(headers), body });
+    return this.replace(message, { method, key, query, headers: { ...headers, ...this.#conditionsOf(message) }, body });
   }
 
   async replace(message: S3Message, request: PlainRequest): Promise<PlainReply> {
@@ -75,11 +92,14 @@ export class JobBucket implements Upstream {
     if (message.kind === 'put' && reply.status < 300) {
       // A job may have created a bucket of its own.
       this.access = access;
-      this.objects.set(request.key, this.clock.nowMs);
+      this.#noteWrite(request.key, reply);
     }
     for (const watch of this.watchers) watch(message);
     if (!this.clock.isMoved || reply.status >= 300) return reply;
-    return message.kind === 'list' ? this.#datedListing(message, reply) : this.#datedObject(request.key, reply);
+    if (message.kind === 'list') return this.#datedListing(message, reply);
+    const isAboutUploads = ['uploads', 'uploadId'].some((name) => parameter(message, name) !== undefined);
+    if (message.kind === 'put' || isAboutUploads) return this.#datedUploads(message, reply);
+    return this.#datedObject(request.key, reply);
   }
 
   /** The keys in the bucket, at most a thousand. */
@@ -108,6 +128,38 @@ export class JobBucket implements Upstream {
   #timeOf(key: string): Date | undefined {
     const writtenMs = this.objects.get(key);
     return writtenMs === undefined ? undefined : this.clock.shown(writtenMs);
+  }
+
+  #noteWrite(key: string, reply: PlainReply): void {
+    this.objects.set(key, this.clock.nowMs);
+    const uploadId = uploadIdIn(reply.body.toString());
+    if (uploadId !== undefined) this.#uploads.set(uploadId, this.clock.nowMs);
+  }
+
+  /** The store knows only real times, so each condition on a time is replaced by one that has the same outcome there. */
+  #conditionsOf({ key = '', header, headerNames }: S3Message): Readonly<Record<string, string>> {
+    const source = header('x-amz-copy-source')?.replace(/^\/?[^/]*\/|\?.*/g, '');
+    const time = this.#timeOf(source === undefined ? key : decodePart(source));
+    const translated = (given: string): string => {
+      if (time === undefined || Number.isNaN(Date.parse(given))) return given;
+      const isModified = Date.parse(time.toUTCString()) > Date.parse(given);
+      return new Date(isModified ? DAY_MS : Date.now() + 1000).toUTCString();
+    };
+    const names = headerNames.filter((name) => timeConditions.test(name));
+    return Object.fromEntries(names.map((name) => [name, translated(header(name) ?? '')]));
+  }
+
+  /** Dates the result of a copy, a list of parts, or a list of unfinished uploads. */
+  #datedUploads(message: S3Message, reply: PlainReply): PlainReply {
+    const startOf = (uploadId = ''): string =>
+      this.clock.shown(this.#uploads.get(uploadId) ?? this.clock.nowMs).toISOString();
+    const dated = reply.body
+      .toString()
+      .replace(/(?<=<LastModified>)[^<]*/g, startOf(parameter(message, 'uploadId')))
+      .replace(/<Upload>.*?<\/Upload>/gs, (entry) =>
+        entry.replace(/(?<=<Initiated>)[^<]*/, startOf(uploadIdIn(entry))),
+      );
+    return { ...reply, body: Buffer.from(dated) };
   }
 
   #datedObject(key: string, reply: PlainReply): PlainReply {

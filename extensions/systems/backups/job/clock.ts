@@ -54,11 +54,11 @@ for word; do
 done
 for word; do
   shift
-  case $last in -d | -ud | --date) given=$word last=; continue ;; esac
+  case $last in -d | -[uR]d | -[uR][uR]d | --date) given=$word last=; continue ;; esac
   last=$word
   case $word in
     -d | --date) ;;
-    -ud) set -- "$@" -u ;;
+    -[uR]d | -[uR][uR]d) set -- "$@" "\${word%d}" ;;
     --date=*) given=\${word#*=} ;;
     -d*) given=\${word#-d} ;;
     *) set -- "$@" "$word" ;;
@@ -66,5 +66,20 @@ for word; do
 done
 [ -n "$given" ] || exec "$real" -d "$moved" "$@"
 now=$("$real" -u -d "$moved" '+%F %T')
+# GNU date ignores a weekday beside a date, so a weekday that stands without a date is resolved here.
+case $given in *[Ss][AaUu]* | *[Mm][Oo][Nn]* | *[Tt][HhUu]* | *[Ww][Ee]* | *[Ff][Rr]*)
+  pattern='((last|this|next|first|third|fourth|[0-9])[ -]+)?(sun|mon|tues?|wed(nes)?|thu(rs?)?|fri|sat(ur)?)(day)?'
+  phrase=$(printf ' %s ' "$given" | grep -oiE " $pattern[ ,]" | tr -d ,)
+  if [ -n "$phrase" ] && "$real" -d "$given \${now% *}" >/dev/null 2>&1; then
+    name=$(printf %s "\${phrase% }" | sed 's/.*[ -]//')
+    ahead=$(( ($("$real" -d "$name" +%w) - $("$real" -d "$moved" +%w) + 7) % 7 ))
+    case $(printf %s "$phrase" | tr A-Z a-z) in
+      *last*) nth=-1 ;; *next* | *first*) nth=1 ;; *third*) nth=3 ;; *fourth*) nth=4 ;;
+      *[0-9]*) nth=$(printf %s "$phrase" | tr -dc 0-9) ;; *) nth=0 ;;
+    esac
+    day=$("$real" -d "$("$real" -d "$moved" +%F) $(( ahead + 7 * (nth - (nth > 0 && ahead > 0)) )) days" +%F)
+    exec "$real" -d "$day $(printf ' %s ' "$given" | sed "s/\${phrase% },*/ /")" "$@"
+  fi
+esac
 "$real" -d "$given $now UTC" "$@" 2>/dev/null || "$real" -d "$given \${now% *}" "$@" 2>/dev/null || exec "$real" -d "$given" "$@"
 `;

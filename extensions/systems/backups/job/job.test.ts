@@ -92,10 +92,31 @@ describe.runIf(process.platform === 'linux')('with programs', { tags: 'long' }, 
     [['-d', '2020-01-05 + 1 day'], '2020-01-06'],
     [['-d', '20200105'], '2020-01-05'],
     [['-d@86400'], '1970-01-02'],
+    [['-d', 'last sunday'], '2040-03-04'],
+    [['-d', 'last saturday'], '2040-03-03'],
+    [['-d', 'next Friday'], '2040-03-16'],
+    [['-d', 'saturday'], '2040-03-10'],
+    [['-d', 'last sunday -2 weeks 09:30'], '2040-02-19'],
+    [['-d', '1 month ago'], '2040-02-10'],
+    [['-d', 'Sun, 05 Jan 2020 10:00:00 GMT'], '2020-01-05'],
   ])('date %j gives %s', (words, day) => {
     const offset = Math.round((Date.UTC(2040, 2, 10, 12) - Date.now()) / 1000);
     const env = { TZ: 'UTC', TABLETPROOF_DATE: locate('date'), TABLETPROOF_OFFSET: `${offset}` };
     expect(execFileSync('/bin/sh', ['-c', DATE_SCRIPT, 'date', ...words, '+%F'], { env }).toString()).toBe(`${day}\n`);
+  });
+
+  test('the store honours checksums and conditions, and tells all times by the clock of the job', async () => {
+    const unlock = `s3() { curl -sS "\${@:2}" "$AWS_ENDPOINT_URL/$BUCKET/$1"; }; status() { s3 "$@" -o /dev/null -w '%{http_code} '; }
+      status a -X PUT -d x -H 'x-amz-checksum-crc32: AAAAAA=='
+      status a -X PUT -d x -H 'x-amz-checksum-crc32: jNwWgw==' -H 'Content-Encoding: br'
+      status a -X DELETE -H 'If-Match: "0"'
+      for when in yesterday tomorrow; do status a -H "If-Modified-Since: $(date -Rd $when)"; done
+      s3 a -I -H 'x-amz-checksum-mode: ENABLED' | grep -ciE 'checksum-crc32|content-encoding'
+      { s3 b -X PUT -H "x-amz-copy-source: $BUCKET/a"; s3 'c?uploads' -X POST; s3 '?uploads'; } | grep -o ">$(date +%F)" | wc -l`;
+    const scope = new Scope();
+    onTestFinished(() => scope.close());
+    const job = await scope.run(jobWith({ unlock }));
+    expect(await job.unlock?.()).toBe('400 200 412 200 304 2\n2\n');
   });
 
   test('a sound job conforms, and leaves nothing beside its file', async () => {
