@@ -1,0 +1,97 @@
+/** A crash in words: when it came, what it took, and which file systems allow that. */
+import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
+import { type Operation, PAGE } from './recording.ts';
+
+/** What a finding says of its crash. */
+export interface Explanation {
+  /** Such as `power lost after rename(log.new, log), before its data was synced`. */
+  readonly text: string;
+  /** The rule of the model that allows it, with the file systems that follow the rule. */
+  readonly rule: string;
+  /** The operations around the crash, one to a line, each with its fate. */
+  readonly operations: readonly string[];
+}
+
+const SHOWN = { before: 20, after: 3, earlierLost: 5 };
+const ALL_THREE = 'ext4, XFS and btrfs';
+
+const ruleTexts: Record<Loss['rule'], string> = {
+  nothing: 'a killed process leaves its files as they are',
+  everything: 'whatever was not synced may be lost',
+  'all data': 'a name may reach the disk before the data of its file',
+  'all names': 'a name is safe only after a sync',
+  'one name': 'a name is safe only after a sync of its folder',
+  'one file': 'the data of one file may reach the disk before that of another',
+  'one page': 'the unsynced pages of a file reach the disk in any order',
+  'torn write': 'a write of several pages may reach the disk in part',
+};
+
+/** The file systems on which a loss can happen. */
+export function fileSystemsOf(model: DiskModel, crash: Crash): string {
+  const { rule } = crash.loss;
+  if (rule === 'nothing') return 'any file system';
+  if (model.rules === 'posix') return 'strict POSIX';
+  if (rule === 'everything' || rule === 'one page') return ALL_THREE;
+  if (rule === 'all names' || rule === 'torn write') return 'ext4 and XFS';
+  // ext4 and btrfs write a file's data before they commit a rename by which it replaces another.
+  const lost = new Set(model.lostIn(crash));
+  const done = model.recording.operations.slice(0, crash.after);
+  const emptied = new Set<number>();
+  for (const operation of done) {
+    if (operation.kind === 'write' && lost.has(operation)) emptied.add(operation.inode);
+    if (operation.kind === 'names' && operation.replaces && emptied.has(operation.inode)) return 'XFS';
+  }
+  return ALL_THREE;
+}
+
+function listOfPaths(operations: readonly Operation[]): string {
+  const paths = [...new Set(operations.map(({ path }) => path).toReversed())];
+  return paths.length > 3 ? `${paths.slice(0, 2).join(', ')} and ${paths.length - 2} more files` : paths.join(' and ');
+}
+
+/** What was not safe yet, as a clause. */
+function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | undefined): string {
+  const writes = lost.filter(({ kind }) => kind === 'write');
+  const [firstName] = lost.filter(isMetadata);
+  if (loss.rule === 'torn write') return `, which reached the disk only up to byte ${loss.page * PAGE}`;
+  if (loss.rule === 'one page')
+    return `, when the page at byte ${loss.page * PAGE} of ${listOfPaths(writes)} had not reached the disk, but later writes had`;
+  if (firstName && (writes.length === 0 || loss.rule === 'all names')) {
+    const synced = firstName.kind === 'names' ? 'the folder' : 'the file';
+    return firstName === last ? `, before ${synced} was synced` : `, before ${firstName.text} was synced`;
+  }
+  if (writes.length === 0) return '';
+  const isOwn = writes.every(({ inode }) => inode === last?.inode);
+  return isOwn ? ', before its data was synced' : `, before the data of ${listOfPaths(writes)} was synced`;
+}
+
+function operationsAround(model: DiskModel, crash: Crash, lost: ReadonlySet<Operation>): readonly string[] {
+  const { operations } = model.recording;
+  const first = Math.max(0, crash.after - SHOWN.before);
+  const lostEarlier = operations.slice(0, first).filter((operation) => lost.has(operation));
+  const inPart = crash.loss.rule === 'one page' || crash.loss.rule === 'torn write' ? ' in part' : '';
+  const lineOf = (operation: Operation): string => `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
+  const next = operations.slice(crash.after, crash.after + SHOWN.after);
+  const crashMs = next[0]?.endedMs ?? 0;
+  return [
+    ...lostEarlier.slice(0, SHOWN.earlierLost).map(lineOf),
+    ...(first > 0 ? ['...'] : []),
+    ...operations.slice(first, crash.after).map(lineOf),
+    crash.loss.rule === 'nothing' ? '-- killed --' : '-- power lost --',
+    ...next.map(({ text, beganMs }) => `${text}: ${beganMs < crashMs ? 'had not returned' : 'came later'}`),
+  ];
+}
+
+/** Explains a crash to the maintainer of the program. */
+export function explain(model: DiskModel, crash: Crash): Explanation {
+  const lost = model.lostIn(crash);
+  const done = model.recording.operations.slice(0, crash.after);
+  const last = done.findLast(({ kind }) => kind !== 'sync');
+  const what = crash.loss.rule === 'nothing' ? 'killed' : 'power lost';
+  const when = last === undefined ? 'before the first change of a file' : `after ${last.text}`;
+  return {
+    text: `${what} ${when}${unsafePart(crash.loss, lost, last)}`,
+    rule: `${fileSystemsOf(model, crash)}: ${ruleTexts[crash.loss.rule]}`,
+    operations: operationsAround(model, crash, new Set(lost)),
+  };
+}

@@ -1,0 +1,17 @@
+/**
+ * Crashes at file operations, for any program that writes to a folder:
+ *
+ * 1. `new Folder(path).read()` takes an image of the folder.
+ * 2. The program runs behind `straceWords`. `interpret(readCalls(...))` gives its operations.
+ * 3. `new DiskModel(trace)` says what is safe when, and `unseenIn` whether the trace has missed anything.
+ * 4. `crashStates` enumerates, `folder.write(model.imageAfter(state))` rebuilds, and `explain` words a finding.
+ */
+export { type Explanation, explain } from './explanation.ts';
+export { differences, Folder, TooMuchData } from './folder.ts';
+export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';
+export { type CallPlace, type Image, type Inode, type Operation, pathsIn, type Recording } from './recording.ts';
+export { type CrashState, type CrashStates, crashStates } from './states.ts';
+export { hasPaused, readCalls } from './strace/calls.ts';
+export { type Injection, injectionAt, straceObstacle, straceWords, type TraceOptions } from './strace/command.ts';
+export { interpret, type Trace } from './strace/interpreter.ts';
+export { unseenIn } from './unseen.ts';

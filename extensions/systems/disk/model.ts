@@ -1,0 +1,196 @@
+/*
+ * What a disk may hold after a crash. By default the model allows only what ext4, XFS or btrfs do with their default
+ * options; `realDisks.long.test.ts` provokes each loss on them.
+ *
+ * What is safe:
+ *
+ * 1. A sync covers what had ended before the sync began, and counts once it has returned.
+ * 2. A file's data is safe after `fsync` or `fdatasync` of that file, or after `sync`. A write with `O_SYNC` or `O_DSYNC`
+ *    is safe when it returns. `O_DIRECT` makes nothing safe, since the write may wait in the disk's own cache.
+ * 3. Names, truncations and attributes go through a journal, in their order. Any sync commits all earlier ones.
+ * 4. A sync that fails marks the file's unsynced pages as clean, so that no later sync writes them.
+ *
+ * What may become of the rest is a `Loss`:
+ *
+ * 5. A process that is killed loses nothing, since the kernel goes on.
+ * 6. Data reaches the disk page by page, in any order, and independently of the names. So a power loss may take the data
+ *    of all files or of one, the end of a write, or one page. A page that is lost holds what it held before, or zeros.
+ * 7. A page is written whole: with one write to it, all earlier writes to it survive.
+ * 8. If the journal's end is lost, so is each later write that has made a file longer or needed a new block.
+ *    Writes over older data may survive.
+ *
+ * Strict POSIX replaces rule 3: a name is safe only after a sync of its folder, a file's length and attributes only
+ * after a sync of the file, and any one unsafe name may be lost alone.
+ */
+import { Draft } from './draft.ts';
+import { type Image, type Operation, pagesOf, type Recording } from './recording.ts';
+
+/** Whose promises a program may rely on. */
+export type Rules = 'linux' | 'posix';
+
+/** What a crash takes of the changes that are not safe yet. Operations are given by their index. */
+export type Loss =
+  | { readonly rule: 'nothing' }
+  | { readonly rule: 'everything' }
+  | { readonly rule: 'all data' }
+  /** All names from this operation on, which is the first unsafe change of the journal. */
+  | { readonly rule: 'all names'; readonly from: number }
+  | { readonly rule: 'one name'; readonly operation: number }
+  | { readonly rule: 'one file'; readonly inode: number }
+  | { readonly rule: 'one page'; readonly inode: number; readonly page: number }
+  /** The pages of the latest write, from this one on. */
+  | { readonly rule: 'torn write'; readonly operation: number; readonly page: number };
+
+/** A crash after so many operations have ended. */
+export interface Crash {
+  readonly after: number;
+  readonly loss: Loss;
+}
+
+/** What a change waits for: a sync of this inode, or a commit of the journal. */
+type Queue = number | 'journal';
+
+/** Whether an operation goes through the journal (rule 3). */
+export function isMetadata({ kind }: Operation): boolean {
+  return kind === 'names' || kind === 'resize' || kind === 'attributes';
+}
+
+/** The crashes of one recording. */
+export class DiskModel {
+  /** By the index of a change: the index of the sync that makes it safe. */
+  readonly #safeAfter = new Map<number, number>();
+  /** By the index of a write: the index of the failed sync that has dropped it. */
+  readonly #droppedBy = new Map<number, number>();
+  /** By the index of a write: the latest operation up to it that has changed its file's length or blocks. */
+  readonly #reshapedBy = new Map<number, number>();
+
+  constructor(
+    readonly recording: Recording,
+    readonly rules: Rules = 'linux',
+  ) {
+    this.#followSyncs();
+    this.#followShapes();
+  }
+
+  /** The index of the sync that makes a change safe; infinite if there is none. */
+  safeAfter(index: number): number {
+    return this.#safeAfter.get(index) ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether a page of a write, or any other change, is on the disk after a crash. Rule 7 may add to that. */
+  survives(index: number, page: number, { after, loss }: Crash): boolean {
+    const operation = this.recording.operations[index];
+    if (operation === undefined || index >= after) return false;
+    if (loss.rule === 'nothing' || this.safeAfter(index) < after) return true;
+    if ((this.#droppedBy.get(index) ?? after) < after) return false;
+    const isWrite = operation.kind === 'write';
+    switch (loss.rule) {
+      case 'everything':
+        return false;
+      case 'all data':
+        return !isWrite;
+      case 'all names':
+        return isWrite && (this.rules === 'posix' || (this.#reshapedBy.get(index) ?? -1) < loss.from);
+      case 'one name':
+        return index !== loss.operation;
+      case 'one file':
+        return !isWrite || operation.inode !== loss.inode;
+      case 'one page':
+        return !isWrite || operation.inode !== loss.inode || page !== loss.page;
+      case 'torn write':
+        return index !== loss.operation || page < loss.page;
+    }
+  }
+
+  /** The changes that a crash takes, wholly or in part. */
+  lostIn(crash: Crash): readonly Operation[] {
+    return this.recording.operations.slice(0, crash.after).filter((operation, index) => {
+      if (operation.kind === 'write') return pagesOf(operation).some((page) => !this.survives(index, page, crash));
+      return isMetadata(operation) && !this.survives(index, 0, crash);
+    });
+  }
+
+  /** What the folder holds after a crash. An inode that no operation has changed is the very object of the recording. */
+  imageAfter(crash: Crash): Image {
+    const done = this.recording.operations.slice(0, crash.after);
+    const lastSurvivors = new Map<string, number>();
+    for (const [index, operation] of done.entries())
+      for (const page of operation.kind === 'write' ? pagesOf(operation) : [])
+        if (this.survives(index, page, crash)) lastSurvivors.set(`${operation.inode} ${page}`, index);
+    const draft = new Draft(this.recording.before);
+    for (const [index, operation] of done.entries()) {
+      if (operation.kind === 'write')
+        draft.write(operation, (page) => index <= (lastSurvivors.get(`${operation.inode} ${page}`) ?? -1));
+      else if (this.survives(index, 0, crash)) draft.change(operation);
+    }
+    return draft.image;
+  }
+
+  /** What the folder holds after the whole run, if the model has seen all of it. */
+  get finalImage(): Image {
+    return this.imageAfter({ after: this.recording.operations.length, loss: { rule: 'nothing' } });
+  }
+
+  /** Rules 1 to 4. Each change waits in one queue, until a sync takes it from there. */
+  #followSyncs(): void {
+    const { operations } = this.recording;
+    const queues = new Map<Queue, number[]>();
+    const takeBefore = (beganMs: number, queue: Queue): readonly number[] => {
+      const waiting = queues.get(queue) ?? [];
+      const firstLater = waiting.findIndex((index) => (operations[index]?.endedMs ?? 0) > beganMs);
+      return waiting.splice(0, firstLater < 0 ? waiting.length : firstLater);
+    };
+    const coveredBy = ({ inode, ofLastWrite, beganMs }: Operation & { kind: 'sync' }): readonly number[] => {
+      if (inode === undefined) return [...queues.keys()].flatMap((queue) => takeBefore(beganMs, queue));
+      const ofFile = ofLastWrite ? (queues.get(inode)?.splice(-1) ?? []) : takeBefore(beganMs, inode);
+      return ofFile.concat(takeBefore(beganMs, 'journal'));
+    };
+    for (const [index, operation] of operations.entries()) {
+      if (operation.kind === 'sync') {
+        for (const covered of coveredBy(operation)) this.#safeAfter.set(covered, index);
+      } else if (operation.kind === 'failure') {
+        const { inode, beganMs } = operation;
+        for (const dropped of inode === undefined ? [] : takeBefore(beganMs, inode))
+          this.#droppedBy.set(dropped, index);
+      } else {
+        const queue = this.#queueOf(operation);
+        if (!queues.has(queue)) queues.set(queue, []);
+        queues.get(queue)?.push(index);
+      }
+    }
+  }
+
+  #queueOf(change: Operation & { readonly inode: number }): Queue {
+    if (change.kind !== 'write' && this.rules === 'linux') return 'journal';
+    // A rename is atomic, so it is safe with the folder of its new name, which is its last entry.
+    return change.kind === 'names' ? (change.entries.at(-1)?.folder ?? change.inode) : change.inode;
+  }
+
+  /** What rule 8 needs to know. */
+  #followShapes(): void {
+    const { before, operations } = this.recording;
+    const shapes = new Map<number, { size: number; pages: Set<number>; changedBy: number }>();
+    for (const [index, operation] of operations.entries()) {
+      if (operation.kind !== 'write' && operation.kind !== 'resize') continue;
+      const old = before.get(operation.inode);
+      const shape = shapes.get(operation.inode) ?? {
+        size: old?.size ?? 0,
+        pages: new Set(old?.pages.keys()),
+        changedBy: -1,
+      };
+      shapes.set(operation.inode, shape);
+      if (operation.kind === 'resize') {
+        if (operation.size < shape.size) shape.pages.clear();
+        shape.size = operation.size;
+        shape.changedBy = index;
+        continue;
+      }
+      const end = operation.offset + operation.data.length;
+      const pages = pagesOf(operation);
+      if (end > shape.size || pages.some((page) => !shape.pages.has(page))) shape.changedBy = index;
+      shape.size = Math.max(shape.size, end);
+      for (const page of pages) shape.pages.add(page);
+      this.#reshapedBy.set(index, shape.changedBy);
+    }
+  }
+}

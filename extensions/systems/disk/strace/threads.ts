@@ -1,0 +1,57 @@
+/** What the kernel keeps for each traced thread: its descriptors and its working directory. */
+import { posix } from 'node:path';
+import { type Call, textOf } from './calls.ts';
+
+/** An open file. Descriptors that were duplicated or inherited share it. */
+export interface OpenFile {
+  /** Undefined for a file outside the recorded folder. */
+  readonly inode: number | undefined;
+  position: number;
+  appends: boolean;
+  /** Whether it was opened with `O_SYNC` or `O_DSYNC`. */
+  readonly syncsWrites: boolean;
+}
+
+/** What a thread shares with others, or gets a copy of. */
+export interface Thread {
+  /** A closed descriptor stays here until its number is used again. The path that strace prints tells whether it is current. */
+  readonly files: Map<number, OpenFile | undefined>;
+  readonly context: { directory: string; umask: number };
+}
+
+/** The threads of a trace by their ids. */
+export class Threads {
+  readonly #threads = new Map<number, Thread>();
+
+  /** @param directory where the recorded commands start. */
+  constructor(private readonly directory: string) {}
+
+  of({ thread: id }: Call): Thread {
+    const thread = this.#threads.get(id) ?? { files: new Map(), context: { directory: this.directory, umask: 0o022 } };
+    this.#threads.set(id, thread);
+    return thread;
+  }
+
+  clone(call: Call): void {
+    const { files, context } = this.of(call);
+    const flags = call.args.join();
+    this.#threads.set(Number.parseInt(call.result, 10), {
+      files: flags.includes('CLONE_FILES') ? files : new Map(files),
+      context: flags.includes('CLONE_FS') ? context : { ...context },
+    });
+  }
+
+  /**
+   * The absolute form of the nth path that a call was given. A call such as `renameat` has a descriptor before each
+   * path, and an empty path means that descriptor itself.
+   */
+  pathIn(call: Call, nth = 0): string {
+    const { context } = this.of(call);
+    const places = call.args.flatMap((argument, index) => (argument.startsWith('"') ? index : []));
+    const place = places[nth] ?? 1;
+    const before = call.args[place - 1] ?? '';
+    const descriptor = before.startsWith('"') ? undefined : textOf(before);
+    if (descriptor !== undefined && before.startsWith('AT_FDCWD')) context.directory = descriptor;
+    return posix.resolve(descriptor ?? context.directory, textOf(call.args[place]) ?? '');
+  }
+}
