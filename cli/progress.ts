@@ -157,13 +157,19 @@ export async function announced<T>(terminal: Terminal, text: string, work: () =>
  * @param elapsedMs since it began.
  * @param limitMs how long it may take.
  */
-export function progressText(progress: Progress, elapsedMs = 0, limitMs = Number.POSITIVE_INFINITY): string {
+export function progressText(
+  progress: Progress & { readonly isInFixedScenarios?: boolean },
+  elapsedMs = 0,
+  limitMs = Number.POSITIVE_INFINITY,
+): string {
   const { phase, done, of, failures } = progress;
   const total = Number.isFinite(of) ? `/${of}` : '';
   switch (phase) {
     case 'laws':
       return `laws ${done}/${of}, ${counted(failures, 'finding')}`;
     case 'scenarios':
+      if (progress.isInFixedScenarios && done === 0)
+        return `running the fixed scenarios, ${counted(failures, 'finding')}`;
       return [`runs ${done}${total}`, ...pace(progress, elapsedMs, limitMs), counted(failures, 'finding')].join(', ');
     case 'shrinking':
       return `shrinking finding ${done + 1}/${of}`;

@@ -1,5 +1,5 @@
 import colors from 'picocolors';
-import { COLUMNS } from '../reports/wrapping.ts';
+import { COLUMNS, wrapped } from '../reports/wrapping.ts';
 import type { Io } from './context.ts';
 
 export type Colors = ReturnType<typeof colors.createColors>;
@@ -22,4 +22,9 @@ export function wrappedCommand(command: string): string {
     line += ` ${word}`;
   }
   return [...lines, line].join(' \\\n');
+}
+
+/** A heading with a list below it; nothing without lines. */
+export function section(heading: string, lines: readonly string[], colors: Colors): string {
+  return lines.length === 0 ? '' : [colors.bold(heading), ...lines.map((line) => `  ${wrapped(line, 4)}`)].join('\n');
 }

@@ -16,10 +16,10 @@ const texts: readonly (readonly [suite: Clause['suite'], ...promises: readonly s
   [
     'replication',
     'a tablet has replication_num replicas (3 by default), each on a backend of its own',
-    'a load is planned, written to all replicas at once, published, and only then answered',
-    'a load succeeds exactly when as many replicas as write_quorum asks for report success; otherwise nothing changes',
+    'a write is planned, sent to all replicas at once, published, and only then answered',
+    'a write succeeds exactly when as many replicas as write_quorum asks for report success; otherwise nothing changes',
     'write_quorum is set by CREATE TABLE or ALTER TABLE, and unknown values are refused',
-    'a replica that missed a load is behind until it is repaired and never counts as holding the data',
+    'a replica that missed a write is behind until it is repaired and never counts as holding the data',
     'the checker assesses every replica in each interval by its version and by the health of its backend',
     'a replica whose version lags is repaired in place by an incremental clone',
     'a replica that is lost or too far behind is rebuilt by a full clone on a living backend',
@@ -27,7 +27,7 @@ const texts: readonly (readonly [suite: Clause['suite'], ...promises: readonly s
     'a clone copies from a healthy replica to the backend of the failed one, data first, then metadata',
     'after a clone redundant replicas are removed, and the repair is marked as done',
     'queries are answered while a tablet is being repaired',
-    'loads succeed while enough healthy replicas for the write quorum are left',
+    'writes succeed while enough healthy replicas for the write quorum are left',
     'every tablet that can be repaired is healthy again in the end',
   ],
   [

@@ -75,7 +75,7 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
     ...core,
     id: 'CP-3',
     check: 'visibility',
-    title: 'committed loads become visible once the faults have ended',
+    title: 'committed writes become visible once the faults have ended',
   },
   recovery: { ...core, id: 'CP-4', check: 'recovery', title: 'the cluster heals once the faults have ended' },
 };

@@ -4,8 +4,10 @@ import { cycleBlocks, cyclesIn } from './cycles.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
+import { headlineOf } from './headline.ts';
 import { HOW_TO_REPLAY } from './namedTarget.ts';
 import { changedStatuses, oldBugBlocks, oldBugSections } from './oldBugs/sections.ts';
+import { keptGroups, otherSubjectLines, type PromiseGroup, uncheckedGroups } from './promises.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
@@ -14,21 +16,21 @@ import { type Cause, causeHeading, representativeOf } from './story/causes.ts';
 import { harmNote } from './story/harm.ts';
 import { commandBlocks, headingOf, storyBlocks } from './story/markdown.ts';
 import { subjectsMarkdown } from './subjects.ts';
-import { issueLine, scopeLine, toldVerdict, verdictLine, warningsOf } from './summary.ts';
-import { counted, markdown, markdownTable } from './text.ts';
+import { effortLine, issueLine, scopeLine, toldVerdict, verdictLine, warningsOf } from './summary.ts';
+import { capitalized, counted, markdown, markdownTable } from './text.ts';
 import { toleratedTable } from './tolerated.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
 
 /**
- * `report.md`: the verdict, the findings by cause, and every property; what is known comes last. Whatever came from the target shows as plain text.
+ * `report.md`: the headline, the violations by cause, the promises that were kept or not checked, and every property; what is known comes last. Whatever came from the target shows as plain text.
  *
  * @param earlier how many counterexamples of earlier runs are kept in the same folder.
  */
 export function reportMarkdown(findings: Findings, earlier: number): string {
   const { result, complete } = findings;
   return [
-    `# ${markdown(verdictLine(result))}`,
-    `${markdown(scopeLine(result))}.`,
+    `# ${markdown(headlineOf(findings))}`,
+    `${markdown(verdictLine(result))}; ${markdown(effortLine(result))}.`,
     `${markdown(issueLine(findings))}.`,
     ...extentLines(result).map((line) => `This run: ${markdown(line)}.`),
     ...(result.log === undefined
@@ -39,9 +41,10 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...sessionLines(result).map((line) => markdown(line)),
     ...newCauses(findings).flatMap(causeBlocks),
     ...oldBugBlocks(oldBugSections(result), '##'),
+    ...keptBlocks(keptGroups(result)),
+    ...uncheckedBlocks(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),
     '## Subjects',
     subjectsMarkdown(result),
-    ...remediesOf(result).map((line) => markdown(line)),
     ...listBlocks('Unconfirmed', unconfirmedLines(result)),
     ...listBlocks('Notes', noteLines(result)),
     ...cycleBlocks(cyclesIn(result)),
@@ -74,7 +77,8 @@ export function jobSummary(findings: Findings): string {
       ...commandBlocks(cause[0]),
     ]);
   return [
-    `## tabletproof: ${markdown(verdictLine(result))}`,
+    `## ${markdown(headlineOf(findings))}`,
+    `tabletproof: ${markdown(verdictLine(result))}.`,
     `Target: ${markdown(scopeLine(result))}.`,
     ...[...extentLines(result), ...warningsOf(result)].map(markdown),
     ...told,
@@ -91,6 +95,21 @@ function toleratedBlocks(result: CampaignResult): readonly string[] {
   const rows = toleratedTable.rowsOf(result).map((row) => row.map((cell) => markdown(cell)));
   const head = toleratedTable.head.map((each) => each.toLowerCase());
   return rows.length === 0 ? [] : [`## ${toleratedTable.title}`, markdownTable(head, rows)];
+}
+
+/** The section "Promises kept"; nothing if there are none. */
+export function keptBlocks(groups: readonly PromiseGroup[]): readonly string[] {
+  return groups.length === 0 ? [] : ['## Promises kept', ...groups.flatMap(groupBlocks)];
+}
+
+/** The section "Not checked": groups of promises, and then sentences. Nothing if both are empty. */
+export function uncheckedBlocks(groups: readonly PromiseGroup[], sentences: readonly string[]): readonly string[] {
+  const blocks = [...groups.flatMap(groupBlocks), ...sentences.map((sentence) => markdown(capitalized(sentence)))];
+  return blocks.length === 0 ? [] : ['## Not checked', ...blocks];
+}
+
+function groupBlocks({ heading, promises }: PromiseGroup): readonly string[] {
+  return [`${markdown(heading)}:`, promises.map(({ id, title }) => `- ${markdown(`${title} (${id})`)}`).join('\n')];
 }
 
 /** A section that is a list of lines; nothing without any. */
@@ -140,7 +159,7 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   const [clearest, ...others] = cause;
   const link = (story: FiledStory): string => `[${markdown(headingOf(story))}](${story.folder}/trace.md)`;
   const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
-  const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}:`;
+  const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Violation'}:`;
   return [
     `${head} ${link(clearest)}`,
     ...storyBlocks(representativeOf(cause)),

@@ -3,7 +3,7 @@ import { tabletText } from '../model/commands/words.ts';
 import type { Command, Outcome } from '../model/scenario.ts';
 import { counted } from './text.ts';
 
-/** A command in words, for example `crash backend b2` or `load l3 into t1 (p1)`. The words may hold untrusted text. */
+/** A command in words, for example `crash backend b2` or `write l3 to t1 (p1)`. The words may hold untrusted text. */
 export function narrate(command: Command): string {
   return definitionOf(command.do).words(command);
 }
@@ -14,7 +14,7 @@ export function narrateOutcome(outcome: Outcome): string {
     case 'done':
       return 'done';
     case 'loaded':
-      return outcome.status === 'VISIBLE' ? 'loaded, visible' : 'loaded, committed but not yet visible';
+      return outcome.status === 'VISIBLE' ? 'acknowledged, visible' : 'acknowledged as committed, not yet visible';
     case 'answered':
       return `answered: ${outcome.contents.map((tablet) => `${tabletText(tablet)} has ${loads(tablet.loads)}`).join('; ')}`;
     case 'listed':

@@ -27,15 +27,15 @@ export function lackOf(properties: readonly PropertyResult[]): Lack {
 export function remediesOf(result: CampaignResult): readonly string[] {
   const { properties, target } = result;
   const verdict = gateVerdict(result);
-  if (verdict === 'conforms' && properties.some(({ isMain }) => isMain)) return additionsFor(properties);
+  const isCluster = /^(mysql|containers|cluster):/.test(target);
+  if (verdict === 'conforms' && properties.some(({ isMain }) => isMain))
+    return isCluster ? enablingLines(lackOf(properties).unable) : additionsFor(properties);
   if (verdict !== 'unknown') return [];
   const open = properties.filter(({ level, tolerated }) => level === 'must' && tolerated !== true);
   const { unable, unshown } = lackOf(open);
-  const isCluster = /^(mysql|containers|cluster):/.test(target);
-  const enabling = isCluster ? meansFor(unable) : [];
   const canBeExcused = open.every((each) => (each.unable === undefined ? each.unshown === undefined : !each.isMain));
   return [
-    ...(enabling.length === 0 ? [] : [`to check more, use: ${enabling.join('; ')}`]),
+    ...(isCluster ? enablingLines(unable) : []),
     ...(unshown.length === 0 ? [] : [`to check more, show: ${placesOf(unshown)}`]),
     ...(unable.length + unshown.length === 0 ? [] : subjectsToChoose(result)),
     ...(unable.length > 0 && canBeExcused && leavesSomeSubject(result)
@@ -48,7 +48,9 @@ export function remediesOf(result: CampaignResult): readonly string[] {
 export function additionsFor(properties: readonly PropertyResult[]): readonly string[] {
   const { unable, unshown } = lackOf(properties);
   const parts = [
-    ...(unable.length === 0 ? [] : [`add: ${unable.join(', ')}`]),
+    ...(unable.length === 0
+      ? []
+      : [`implement these in the adapter and list them as its capabilities: ${unable.join(', ')}`]),
     ...(unshown.length === 0 ? [] : [`show: ${placesOf(unshown)}`]),
   ];
   return parts.length === 0 ? [] : [`to check more, ${parts.join('; ')}`];
@@ -71,6 +73,12 @@ function leavesSomeSubject({ properties }: CampaignResult): boolean {
     .map(({ main }) => properties.filter(({ id }) => main.includes(id)))
     .filter(({ length }) => length > 0);
   return promises.length === 0 || promises.some((main) => lackOf(main).unable.length === 0);
+}
+
+/** A cluster has no adapter of the user's to extend. Options give it more capabilities. */
+function enablingLines(unable: readonly Capability[]): readonly string[] {
+  const enabling = meansFor(unable);
+  return enabling.length === 0 ? [] : [`to check more, use: ${enabling.join('; ')}`];
 }
 
 function meansFor(lacking: readonly Capability[]): readonly string[] {

@@ -30,9 +30,18 @@ export function wouldCatchLines(result: Judged): readonly string[] {
 
 /** One line for each subject, in columns. */
 export function subjectLines(result: Judged): readonly string[] {
-  return subjectResults(result).map((each) =>
-    `${each.subject.padEnd(10)} ${each.verdict.padEnd(8)} ${subjectExtent(each)}`.trimEnd(),
-  );
+  return subjectResults(result).map(subjectLine);
+}
+
+/** The same without the subjects that were no part of the run. */
+export function testedSubjectLines(result: Judged): readonly string[] {
+  return subjectResults(result)
+    .filter(({ verdict }) => verdict !== 'not checked')
+    .map(subjectLine);
+}
+
+function subjectLine(result: SubjectResult): string {
+  return `${result.subject.padEnd(10)} ${result.verdict.padEnd(8)} ${subjectExtent(result)}`.trimEnd();
 }
 
 /** The same as rows: name, title, verdict, extent, and the bugs that the run would have caught. */

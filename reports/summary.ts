@@ -3,6 +3,7 @@ import {
   gateVerdict,
   type PropertyResult,
   situationsLacking,
+  subjectResults,
   unconfirmedIn,
 } from '../engine/index.ts';
 import { grouped } from '../model/util/lists.ts';
@@ -24,6 +25,11 @@ export function verdictText(result: Pick<CampaignResult, 'verdict' | 'baseline'>
   return result.baseline === undefined ? result.verdict : besideBaseline[gateVerdict(result)];
 }
 
+/** Whether a run has checked too few properties for a verdict on any whole subject, as a run with `--property` has. */
+export function isPartial(result: Pick<CampaignResult, 'properties'>): boolean {
+  return subjectResults(result).every(({ verdict }) => verdict === 'unknown' || verdict === 'not checked');
+}
+
 /**
  * The verdict and what it rests on in one sentence, for example `conforms: 40 pass, 1 vacuous` or
  * `conforms with 2 known deviations: 39 pass, 2 known`.
@@ -42,7 +48,8 @@ export function verdictLine(
     ...(unconfirmed > 0 ? [counted(unconfirmed, 'unconfirmed failure')] : []),
   ];
   const known = verdict === 'conforms' && beside.length > 0 ? ` with ${beside.join(' and ')}` : '';
-  return `${verdict}${known}: ${tally(properties)}`;
+  const extent = verdict === 'conforms' && isPartial(result) ? ' in part' : '';
+  return `${verdict}${extent}${known}: ${tally(properties)}`;
 }
 
 /**
@@ -80,7 +87,12 @@ export function effortLine({
   runs,
   commands,
 }: Pick<CampaignResult, 'profile' | 'seed' | 'runs' | 'commands'>): string {
-  return `profile ${profile}, seed ${seed}, ${counted(runs, 'run')}, ${counted(commands, 'command')}`;
+  // `runs` counts only the random scenarios, which come after the fixed ones.
+  const effort =
+    runs === 0 && commands > 0
+      ? `${counted(commands, 'command')} before the first random scenario`
+      : `${counted(runs, 'run')}, ${counted(commands, 'command')}`;
+  return `profile ${profile}, seed ${seed}, ${effort}`;
 }
 
 function tally(properties: readonly PropertyResult[]): string {

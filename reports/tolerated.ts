@@ -30,17 +30,19 @@ export function toleratedIn({
   });
 }
 
-/** The table of tolerated failures, for pages. */
+/** The table of tolerated failures, for pages. A departure from a convention is no failure, and stands among the notes. */
 export const toleratedTable = {
   title: 'Tolerated failures',
   head: ['Property', 'Kind', 'Seen on', 'Rule'],
   rowsOf: (result: CampaignResult): readonly (readonly string[])[] =>
-    toleratedIn(result).map(({ property, kind, subject, rule, deviations }) => [
-      property,
-      kind,
-      subjectText(subject),
-      deviations === undefined ? rule : `${rule}: ${deviations.join(', ')}`,
-    ]),
+    toleratedIn(result)
+      .filter(({ rule }) => rule !== 'convention')
+      .map(({ property, kind, subject, rule, deviations }) => [
+        property,
+        kind,
+        subjectText(subject),
+        deviations === undefined ? rule : `${rule}: ${deviations.join(', ')}`,
+      ]),
 };
 
 function subjectText(subject: ReportedSubject | undefined): string {

@@ -29,19 +29,30 @@ export async function watchCampaign(
   // A real frontend shows dozens of known bugs, which must not look like failures in a log.
   const violations = new Set<string>();
   const startMs = performance.now();
+  let latest: Progress | undefined;
+  let isInFixedScenarios = false;
+  const show = (): void => {
+    if (latest === undefined) return;
+    const of = latest.phase === 'scenarios' && options.runs === UNLIMITED_RUNS ? Infinity : latest.of;
+    const state = { ...latest, of, failures: violations.size, isInFixedScenarios };
+    progress.show(progressText(state, performance.now() - startMs, options.timeLimitMs));
+  };
   const follow = (reached: Progress): void => {
     if (reached.phase === 'scenarios') standing = { ...standing, runs: reached.done, commands: reached.commands };
     if (reached.phase === 'shrinking') onShrinking?.(reached.finding);
-    const of = reached.phase === 'scenarios' && options.runs === UNLIMITED_RUNS ? Infinity : reached.of;
-    progress.show(
-      progressText({ ...reached, of, failures: violations.size }, performance.now() - startMs, options.timeLimitMs),
-    );
+    latest = reached;
+    show();
   };
   return progress
     .during(() =>
       judge({
         ...options,
         onProgress: follow,
+        onScenario: (isFixed) => {
+          isInFixedScenarios = isFixed === true;
+          show();
+          options.onScenario?.(isFixed);
+        },
         onFailure: findings.onFailure,
         onCounterexample: (counterexample) => {
           standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };

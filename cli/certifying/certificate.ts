@@ -7,7 +7,9 @@ import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
 import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
+import { headlineOf } from '../../reports/headline.ts';
 import { changedStatuses, oldBugSections } from '../../reports/oldBugs/sections.ts';
+import { isMainPromise, keptIn, otherSubjectLines, uncheckedGroups } from '../../reports/promises.ts';
 import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
@@ -16,12 +18,12 @@ import { type Cause, causeHeading, causeText, representativeOf } from '../../rep
 import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
-import { subjectLines, wouldCatchLines } from '../../reports/subjects.ts';
+import { testedSubjectLines, wouldCatchLines } from '../../reports/subjects.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
 import { alignedTable, numeric } from '../table.ts';
-import { type Colors, wrappedCommand } from '../terminal.ts';
+import { type Colors, section, wrappedCommand } from '../terminal.ts';
 
 const columns = ['property', 'level', 'verdict', ...numeric('exercised'), 'clauses', 'promise'];
 
@@ -30,6 +32,9 @@ const CAUSES_TOLD = 5;
 
 /** And so many properties are named that were not judged for one reason. */
 const IDS_NAMED = 8;
+
+/** A run without main promises names so many of the promises that were kept. */
+const PROMISES_NAMED = 5;
 
 /** A new note is cut here, so that it stays one line. */
 const NOTE_LENGTH = 84;
@@ -46,38 +51,61 @@ export interface Printing extends Verbosity {
   readonly earlier: number;
 }
 
-/** A report for a terminal: what broke and how to see it again, or why there is no verdict; then the verdict. The rest is counted. */
+/** A report for a terminal: the headline, then the violations or else what was kept and not checked, and last the verdict. */
 export function certificateText(findings: Findings, printing: Printing): string {
   const { result } = findings;
   const { colors, verbose, quiet } = printing;
   const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[gateVerdict(result)];
   if (quiet && !verbose)
     return inert(paint(colors.bold(plain(`${verdictLine(result)} on ${targetText(result.target)}`))));
-  const notes = [
-    ...(verbose ? detailsOf(findings, printing) : [obstacleLines(result)]),
-    result.session === undefined ? [] : sessionOutcome(result),
-    warningsOf(result).map((warning) => plain(warning)),
-    remediesOf(result),
-  ];
   const blocks = [
+    colors.bold(wrapped(plain(headlineOf(findings)), 0)),
     paragraph(sessionLines(result, verbose)),
     ...newCauses(findings).map((cause, nth) =>
       failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors),
     ),
     ...oldBugSections(result, verbose ? undefined : changedStatuses).map(({ title, lines }) =>
-      [colors.bold(title), ...lines.map((line) => `  ${wrapped(line, 4)}`)].join('\n'),
+      section(title, lines, colors),
     ),
-    verbose ? alignedTable(columns, result.properties.map(cells)) : '',
-    ...notes.map(paragraph),
-    (result.session === undefined ? wouldCatchLines(result) : []).map((line) => wrapped(line, 11)).join('\n'),
-    result.session === undefined
-      ? subjectLines(result)
-          .map((line) => wrapped(line))
-          .join('\n')
-      : '',
+    ...(result.session === undefined ? coverageBlocks(result, printing) : [paragraph(sessionOutcome(result))]),
+    ...(verbose ? [alignedTable(columns, result.properties.map(cells))] : []),
+    ...(verbose ? detailsOf(findings, printing).map(paragraph) : []),
+    paragraph(warningsOf(result).map((warning) => plain(warning))),
     [paint(colors.bold(wrapped(verdictLine(result)))), ...closingLines(findings, printing)].join('\n'),
   ];
   return inert(blocks.filter((block) => block !== '').join('\n\n'));
+}
+
+/** The promises that were kept, what was not checked, and the verdict on each subject of the run. */
+function coverageBlocks(result: CampaignResult, { colors, verbose }: Printing): readonly string[] {
+  const isViolated = gateVerdict(result) === 'violates';
+  const unchecked = [
+    ...(verbose ? [] : obstacleLines(result)),
+    ...(gateVerdict(result) === 'conforms' ? uncheckedGroups(result).map(({ heading }) => heading) : []),
+    ...remediesOf(result),
+    ...otherSubjectLines(result),
+  ];
+  return [
+    isViolated ? '' : section('Promises kept', keptLines(result), colors),
+    verbose
+      ? wouldCatchLines(result)
+          .map((line) => wrapped(line, 11))
+          .join('\n')
+      : '',
+    isViolated ? '' : section('Not checked', unchecked, colors),
+    paragraph(testedSubjectLines(result)),
+  ];
+}
+
+/** A terminal names the main promises, or a few others if the run has none. The report has all. */
+function keptLines(result: CampaignResult): readonly string[] {
+  const kept = keptIn(result);
+  const named = kept.some(isMainPromise) ? kept.filter(isMainPromise) : kept.slice(0, PROMISES_NAMED);
+  const rest = kept.length - named.length;
+  return [
+    ...named.map(({ id, title }) => plain(`${title} (${id})`)),
+    ...(rest === 0 ? [] : [`and ${rest} more, which the report lists`]),
+  ];
 }
 
 function paragraph(lines: readonly string[]): string {
@@ -205,7 +233,7 @@ export function byReason(
 function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): string {
   const isAlone = cause.length === 1 && inFull > 0;
   const summary = inFull > 0 ? causeHeading(cause) : causeText(cause);
-  const head = wrapped(plain(isAlone ? headingOf(cause[0]) : summary, 300), 5);
+  const head = wrapped(plain(isAlone ? headingOf(cause[0]) : summary, 300), 11);
   const others = cause
     .slice(inFull)
     .map(
@@ -220,5 +248,5 @@ function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): 
     ...storyLines(story).map(line),
     ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
   ]);
-  return [`${colors.red(colors.bold('FAIL'))} ${head}`, ...told, ...others.map(line)].join('\n');
+  return [`${colors.red(colors.bold('Violation:'))} ${head}`, ...told, ...others.map(line)].join('\n');
 }

@@ -1,4 +1,5 @@
 import { type CampaignResult, type Counterexample, type FailureKind, findingKey } from '../../engine/index.ts';
+import { failureTitle } from '../../reports/story/kinds.ts';
 import { plain, showable } from '../../reports/text.ts';
 import type { SearchProgress } from '../progress.ts';
 import type { OpenTarget } from '../targets/target.ts';
@@ -45,7 +46,10 @@ export function followFindings(
       const key = findingKey(counterexample);
       if (logged.has(key)) return;
       logged.set(key, exceptionsAt(shownAtMs.get(key) ?? Date.now()));
-      progress.say(`found after ${progress.seconds} s: ${key}`, plain(redact(counterexample.message), SEEN_LENGTH));
+      progress.say(
+        `found after ${progress.seconds} s: ${failureTitle(counterexample)}`,
+        plain(redact(counterexample.message), SEEN_LENGTH),
+      );
     },
     withLog: (result) =>
       log === undefined

@@ -8,7 +8,7 @@ import { propertiesOf } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
 import { clausesOfSubjects, isBaseSuite } from '../../properties/subjects.ts';
-import { type Case, fullRunner, needsOf } from '../../reports/expectations/cases.ts';
+import { type Case, needsOf } from '../../reports/expectations/cases.ts';
 import { drawnExercises, isDrawn } from '../../reports/expectations/exercises/drawn.ts';
 import { exercises } from '../../reports/expectations/exercises/exercises.ts';
 import { lawExercises } from '../../reports/expectations/exercises/laws.ts';
@@ -201,10 +201,16 @@ function printCases(
     each.needsJudge ? 'replay' : 'expectations',
     each.path,
   ]);
+  const needingReplay = fixtures.filter(({ needsJudge }) => needsJudge).length;
   const summary = [
-    `${counted(cases.length, 'case')}, listed in ${join(out, indexFile)}`,
-    `${counted(practised.length, 'exercise')}, and ${fixtures.length} for mutants, of which ${fixtures.filter(({ needsJudge }) => needsJudge).length} need tabletproof replay`,
-    `a runner that does not know ${fullRunner} skips ${cases.filter(({ document }) => document.needs.includes(fullRunner)).length} of them, and checks less in the others`,
+    `${counted(cases.length, 'case')} with expected results, listed in ${join(out, indexFile)}`,
+    `${fixtures.length} of them each expose a typical bug, and ${practised.length} exercise ordinary behaviour`,
+    ...(needingReplay === 0
+      ? []
+      : [
+          `Any runner can run all cases, but for ${needingReplay} the expected results leave room for the bug. ` +
+            '`tabletproof replay` checks every property, and catches those too.',
+        ]),
   ];
   print(
     context,

@@ -84,7 +84,7 @@ export const cloneProperties: readonly Property[] = [
   {
     ...described,
     id: 'CL-7',
-    title: 'a replica that is still being copied is neither read nor counted for a load',
+    title: 'a replica that is still being copied is neither read nor counted towards a write quorum',
     clauses: ['R10', 'R12'],
     occasions: ['stallClones'],
     basis: implied(
@@ -240,7 +240,7 @@ function judgeCount(step: Step, say: Say, table: string, partitions: readonly st
     if (finished < quorum) {
       about(say, tablet).violated(
         'unfinished replica counted',
-        `a load succeeded with ${finished} finished replicas of ${Tablets.describe(tablet)}, quorum ${quorum}`,
+        `a write succeeded with ${finished} finished replicas of ${Tablets.describe(tablet)}, quorum ${quorum}`,
       );
     }
   }

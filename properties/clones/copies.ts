@@ -44,7 +44,7 @@ export const copyProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'CL-8',
-    title: 'what is loaded during a clone is there afterwards, or the replica counts as behind',
+    title: 'a write during a clone reaches the new replica, or that replica counts as behind',
     clauses: ['R10'],
     occasions: ['stallClones'],
     basis: implied('Automatic replica repair', 'loads go on during a repair, and health is told by versions'),

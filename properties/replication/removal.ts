@@ -44,7 +44,7 @@ export const removalProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-18',
-    title: 'the removal of a redundant replica waits for the loads that had already written to it',
+    title: 'the removal of a redundant replica waits for the open writes that have already sent it rows',
     clauses: ['R11'],
     basis: convention(
       'TabletScheduler',
@@ -59,7 +59,7 @@ export const removalProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-19',
-    title: 'a replica that is about to go still stores what is loaded',
+    title: 'a replica that is about to be removed still stores new writes',
     clauses: ['R11', 'R13'],
     basis: convention('OlapTableSink', 'loads write to a marked replica as well'),
     level: 'should',

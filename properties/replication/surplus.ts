@@ -26,7 +26,7 @@ const ROUNDS = 8;
 export const surplusProperties: readonly Property[] = [
   {
     id: 'SC-30',
-    title: 'a redundant replica goes although there is always some load under way',
+    title: 'a redundant replica is removed even if some write is always under way',
     clauses: ['R11', 'R13'],
     level: 'should',
     suite: 'replication',

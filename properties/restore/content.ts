@@ -64,7 +64,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-3',
-    title: 'a load that was committed at the capture becomes visible after a restore',
+    title: 'a write that was committed when the snapshot was taken becomes visible after a restore',
     clauses: ['S10'],
     losesRows: { except: [] },
     basis: implied('Cluster Snapshot', 'a snapshot holds loading tasks, so one that was committed is not lost'),

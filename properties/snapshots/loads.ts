@@ -20,7 +20,7 @@ export const loadProperties: readonly SharedDataProperty[] = [
   {
     of: 'sharedData',
     id: 'SN-24',
-    title: 'a committed load becomes visible, and neither publishing nor a vacuum makes a table unreadable',
+    title: 'a committed write becomes visible, and neither publishing nor a vacuum makes a table unreadable',
     clauses: ['S10', 'S11'],
     basis: implied(
       'Cluster Snapshot',

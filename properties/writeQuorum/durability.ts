@@ -20,15 +20,21 @@ import { readOrders } from './witnesses.ts';
 export const durabilityProperties: readonly TabletProperty[] = [
   {
     id: 'DU-1',
-    title: 'what was acknowledged can be read as long as one backend that holds it lives',
+    title: 'an acknowledged write can be read as long as one backend that holds it is alive',
     clauses: ['R02', 'R05', 'R12'],
     losesRows: { except: ['readable table refused', 'read where the version never was', 'bad replica read'] },
     witness: readOrders,
     basis: implied(
       'Automatic replica repair',
-      'a load that succeeded is stored and visible, and queries run during a repair',
+      'a write that succeeded is stored and visible, and queries run during a repair',
     ),
-    basisOfKinds: { 'bad replica read': convention('LocalTablet', 'a replica that is marked bad serves no query') },
+    basisOfKinds: {
+      'acknowledged load is gone': implied(
+        'Loading data into a multi-replica table',
+        'a write is answered only after it was published, so every later query must see it',
+      ),
+      'bad replica read': convention('LocalTablet', 'a replica that is marked bad serves no query'),
+    },
     level: 'must',
     suite: 'replication',
     needs: ['query'],

@@ -32,7 +32,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-6',
-    title: 'a failed load changes nothing that a client can see, ever',
+    title: 'a failed write never changes anything that a client can see',
     clauses: ['R03'],
     basis: implied(
       'Loading data into a multi-replica table',
@@ -56,7 +56,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-7',
-    title: 'after a load every replica that could not store it is behind until it is repaired',
+    title: 'a replica that could not store a write counts as behind until it is repaired',
     clauses: ['R05'],
     occasions: ['crashBackend', 'failWrites'],
     basis: implied(
@@ -77,7 +77,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-8',
-    title: 'a visible load raises the version of its partitions by one, nothing lowers a version',
+    title: 'a visible write raises the version of its partitions by one, and nothing lowers a version',
     clauses: ['R02'],
     losesRows: ['version fell'],
     basis: implied(
@@ -116,7 +116,7 @@ function judgeFailedLoad(step: Step, say: Say): void {
   ))
     about(say, moved).violated(
       'failed load moved a version',
-      `the load failed, but ${Tablets.describe(moved)} is at version ${moved.visibleVersion} now`,
+      `the write failed, but ${Tablets.describe(moved)} is at version ${moved.visibleVersion} now`,
     );
 }
 

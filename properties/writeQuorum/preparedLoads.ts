@@ -24,7 +24,7 @@ export const preparedLoadProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-22',
-    title: 'a load is prepared only if a write quorum of every tablet has stored it',
+    title: 'a write is prepared only if a write quorum of every tablet has stored it',
     clauses: ['R03'],
     basis: convention('DatabaseTransactionMgr', 'the quorum is checked when a load is prepared'),
     form: 'outcome',
@@ -34,7 +34,7 @@ export const preparedLoadProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-23',
-    title: 'a prepared load can be committed, also after restarts and under a new leader',
+    title: 'a prepared write can be committed, also after restarts and under a new leader',
     clauses: ['R02', 'R13'],
     basis: convention(PAGE, 'a prepared load outlasts a crash, and can be committed once the cluster is back'),
     form: 'outcome',
@@ -44,7 +44,7 @@ export const preparedLoadProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-24',
-    title: 'nobody reads a prepared load before it is committed',
+    title: 'nobody reads a prepared write before it is committed',
     clauses: ['R02'],
     basis: convention(PAGE, 'a prepared load can still be rolled back'),
     conclusive: true,
@@ -56,7 +56,7 @@ export const preparedLoadProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-25',
-    title: 'a prepared load that is not committed within its timeout is aborted',
+    title: 'a prepared write that is not committed within its timeout is aborted',
     clauses: ['R03'],
     basis: convention(PAGE, `a prepared load is aborted after ${preparedTimeout.name}`),
     needs: ['prepareLoad', 'setConfig', 'virtualTime'],

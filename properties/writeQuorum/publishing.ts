@@ -33,7 +33,7 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-9',
-    title: 'the loads of a partition become visible as a whole, in the order in which they were committed',
+    title: 'each write to a partition becomes visible as a whole, in the order of the commits',
     clauses: ['R02'],
     basis: stated(
       'Loading data into a multi-replica table',
@@ -56,7 +56,7 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-11',
-    title: 'a replica that came after a load was written does not count as having it',
+    title: 'a replica that was created after a write was sent does not count as having that write',
     clauses: ['R05'],
     basis: clonesLeaveOpenLoads,
     needs: ['commitLoad'],
@@ -67,7 +67,7 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-16',
-    title: 'a load that was answered as committed becomes visible once a write quorum can publish it',
+    title: 'a write that was acknowledged as committed becomes visible once a write quorum can publish it',
     clauses: ['R02'],
     occasions: ['stallPublish'],
     basis: whileRepairing(
@@ -91,7 +91,7 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-21',
-    title: 'a committed load becomes visible although backends that stored it are lost, as long as one of them is left',
+    title: 'a committed write becomes visible as long as one backend that stored it is left',
     clauses: ['R02', 'R13', 'R14'],
     occasions: ['stallPublish'],
     basis: whileRepairing(

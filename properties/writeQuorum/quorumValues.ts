@@ -138,6 +138,6 @@ function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: Tabl
   for (const short of isVisible(outcome) ? loading.after.filter(lacksQuorum) : [])
     about(say, short).violated(
       'quorum of another number',
-      `the load succeeded with ${Tablets.completeRows(short).length} replicas of ${Tablets.describe(short)}`,
+      `the write succeeded with ${Tablets.completeRows(short).length} replicas of ${Tablets.describe(short)}`,
     );
 }

@@ -48,7 +48,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-3',
-    title: 'a load that succeeded has its data on a write quorum of every tablet that it wrote',
+    title: 'an acknowledged write is stored on a write quorum of the replicas of every tablet that it touched',
     clauses: ['R02', 'R03'],
     losesRows: ['visible though never held'],
     witness: visibleVersions,
@@ -85,7 +85,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-12',
-    title: 'a load that a write quorum of healthy replicas can store succeeds',
+    title: 'a write succeeds if a write quorum of healthy replicas can store it',
     clauses: ['R13'],
     basis: declarable(
       stated('Automatic replica repair', 'a repair holds up no load whose quorum can still be met', 'R13'),
@@ -100,7 +100,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
       if (step.outcome.kind === 'refused')
         say.violated(
           'refused with quorum',
-          `every tablet has a quorum of healthy replicas, but the load failed: ${step.outcome.message}`,
+          `every tablet has a quorum of healthy replicas, but the write failed: ${step.outcome.message}`,
           factsOfRefusal(step, loading),
         );
     },
@@ -108,7 +108,8 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-13',
-    title: 'a load with fewer writable replicas than the quorum fails and names the tablet or the backend',
+    title:
+      'a write fails if fewer replicas than the quorum can store it, and its error names the tablet or the backend',
     clauses: ['R03', 'R13'],
     basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success', 'R03'),
     basisOfKinds: {
@@ -132,7 +133,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-20',
-    title: 'one failing replica of three does not fail a load under MAJORITY',
+    title: 'under MAJORITY, a write succeeds although one replica of three fails',
     clauses: ['R03', 'R13'],
     basis: stated('Write quorum', 'MAJORITY is met by more than half of the replicas', 'R03'),
     form: 'outcome',
@@ -148,7 +149,7 @@ function judgeGaps(step: Step, say: Say): void {
   for (const short of loading.before.filter((tablet) => withoutGap(step, tablet) < loading.quorumOf(tablet)))
     about(say, short).violated(
       'gap counted',
-      `the load succeeded, but only ${withoutGap(step, short)} of ${loading.quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
+      `the write succeeded, but only ${withoutGap(step, short)} of ${loading.quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
     );
 }
 
@@ -165,7 +166,7 @@ function judgeCommit(step: Step, say: Say): void {
     if (whole.length < needed)
       about(say, tablet).violated(
         'gap counted',
-        `the load was ${step.command.do === 'prepareLoad' ? 'prepared' : 'committed'}, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
+        `the write was ${step.command.do === 'prepareLoad' ? 'prepared' : 'committed'}, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
       );
   }
 }
@@ -186,7 +187,7 @@ function judgePartitions({ command, outcome, before, after, isRunning }: Step, s
     [before, after].every((seen) => Cluster.partition(Cluster.table(seen, command.table), name) === undefined);
   const absent = command.partitions.find(isAbsent);
   if (absent === undefined || declines(say, isRunning && 'a new partition may not be shown yet')) return;
-  say.violated('success without partition', `the load succeeded, but ${command.table} has no partition ${absent}`);
+  say.violated('success without partition', `the write succeeded, but ${command.table} has no partition ${absent}`);
 }
 
 function judgeQuorum(step: Step, say: Say): void {
@@ -201,7 +202,7 @@ function judgeQuorum(step: Step, say: Say): void {
     if (holding >= needed) continue;
     about(say, tablet).violated(
       shortfallOf(step, tablet, needed),
-      `the load succeeded, but ${Tablets.describe(tablet)} has ${holding} of ${quorumOf(tablet)} replicas with its data`,
+      `the write succeeded, but ${Tablets.describe(tablet)} has ${holding} of ${quorumOf(tablet)} replicas with its data`,
     );
   }
 }
@@ -226,7 +227,7 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
   if (step.outcome.kind === 'loaded') {
     about(say, short).violated(
       'loaded below quorum',
-      `the load succeeded, but fewer replicas of ${Tablets.describe(short)} than the quorum can be written`,
+      `the write succeeded, but fewer replicas of ${Tablets.describe(short)} than the quorum can be written`,
     );
   } else if (step.outcome.kind === 'refused') {
     const { message } = step.outcome;
@@ -239,7 +240,7 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
     if (hasBackend && !hasAddress && !loading.before.some(isNamed))
       say.violated(
         'tablet not named',
-        `the load failed without naming a tablet or a backend: ${message}`,
+        `the write failed without naming a tablet or a backend: ${message}`,
         Faults.factsOfCall(step),
       );
   }

@@ -34,7 +34,7 @@ function clientEffect({ command, outcome }: TraceStep): Effect | undefined {
     lasts,
   });
   if ('load' in command) {
-    const lane = `load ${command.load}`;
+    const lane = `write ${command.load}`;
     if (outcome.kind === 'loaded') return client(lane, outcome.status);
     if (outcome.kind !== 'done') return client(lane, outcome.kind);
     if (command.do === 'prepareLoad') return client(lane, 'prepared', true);

@@ -4,6 +4,7 @@ import { stackMarkup } from '../stacks.ts';
 import type { Citation } from '../story/citations.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { measuredOf } from '../story/harm.ts';
+import { kindIdLines } from '../story/kinds.ts';
 import { partingCaveat, partingText } from '../story/parting.ts';
 import type { Topic } from '../story/relevance.ts';
 import { harmText, originText, topicOf } from '../story/story.ts';
@@ -27,12 +28,13 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${measured(story)}${stackMarkup(counterexample.stacks)}${logged(story)}${questionTables(story.questions)}
+    ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}
+    ${measured(story)}${stackMarkup(counterexample.stacks)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
-    ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}
+    ${counterexample.basis && html`<h4>Why this is required</h4><p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}
     ${worstCase(story)}${ids(story)}
-    <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)}</p>${commands.map(command)}</div>`;
+    <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)} ${kindIdLines(counterexample)}</p>${commands.map(command)}</div>`;
 }
 
 function measured({ counterexample }: FiledStory): Content {

@@ -2,8 +2,7 @@ import type { CampaignResult, Counterexample, PropertyResult } from '../../engin
 import { clauses } from '../../properties/clauses.ts';
 import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';
-import type { Findings } from '../findings.ts';
-import { remediesOf } from '../remedies.ts';
+import type { FiledStory, Findings } from '../findings.ts';
 import { subjectRows } from '../subjects.ts';
 import { toldVerdict } from '../summary.ts';
 import { toleratedTable } from '../tolerated.ts';
@@ -28,20 +27,22 @@ function tag(verdict: string): Markup {
   return html`<span class="tag ${tones[verdict]}">${verdict}</span>`;
 }
 
-/** The five subjects, and what the target would have to add. */
-export function subjectOverview(result: CampaignResult): Markup {
-  const rows = subjectRows(result).map(([name, title, verdict, ...rest]) => [name, tag(verdict), title, ...rest]);
-  return html`<h2>Subjects</h2>${table('Subjects', ['Subject', 'Verdict', 'About', 'Coverage', 'Would have caught'], rows)}
-    ${remediesOf(result).map((line) => html`<p class="soft">${line}</p>`)}`;
+/** The subjects of the run. */
+export function subjectOverview(result: CampaignResult): Content {
+  const rows = subjectRows(result)
+    .filter(([, , verdict]) => verdict !== 'not checked')
+    .map(([name, title, verdict, ...rest]) => [name, tag(verdict), title, ...rest]);
+  if (rows.length === 0) return false;
+  return html`<h2>Subjects</h2>${table('Subjects', ['Subject', 'Verdict', 'About', 'Coverage', 'Would have caught'], rows)}`;
 }
 
 /**
  * The clauses with the worst verdict of their properties: the broken ones in full, with their findings. A failure breaks only the clauses
- * that it rests on. The other clauses of its property are `related`.
+ * that it rests on. The other clauses of its property are `related`, and so are those of a section that only implies it.
  */
 export function clauseOverview({ result, causes }: Findings): Markup {
   const judged = clauses.flatMap((clause) => {
-    const citing = causes.flat().filter(({ citations }) => citations.some((each) => each.clause === clause.id));
+    const citing = causes.flat().filter((story) => breaks(story, clause.id));
     // A convention is no part of a clause.
     const ofProperties = result.properties
       .filter((property) => property.clauses.includes(clause.id))
@@ -55,7 +56,6 @@ export function clauseOverview({ result, causes }: Findings): Markup {
   const broken = judged.flatMap(({ id, promise, verdict, story }) =>
     story === undefined ? [] : [html`<li>${tag(verdict)} <a href="#${anchorOf(story)}">${id}</a> ${promise}</li>`],
   );
-  const passed = judged.filter(({ verdict }) => verdict === 'pass').length;
   const all = table(
     'Clauses',
     ['Clause', 'Verdict', 'Promise'],
@@ -65,7 +65,13 @@ export function clauseOverview({ result, causes }: Findings): Markup {
     judged.some(({ verdict }) => verdict === 'related') &&
     html`<p class="soft">${tag('related')} A property of this clause has failed, but that failure does not rest on it.</p>`;
   return html`<h2>Clauses</h2>${broken.length > 0 && html`<ul class="clauses">${broken}</ul>`}
-    <details ${broken.length === 0 && 'open'}><summary>${passed} of ${judged.length} clauses pass in all of their properties</summary>${all}${legend}</details>`;
+    <details><summary>The ${judged.length} statements of StarRocks' documentation that these promises rest on</summary>${all}${legend}</details>`;
+}
+
+/** What a section implies follows from its clauses together, so it does not show which of several is broken. */
+function breaks({ citations, counterexample }: FiledStory, clause: string): boolean {
+  const isCertain = counterexample.basis?.is !== 'implied' || citations.length === 1;
+  return isCertain && citations.some((each) => each.clause === clause);
 }
 
 /** A counterexample whose property has not failed, such as a false alarm, says nothing of a clause. */

@@ -5,17 +5,21 @@ import { newNoteLines, noteLines } from '../basis.ts';
 import { cycleMarkup, cyclesIn } from '../cycles.ts';
 import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
+import { headlineOf } from '../headline.ts';
 import { oldBugSections } from '../oldBugs/sections.ts';
+import { keptGroups, otherSubjectLines, uncheckedGroups } from '../promises.ts';
+import { remediesOf } from '../remedies.ts';
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
 import { type Cause, causeHeading, causeText } from '../story/causes.ts';
 import { harmNote } from '../story/harm.ts';
 import { headingOf } from '../story/markdown.ts';
 import { lengthOf } from '../story/story.ts';
-import { issueLine, scopeLine, verdictLine, verdictText, warningsOf } from '../summary.ts';
-import { counted, plain } from '../text.ts';
+import { effortLine, issueLine, verdictLine, verdictText, warningsOf } from '../summary.ts';
+import { capitalized, counted, plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
 import { anchorOf, findingBody } from './finding.ts';
+import { keptSection, pageHeader, uncheckedSection } from './layout.ts';
 import { type Content, html, type Markup } from './markup.ts';
 import {
   clauseOverview,
@@ -47,13 +51,33 @@ export function pageOf(title: string, body: Markup): string {
 export function reportPage(findings: Findings): string {
   const { result } = findings;
   const oldBugs = oldBugSections(result).map(({ title, lines }) => listOverview(title, lines));
+  const header = pageHeader(verdictTones[gateVerdict(result)], headlineOf(findings), [
+    `${verdictLine(result)}; ${effortLine(result)}`,
+    html`${issueLine(findings)}${logLink(result.log)}`,
+    ...sessionLines(result),
+    ...extentLines(result),
+    ...newNoteLines(result),
+    ...warningsOf(result),
+  ]);
+  const sections = [
+    findingList(result.baseline ? 'New violations' : 'Violations', newCauses(findings), findings),
+    oldBugs,
+    keptSection(keptGroups(result)),
+    uncheckedSection(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),
+    subjectOverview(result),
+    clauseOverview(findings),
+    listOverview('Notes', noteLines(result)),
+    cycleMarkup(cyclesIn(result)),
+    listOverview('Remarks', remarkLines(result)),
+    listOverview('Coverage goals', situationLines(result)),
+    toleratedOverview(result),
+    deviationOverview(result),
+    findingList(result.baseline ? 'Old failures' : 'Known findings', knownCauses(findings), findings),
+    propertyOverview(result),
+  ];
   return pageOf(
     `${verdictText(result)}: ${plain(result.target)}`,
-    html`<header class="claim ${verdictTones[gateVerdict(result)]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
-    ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
-    <main>${findingList(result.baseline ? 'New failures' : 'Findings', newCauses(findings), findings)}${oldBugs}${subjectOverview(result)}${clauseOverview(findings)}
-    ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
-    ${toleratedOverview(result)}${deviationOverview(result)}${findingList(result.baseline ? 'Old failures' : 'Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
+    html`${header}<main>${sections}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
   );
 }
@@ -76,14 +100,15 @@ function findingList(title: string, causes: readonly Cause<FiledStory>[], findin
 }
 
 /** An open finding says itself what happened. */
-function heading(cause: Cause, isOpen: boolean): Markup {
-  const text = isOpen ? `${cause[0].counterexample.property}: ${causeHeading(cause)}` : causeText(cause);
+function heading(cause: Cause, isOpen: boolean): Content {
+  if (isOpen && cause.length === 1) return false;
+  const text = isOpen ? causeHeading(cause) : causeText(cause);
   return html`<h3>${cause[0].counterexample.tolerated && html`<span class="tag warn">known</span> `}${plain(text, 260)}</h3>`;
 }
 
 function summary(story: FiledStory): Markup {
   const length = lengthOf(story);
-  return html`<summary><b>${headingOf(story)}</b> <span class="soft">${length === 0 ? 'one decision' : counted(length, 'step')}${harmNote(story.counterexample)}</span></summary>`;
+  return html`<summary><h3>${capitalized(headingOf(story))}</h3> <span class="soft">${length === 0 ? 'one decision' : counted(length, 'step')}${harmNote(story.counterexample)}</span></summary>`;
 }
 
 function packed(body: Markup, { folder }: FiledStory): Markup {

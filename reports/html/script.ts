@@ -1,4 +1,4 @@
-/** What the page does in the browser: it unpacks findings, opens what a link leads to, and copies commands. */
+/** What the page does in the browser: it unpacks findings, opens what a link leads to, searches the promises, and copies commands. */
 export const script = `
 async function unpack(details) {
   const holder = details.querySelector(':scope > [data-packed]');
@@ -26,6 +26,14 @@ async function copy(button) {
   setTimeout(() => { button.textContent = 'Copy'; }, 2000);
 }
 
+function search(words) {
+  for (const item of document.querySelectorAll('.promises li')) {
+    item.hidden = !item.textContent.toLowerCase().includes(words.trim().toLowerCase());
+    if (!item.hidden && words !== '') item.closest('details')?.setAttribute('open', '');
+  }
+}
+
+document.addEventListener('input', ({ target }) => search(target.value));
 document.addEventListener('toggle', ({ target }) => unpack(target), true);
 document.addEventListener('click', ({ target }) => {
   if (target.matches('.command button')) copy(target);

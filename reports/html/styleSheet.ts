@@ -17,9 +17,11 @@ export const styleSheet = `
 * { box-sizing: border-box; }
 body { max-width: 1200px; margin: 0 auto; padding: 20px; background: var(--page); color: var(--ink);
   font: 15px/1.45 system-ui, sans-serif; overflow-wrap: break-word; }
-h1 { margin: 4px 0; font-size: 1.6rem; }
+h1 { margin: 4px 0 8px; font-size: 1.35rem; line-height: 1.35; }
+header p { font-size: 13px; }
 h2 { margin: 28px 0 8px; font-size: 1.25rem; }
 h3 { margin: 22px 0 8px; font-size: 1.05rem; }
+summary h3 { display: inline; }
 h4 { margin: 16px 0 4px; }
 p { margin: 4px 0; }
 a { color: var(--link); }
@@ -30,6 +32,11 @@ summary { padding: 3px 0; cursor: pointer; }
 .soft, small, figcaption { color: var(--soft); font-size: 13px; }
 .tag { padding: 1px 8px; border-radius: 10px; background: var(--tone); font-size: 13px; font-weight: normal; white-space: nowrap; }
 .clauses { margin: 0; padding: 0; list-style: none; line-height: 1.8; }
+.promises { margin: 4px 0; padding-left: 1.6em; }
+.promises li { padding: 1px 0 1px 4px; }
+.kept { list-style-type: "\\2713"; }
+.kept ::marker { color: var(--good-ink); }
+.search { width: min(100%, 24em); padding: 4px 8px; font: inherit; }
 .claim { margin: 8px 0; padding: 8px 12px; border-left: 4px solid var(--edge); border-radius: 4px; background: var(--tone); }
 .claim > b { display: block; color: var(--edge); font-size: 13px; }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 12px; }
@@ -95,7 +102,7 @@ a:hover .head { stroke: var(--link); stroke-width: 2; }
 @media print {
   body { padding: 0; font-size: 12px; print-color-adjust: exact; }
   table, .promise, .soft, small, code { font-size: 11px; }
-  button { display: none; }
+  button, .search { display: none; }
   .wide { min-width: 0; }
   .listing td, .listing th { white-space: normal; overflow-wrap: anywhere; }
   figure, tr, .claim, .command { break-inside: avoid; }

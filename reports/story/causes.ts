@@ -2,6 +2,7 @@ import { type Counterexample, findingKey, harmRank } from '../../engine/index.ts
 import { checkOf } from '../../properties/incidents.ts';
 import { counted } from '../text.ts';
 import { differenceText } from './comparison.ts';
+import { kindText } from './kinds.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
 import { differsFromStart, lengthOf, type Story, topicOf } from './story.ts';
 
@@ -51,7 +52,7 @@ function guess(story: Story): string {
   const { course } = story;
   const [first] = course === undefined ? [] : firstDifferences(course, topicOf(story));
   if (course?.parting === undefined || first === undefined || !course.seen.timeline?.isFine)
-    return story.questions.length > 0 ? story.seen : story.counterexample.kind;
+    return story.questions.length > 0 ? story.seen : kindText(story.counterexample);
   return `${occasionOf(course, course.parting)}, ${differenceText(first)}`;
 }
 

@@ -6,7 +6,7 @@ export function lastingHarmText({ level, waitedSeconds, symptoms, hasUnavoidable
   if (waitedSeconds === 0) return `${level}: ${symptoms.join('; ')}`;
   const well = hasUnavoidable
     ? 'nothing is wrong but what these faults do to any system'
-    : 'all rows are there, the cluster is healthy and takes loads';
+    : 'all rows are there, the cluster is healthy and accepts writes';
   const since = startedFrom === undefined ? 'the faults have ended' : `a start from the ${startedFrom}`;
   const open =
     symptoms.length === 0 ? '; what else the difference does was not measured' : '; later it answers as usual';

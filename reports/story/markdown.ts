@@ -9,14 +9,16 @@ import type { Citation } from './citations.ts';
 import { type Cells, cellsText } from './comparison.ts';
 import { isCompared } from './course.ts';
 import { measuredOf } from './harm.ts';
+import { failureTitle, kindIdLines } from './kinds.ts';
 import { partingCaveat, partingText, weighing } from './parting.ts';
 import type { Proof } from './proof.ts';
 import { sidesOf } from './sides.ts';
 import { harmText, originText, type Story, topicOf } from './story.ts';
 
-/** For example `SL-4: slot not released`. */
-export function headingOf({ counterexample: { property, kind }, questions: [question] }: Story): string {
-  return `${property}: ${question === undefined ? kind : `wrong answer of ${question.law}`}`;
+/** For example `slot not released (SL-4)`. */
+export function headingOf({ counterexample, questions: [question] }: Story): string {
+  if (question === undefined) return failureTitle(counterexample);
+  return `wrong answer of ${question.law} (${counterexample.property})`;
 }
 
 /** `trace.md`: the whole story of a finding. It names no path, so that it stays right wherever its folder goes. */
@@ -28,8 +30,9 @@ export function traceMarkdown(story: Story): string {
     ...traceBlocks({ form: 'scenario', ...witness }, markdownStyle),
   ];
   return [
-    `# ${markdown(headingOf(story))}`,
+    `# Violation: ${markdown(headingOf(story))}`,
     ...claimBlocks(story),
+    ...kindIdLines(counterexample).map(markdown),
     ...exceptionBlocks(story),
     ...proofBlocks(story),
     '## On the target',
@@ -41,15 +44,17 @@ export function traceMarkdown(story: Story): string {
   ].join('\n\n');
 }
 
-/** A finding in short: claim, proof and steps. */
+/** A finding in short: what was expected and seen, the steps, and then the proof. */
 export function storyBlocks(story: Story): string[] {
   const { evidence, worst } = story.counterexample;
   return [
-    ...claimBlocks(story),
+    expectedAndSeen(story),
+    ...(evidence.form === 'law' ? [] : ['**Steps**']),
+    ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }, weighing(story.course, topicOf(story))),
+    ...basisBlocks(story),
     ...exceptionBlocks(story),
     ...proofBlocks(story),
     originText(story.counterexample),
-    ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }, weighing(story.course, topicOf(story))),
     ...(worst === undefined
       ? []
       : [`Worst case: ${harmText(worst.harm)}, in ${counted(worst.scenario.commands.length, 'command')}.`]),
@@ -57,10 +62,17 @@ export function storyBlocks(story: Story): string[] {
 }
 
 /** Expected and seen, and what the documentation promises. */
-export function claimBlocks({ expected, seen, citations, counterexample }: Story): string[] {
+export function claimBlocks(story: Story): string[] {
+  return [expectedAndSeen(story), ...basisBlocks(story)];
+}
+
+function expectedAndSeen({ expected, seen }: Story): string {
+  return markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]);
+}
+
+function basisBlocks({ citations, counterexample }: Story): string[] {
   const { basis } = counterexample;
   return [
-    markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]),
     ...(basis === undefined ? [] : [markdown(basisSentence(basis))]),
     ...citations.map(citationMarkdown),
     ...measuredOf(counterexample).map(([label, text]) => `**${capitalized(label)}:** ${markdown(text)}`),

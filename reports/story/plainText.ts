@@ -26,12 +26,12 @@ export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] 
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
+    steps: stepLines(story),
     stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
     docs: [...cited.map(({ clause, promise }) => `${clause}: ${promise}`), ...new Set(cited.map(({ url }) => url))],
     asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),
-    steps: stepLines(story),
     rows: course === undefined ? [] : story.proof.slice(0, ROWS_SHOWN).map(proofText),
     differs:
       course === undefined

@@ -95,11 +95,11 @@ export function lengthOf({ counterexample: { evidence } }: Story): number {
   return evidence.form === 'law' ? 0 : evidence.scenario.commands.length;
 }
 
-/** For example `3 acknowledged loads missed by a query, 40 s without loads`. */
+/** For example `3 acknowledged writes missed by a query, 40 s without writes`. */
 export function harmText({ lostLoads, outageMs }: Harm): string {
   return [
-    ...(lostLoads > 0 ? [`${counted(lostLoads, 'acknowledged load')} missed by a query`] : []),
-    ...(outageMs > 0 ? [`${timeText(outageMs)} without loads`] : []),
+    ...(lostLoads > 0 ? [`${counted(lostLoads, 'acknowledged write')} missed by a query`] : []),
+    ...(outageMs > 0 ? [`${timeText(outageMs)} without writes`] : []),
   ].join(', ');
 }
 

@@ -4,6 +4,7 @@ import { subjectDefinitions } from '../../properties/subjects.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { additionsFor } from '../remedies.ts';
+import { kindText } from '../story/kinds.ts';
 import { storyText } from '../story/plainText.ts';
 import { warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
@@ -92,6 +93,6 @@ function whyKnown({ id }: PropertyResult, { result: { deviations } }: Findings):
 function failuresOf(id: string, { stories }: Findings): string {
   return stories
     .filter(({ counterexample }) => counterexample.property === id && counterexample.tolerated !== true)
-    .map((story) => `${plain(story.counterexample.kind)}\n${storyText(story)}`)
+    .map((story) => `${plain(kindText(story.counterexample))}\n${storyText(story)}`)
     .join('\n\n');
 }

@@ -14,7 +14,7 @@ const justEnough: Goal = {
   decides: ['WQ-3', 'WQ-12'],
   exposes: [
     bug(
-      'a load that fails with its quorum',
+      'a write that fails although it has its quorum',
       'WQ-12',
       'all-replicas-must-live',
       'quorum-plus-one-admits',
@@ -32,7 +32,7 @@ const oneTooFew: Goal = {
 const readAfterRefusal: Goal = {
   situation: 'a query after a refused load and the return of its replicas',
   decides: ['WQ-6'],
-  exposes: [bug('a refused load that appears later', 'WQ-6', 'refused-load-appears-later')],
+  exposes: [bug('a refused write that appears later', 'WQ-6', 'refused-load-appears-later')],
 };
 
 const readAfterOutage: Goal = {
@@ -47,7 +47,7 @@ const readAfterOutage: Goal = {
 const failingWrite: Goal = {
   situation: 'loads while living backends fail to write',
   decides: ['WQ-12', 'WQ-13'],
-  exposes: [bug('one failed write that fails the load', 'WQ-12', 'any-failure-fails-the-load')],
+  exposes: [bug('one failing replica that fails the whole write', 'WQ-12', 'any-failure-fails-the-load')],
   // A load may fail with the replica through which it is written.
   isOptional: true,
 };

@@ -18,7 +18,7 @@ export const loadCommands: Definitions<
     members: { load: name, table: tableName, partitions: names },
     traits: ['ownTables', 'reachesBackends', 'mayStayOpen'],
     weight: [18, 10, 12],
-    words: (command) => `load ${command.load} into ${command.table} (${command.partitions.join(', ')})`,
+    words: (command) => `write ${command.load} to ${command.table} (${command.partitions.join(', ')})`,
     simpler: intoOnePartition,
     record: (command, history) => {
       useLabel(history.ledger, command.load);
@@ -37,7 +37,7 @@ export const loadCommands: Definitions<
     members: { load: name, table: tableName, partitions: names },
     traits: ['reachesBackends'],
     weight: [6, 2, 3],
-    words: (command) => `begin load ${command.load} into ${command.table} (${command.partitions.join(', ')})`,
+    words: (command) => `begin write ${command.load} to ${command.table} (${command.partitions.join(', ')})`,
     simpler: intoOnePartition,
     record: (command, history) => {
       useLabel(history.ledger, command.load);
@@ -53,7 +53,7 @@ export const loadCommands: Definitions<
     traits: [],
     // It has a source of scenarios of its own.
     weight: 0,
-    words: (command) => `prepare load ${command.load}`,
+    words: (command) => `prepare write ${command.load}`,
     simpler: none,
     record: ({ load }, { ledger, seen }) => {
       const begunLoad = ledger.inFlight.get(load);
@@ -69,7 +69,7 @@ export const loadCommands: Definitions<
     members: { load: name },
     traits: ['reachesBackends', 'mayStayOpen'],
     weight: [8, 3, 5],
-    words: (command) => `commit load ${command.load}`,
+    words: (command) => `commit write ${command.load}`,
     simpler: none,
     record: ({ load }, history) => {
       const begunLoad = history.ledger.inFlight.get(load);
@@ -89,7 +89,7 @@ export const loadCommands: Definitions<
     members: { load: name },
     traits: [],
     weight: [2, 1, 1],
-    words: (command) => `abort load ${command.load}`,
+    words: (command) => `abort write ${command.load}`,
     simpler: none,
     record: ({ load }, { ledger }) => {
       ledger.inFlight.delete(load);

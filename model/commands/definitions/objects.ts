@@ -82,7 +82,7 @@ export const objectCommands: Definitions<
     description: 'A load into a table.',
     members: { load: name, table: name },
     traits: ['mayStayOpen', 'catalog'],
-    words: (command) => `load ${command.load} into ${command.table}`,
+    words: (command) => `write ${command.load} to ${command.table}`,
     simpler: none,
     recordShared: ({ load, table }, history) => history.wrote(load, table),
     probe: () => written,

@@ -1,0 +1,81 @@
+import { type CampaignResult, type PropertyResult, subjectResults } from '../engine/index.ts';
+import { grouped } from '../model/util/lists.ts';
+import { isInSuites, subjectDefinitions } from '../properties/subjects.ts';
+import { capitalized, counted } from './text.ts';
+
+// What reports list under "Promises kept" and "Not checked". A promise is a property, named by its title.
+
+type Judged = Pick<CampaignResult, 'properties' | 'goals'>;
+
+/** A promise as a list shows it. */
+export interface ListedPromise {
+  readonly id: string;
+  readonly title: string;
+  /** What follows the id in small print, such as how often it was checked. */
+  readonly detail?: string | undefined;
+}
+
+/** Promises under a common heading. */
+export interface PromiseGroup {
+  readonly heading: string;
+  readonly promises: readonly ListedPromise[];
+}
+
+const mainIds: readonly string[] = Object.values(subjectDefinitions).flatMap(({ main }) => main);
+
+/** Whether a subject cannot pass without this promise. */
+export function isMainPromise({ id }: { readonly id: string }): boolean {
+  return mainIds.includes(id);
+}
+
+/** The properties that were put to the test and held, the main promises first. */
+export function keptIn({ properties }: Pick<CampaignResult, 'properties'>): readonly PropertyResult[] {
+  const kept = properties.filter(({ verdict, unconfirmed }) => verdict === 'pass' && unconfirmed !== true);
+  return [...kept.filter(isMainPromise), ...kept.filter((property) => !isMainPromise(property))];
+}
+
+/** The promises that held, by subject. A promise of several subjects is listed under the first. */
+export function keptGroups(result: Judged): readonly PromiseGroup[] {
+  const subjects = subjectResults(result).flatMap(({ subject, verdict }) => (verdict === 'not checked' ? [] : subject));
+  const bySubject = grouped(
+    keptIn(result),
+    (property) => subjects.find((each) => isInSuites(property, [each])) ?? 'other',
+  );
+  return [...subjects, 'other' as const].flatMap((subject) => {
+    const members = bySubject.get(subject);
+    if (members === undefined) return [];
+    const heading = subject === 'other' ? 'Other promises' : capitalized(subjectDefinitions[subject].title);
+    return [{ heading, promises: members.map(listedAsKept) }];
+  });
+}
+
+function listedAsKept({ id, title, exercised, notes }: PropertyResult): ListedPromise {
+  const note = notes === undefined ? '' : '; see the notes';
+  return { id, title, detail: `checked ${counted(exercised, 'time')}${note}` };
+}
+
+/** The properties of the run that have neither passed nor failed. */
+export function uncheckedIn({ properties }: Pick<CampaignResult, 'properties'>): readonly PropertyResult[] {
+  return properties.filter(({ verdict }) => verdict === 'unknown' || verdict === 'vacuous');
+}
+
+/** The promises that were not checked, by the reason. */
+export function uncheckedGroups(result: Pick<CampaignResult, 'properties' | 'bailed'>): readonly PromiseGroup[] {
+  const unchecked = uncheckedIn(result);
+  const reasonOf = ({ unable, unshown, verdict }: PropertyResult): string => {
+    if ((unable ?? unshown) !== undefined) return 'the target lacks a command or a view that is needed';
+    if (result.bailed) return 'the run ended at its first violation, as --bail asks';
+    return verdict === 'vacuous' ? 'no scenario reached the situation in question' : 'no result could be had';
+  };
+  return [...grouped(unchecked, reasonOf)].map(([reason, members]) => ({
+    heading: `${counted(members.length, 'promise')}, because ${reason}`,
+    promises: members.map(({ id, title, reason: detail }) => ({ id, title, detail })),
+  }));
+}
+
+/** One line with the subjects that were no part of the run; none if all were. */
+export function otherSubjectLines(result: Judged): readonly string[] {
+  const others = subjectResults(result).filter(({ verdict }) => verdict === 'not checked');
+  const titles = others.map(({ subject }) => subjectDefinitions[subject].title);
+  return titles.length === 0 ? [] : [`not part of this run: ${titles.join('; ')}`];
+}
