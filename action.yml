@@ -21,17 +21,17 @@ inputs:
   deviations:
     description: For `certify`, a file of known deviations, or the name of a shipped list.
   baseline:
-    description: For `certify`, the folder of a frontend that you ship. Only the failures count that it does not have.
+    description: For `certify`, the folder of a frontend that you ship. A failure then counts only if that frontend does not have it.
   old-bugs:
-    description: With `baseline`, the folder that keeps the other failures. Cache it between runs.
+    description: With `baseline`, the folder in which the kit keeps the failures that the baseline has too. Cache it between runs.
   time:
-    description: The time limit, such as `90s` or `2h`. It is `5m`, unless `runs` is given or `certify` runs its fixed list.
+    description: The time limit, such as `90s` or `2h`. The default is `5m`. There is no default limit if you set `runs`, or if `certify` runs its fixed list of scenarios.
   runs:
     description: The number of scenarios, or `unlimited` together with `time`.
   seed:
     description: The seed of the scenarios.
   suite:
-    description: The suites, separated by commas, such as `snapshot,restore`. Without it, `compare` chooses by what has changed.
+    description: The suites, separated by commas, such as `snapshot,restore`. Without it, `compare` chooses the suites by the code that has changed.
   parameters:
     description: Parameters for each frontend, such as `release=3.5&confined`. The clock is virtual unless you add `clock=real`.
   report:

@@ -1,4 +1,4 @@
-/** Holds the table of `docs/reference/formats.md` against the command line. */
+/** Holds the table in `docs/reference/reports.md#what-each-target-supports` against the command line. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,7 +11,8 @@ import { exits } from './exits.ts';
 import { parseTarget, targetForms } from './targets/registry.ts';
 import { tabletproof } from './testing/judging.ts';
 
-const page = readFileSync('docs/reference/formats.md', 'utf8');
+const manual = readFileSync('docs/reference/reports.md', 'utf8');
+const [page = ''] = /^### What each target supports\n.*?^## /ms.exec(manual) ?? [];
 const [heads = [], , ...rows] = (page.match(/^\|.*/gm) ?? []).map((line) =>
   line.toLowerCase().slice(2, -2).split(' | '),
 );
@@ -19,9 +20,8 @@ const table = new Map(rows.flatMap((cells) => (cells[0]?.match(/\w+/g) ?? []).ma
 const has = (name: string, column: string) => table.get(name)?.[heads.indexOf(column)]?.startsWith('yes');
 const schemes = [...new Set(targetForms.split(', ').map((form) => form.replace(/:.*/, '')))];
 
-test('every target has a row with every format, and each gap has a reason', () => {
+test('every target has a row, and each gap has a reason', () => {
   expect([...table.keys()].sort()).toEqual([...schemes, 'compare'].sort());
-  for (const name of table.keys()) expect(reporterNames.filter((format) => !has(name, format))).toEqual([]);
   for (const cell of rows.flatMap((cells) => cells.slice(1)).filter((each) => each !== 'yes'))
     expect(page).toContain(`\n${/^(?:yes|no) \((\d)\)$/.exec(cell)?.[1]}. `);
 });

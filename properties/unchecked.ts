@@ -19,23 +19,23 @@ export const unchecked: readonly Unchecked[] = [
   {
     id: 'SJ-16',
     clauses: ['S09'],
-    reason: 'a view is read while nothing else happens, so that a read that races with a job cannot be provoked',
+    reason: 'the kit reads a view only while nothing else happens, so it cannot make a read race with a snapshot job',
   },
   {
     id: 'RS-15',
     clauses: ['S12'],
     reason:
-      'every restore of a scenario names a snapshot; what a file without that section leads to the documentation leaves open',
+      'every restore in a scenario names a snapshot, and the documentation does not say what a restore file without one should do',
   },
   {
     id: 'RS-21',
     clauses: ['S12'],
     reason:
-      'the edition 4.0 forbids running the original and the restored cluster at once; that binds operators, and promises nothing',
+      'the documentation of 4.0 forbids running the original and the restored cluster at once, which is a rule for operators and no promise of the system',
   },
   {
     id: 'BS-4',
     clauses: ['R32', 'R34'],
-    reason: 'the reference has no colocate groups or labels, whose balance the edition 4.0 shows as well',
+    reason: 'the reference has no colocate groups or labels, whose balance the views of 4.0 also show',
   },
 ];

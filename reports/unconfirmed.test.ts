@@ -26,7 +26,7 @@ const result: CampaignResult = {
 };
 
 test('an unconfirmed failure stands in the verdict, beside it, and in the report', () => {
-  expect(verdictLine(result)).toMatch(/^conforms with 1 unconfirmed failure:/);
+  expect(verdictLine(result)).toMatch(/^conforms in part with 1 unconfirmed failure:/);
   expect(warningsOf(result)).toEqual([
     'unconfirmed: CK-5: born without urgency, seen in run 7 and not again in 5 repetitions (unconfirmed/CK-5-born-without-urgency.json): it is NORMAL',
   ]);

@@ -2,25 +2,29 @@ import { fixedScenarios } from '../engine/index.ts';
 import { markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 
-const rules = `Fixed scenarios decide the [main promises](../targets/module.md). They run before the random search on every target, with replicas on every backend, and \`--runs\` does not count them.
-Their faults are the same in every run. Each wait ends when the target shows its effect, so a busy machine makes them longer but no weaker.
+const rules = `Fixed scenarios decide whether the [main promises](../targets/module.md#the-five-subjects) of a subject pass. The kit runs them before the random scenarios, on every target that it checks against the reference model. \`--runs\` does not count them.
+They create tables with a replica on every backend, and inject the same faults in every run. They do not wait for a fixed time, but until the target shows the effect that they are waiting for. So a busy machine makes them slower, but does not make them check less.
 
-A promise passes only if its scenarios have ended, and the target has reached each **goal** below. A load or query that a property has excused, as just after a restart, is sent again until it is checked.
-In real time a scenario gets three attempts. \`goals\` in \`report.json\` says what became of each goal.`;
+Each scenario tries to bring the target into certain situations, its **goals**. A main promise passes only if its scenarios have run to their end, and the target has reached each goal that the table lists for it.
+Sometimes a write or a query cannot be judged, for example just after a restart. The scenario then sends it again, until it can be judged.
+In real time, the kit makes up to three attempts at each scenario. In \`report.json\`, the list \`goals\` says for each goal whether it was reached.`;
 
-const legend = `A conforming system may never reach an optional goal. Its scenario must still end, and its bugs are claimed only if it was reached. A bug is also claimed only if the property beside it has passed.
-The kit's tests verify each claim against [mutants](../contributing/mutants.md), under varied choices and placements. A bug that needs more than the goal says, such as a race or a tenth load, is left to the random search.`;
+const legend = `A correct system may never reach a goal that is marked as optional, so a promise can pass without it. The scenario of an optional goal must still run to its end.
+
+The report says that a run "would have caught" a bug of this table only if the run reached that goal, and the property in parentheses passed.
+The kit's own tests verify each of these claims: they plant the bug in the reference model as a [mutant](../contributing/mutants.md), and check that the scenario catches it wherever the replicas are placed.
+A bug that needs more than the goal describes, such as a race or a tenth write, can be found only by the random scenarios.`;
 
 const limits = `## Limits
 
-- An additional scenario is left out if the target lacks its commands, or is a running cluster, which has [scripted scenarios](../contributing/realTimeSearch.md#scripted-scenarios) instead.
-- A running cluster needs three backends, and **all of them crash at once**. \`--without crashBackend\` prevents that, and leaves those promises \`unknown\`.
-- Where the kit starts two clusters, one runs the fixed scenarios while the other begins with the scripted ones.
-- In real time a scenario does not wait for an interval or timeout of more than five minutes, or a twelfth of a longer \`--time\`. The kit names the setting to shorten.
-- A known deviation that keeps a scenario from its goal leaves those promises \`unknown\`.
-- A crash is what the adapter makes of it. Killing a process does not show a missing \`fsync\`.
-- On a virtual clock \`breakStore\` can stand in for \`failStore\`, if a job is seen uploading before the outage. That does not show a deletion later in the job, which the outage blocks too.
-- The first shard runs them. Shards and recordings that were stored without fixed scenarios keep their verdicts, and claim no bug.`;
+- A scenario that is marked as additional is left out if the target lacks one of its commands. It is also left out on a running StarRocks cluster, which gets [scripted scenarios](../contributing/realTimeSearch.md#scripted-scenarios) instead.
+- On a running cluster, the fixed scenarios need three backends, and **they crash all of those backends at once**. \`--without crashBackend\` prevents that, but the promises concerned then stay \`unknown\`.
+- If the kit starts two clusters, it runs the fixed scenarios on one of them, and begins the scripted scenarios on the other at the same time.
+- In real time, a scenario does not wait for an interval or timeout of your system that is longer than five minutes. With a \`--time\` of more than an hour, it waits up to a twelfth of that time. If an interval is too long, the kit names the setting that you should shorten.
+- If a known bug of the target keeps a scenario from reaching its goal, the promises that depend on that goal stay \`unknown\`.
+- A crash does only what your adapter does for it. If your adapter kills a process, the operating system still writes that process's data to disk, so the test cannot show a missing \`fsync\`.
+- On a virtual clock, an adapter may offer \`breakStore\`, which fails all requests to the object store, in place of \`failStore\`, which fails one. That works only if the kit can see a snapshot job uploading before it breaks the store. It then misses a job that deletes the old snapshot too early but after that moment, because the broken store refuses the deletion too.
+- In a sharded run, the first shard runs the fixed scenarios. Shards and recordings from a version of the kit that had no fixed scenarios keep their verdicts, but their reports name no bugs that the run would have caught.`;
 
 /** `docs/reference/fixedScenarios.md`: the goals of the fixed scenarios, and the bugs that they expose. */
 export function renderFixedScenarios(): string {

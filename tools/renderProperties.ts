@@ -7,20 +7,23 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { coverageSection } from './renderCoverage.ts';
 
-const intro = `A property is a MUST unless it is marked as a SHOULD. Either can fail a run. For a certificate, each MUST also has to be exercised. A property that a target lacks the commands for is **unknown**, never a pass.
+const intro = `These are the properties that the kit checks against its reference model. The [glossary](glossary.md) explains their terms. "FE" is a frontend, and "ON" and "OFF" mean that automated snapshots are switched on or off.
 
-Each property has a basis:
+A property is required (a MUST) unless it is marked as a SHOULD. A failure of either kind fails the run. For a certificate, the run must also have put each MUST to the test.
+If a target lacks a command that a property needs, the property's verdict is **unknown**, and never a pass.
+
+Each property has a basis, which says why the kit demands it:
 
 | basis | means | a system that fails |
 | --- | --- | --- |
 | stated | the documentation demands it, under the heading that is linked | violates |
 | implied | no system can keep the promises of the documentation without it | violates |
-| convention | StarRocks does it so, by its source or by another page | gets a note, "differs from StarRocks" |
+| convention | StarRocks behaves this way, according to its source or to another page of its documentation, but the two pages on replicas and snapshots do not demand it | gets a note, "differs from StarRocks" |
 
-Conventions are enforced with \`--conventions\`, on StarRocks and its recordings, and with a release's profile or list of deviations.
-Elsewhere a MUST that is only a convention counts as a SHOULD. A basis in parentheses applies to some kinds of failure only.
+Breaking a convention fails the run in three cases: you pass \`--conventions\`, the target is StarRocks or a recording of it, or you use the profile or the list of known bugs of a StarRocks release.
+In all other runs, a MUST that is only a convention need not be exercised. If the table gives a second basis in parentheses, some kinds of failure of that property have that other basis.
 
-\`npx tabletproof spec WQ-3\` prints all about a property: the reasons for each basis, what a target must be able to do for it, and its [clauses](#by-clause).`;
+\`npx tabletproof spec WQ-3\` prints everything about one property: the reasoning behind its basis, the commands that a target needs for it, and its [clauses](#by-clause).`;
 
 /** `docs/reference/properties.md`: the properties of each suite, then which of them speak for each clause. */
 export function renderProperties(): string {
@@ -33,7 +36,7 @@ export function renderProperties(): string {
       markdownTable(head, properties.filter((each) => each.suite === suite).map(row)),
     ]),
     '## Inside a simulated frontend',
-    'These need no model. They are checked with every suite, and listed only for a simulated frontend.',
+    'These properties do not depend on the reference model. The kit checks them whatever suite you choose, but only on a simulated StarRocks frontend.',
     markdownTable(
       head.slice(0, -1),
       incidentProperties.map((each) => row(each).slice(0, -1)),

@@ -15,9 +15,10 @@ interface DocumentedView {
   readonly columns: Readonly<Record<string, DocumentedColumn>>;
 }
 
-const intro = `A target must show these columns, and may have others between them, since the kit finds columns by name. Columns marked "releases" are absent in \`documented-3.4\`.
+const intro = `A [server that you check over the MySQL protocol](sqlTargets.md) must answer each statement below with the listed columns. It may have further columns between them, since the kit finds columns by their names.
+Columns that are marked "releases" exist in releases of StarRocks, but not in its documentation, so the profile \`documented-3.4\` does not require them.
 
-A text may be NULL. A type with a question mark may be NULL or \`N/A\`: \`documented-3.4\` shows a missing time as \`N/A\`, and releases show NULL.
+A column of the type text may be NULL. A column whose type has a question mark may be NULL or \`N/A\`. The documentation shows a missing time as \`N/A\`, and releases show it as NULL.
 Times have the form \`yyyy-MM-dd HH:mm:ss\`. A task's \`Timeout\` is in seconds in \`documented-3.4\`, and in milliseconds in releases.`;
 
 /** The types that the introduction explains, by the words that error messages use for them. */

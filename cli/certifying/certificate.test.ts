@@ -53,21 +53,14 @@ function printed(result: CampaignResult, verbosity: Verbosity = {}): string {
   });
 }
 
-test('a green certificate has five lines of subjects and at most seven more, and counts what --verbose lists', () => {
-  const all = printed(green).split('\n');
-  expect(all.slice(0, 6).map((line) => line.split(' ')[0])).toEqual([
-    'quorum',
-    'clones',
-    'slots',
-    'balancing',
-    'retention',
-    '',
-  ]);
-  const lines = all.slice(6);
-  expect(lines.length).toBeLessThanOrEqual(7);
-  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
-  expect(lines.join(' ')).toMatch(
-    /^conforms with 1 known deviation and 2 notes: .* only 1 of 2 scripted goals; not checked:\s+snapshot,\s+restore;\s+1\s+remark;\s+12/,
+test('a green certificate says what was kept and what was not checked, and counts what --verbose lists', () => {
+  const [headline, kept, unchecked, closing = ''] = printed(green).split('\n\n');
+  expect(headline).toMatch(/^Conforms, except for known bugs: frontend:\S+\skept\s102\spromises\. 10 more failed/);
+  expect(kept).toMatch(/^Promises kept\n.*OK-1.*and 97 more/s);
+  expect(unchecked).toMatch(/^Not checked\n {2}20 promises, because no scenario reached/);
+  expect(closing.split('\n').filter(({ length }) => length > 100)).toEqual([]);
+  expect(closing.replaceAll('\n', ' ')).toMatch(
+    /^conforms in part with 1 known deviation and 2 notes: .* only 1 of 2 scripted goals; not checked:\s+snapshot,\s+restore;\s+1\s+remark;\s+12/,
   );
   for (const detail of ['IDLE-20 are', 'a habit', 'it runs', 'NOTE-2 (other)', 'too late', 'no bucket', 'a plan was'])
     expect([printed(green).includes(detail), printed(green, { verbose: true }).includes(detail)]).toEqual([
@@ -79,8 +72,8 @@ test('a green certificate has five lines of subjects and at most seven more, and
 test('an unknown one says what stands in the way, and no more', () => {
   const open = some(5, 'MUST', { level: 'must', verdict: 'vacuous', reason: 'never' });
   expect(printed({ ...green, verdict: 'unknown', properties: [...green.properties, ...open] })).toMatch(
-    /^MUST-1, MUST-2, MUST-3, MUST-4, MUST-5 are vacuous: never\n\n(?:.+\n){5}\nunknown: /,
+    /^No verdict on .* 5 required promises could not be checked.*\nNot checked\n {2}MUST-1, MUST-2, MUST-3, MUST-4, MUST-5 are vacuous: never\n.*\nunknown: /s,
   );
   expect(printed({ ...green, verdict: 'unknown', properties: [] })).toContain('no bucket');
-  expect(printed({ ...green, verdict: 'unknown', bailed: true })).toMatch(/^the finding .* was withdrawn/);
+  expect(printed({ ...green, verdict: 'unknown', bailed: true })).toMatch(/^the finding .* was withdrawn/m);
 });

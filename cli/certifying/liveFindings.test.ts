@@ -29,7 +29,7 @@ test('a finding is told once, in two lines without secrets that steer nothing', 
   );
   findings.onUnexcused({ ...found, message: '::error::hush\n\u001b[2J' });
   findings.onUnexcused(found);
-  expect(told).toEqual(['found after 25 s: DU-1: acknowledged load is gone\n  : :error::*** [2J\n']);
+  expect(told).toEqual(['found after 25 s: a query misses an acknowledged write (DU-1)\n  : :error::*** [2J\n']);
 });
 
 test('the log is read for the step that failed, not for the end of its scenario', () => {

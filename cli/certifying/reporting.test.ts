@@ -113,7 +113,9 @@ describe('the terminal', () => {
   });
 
   test('tells a finding when it is found, unless it is to be quiet', { tags: 'long' }, async () => {
-    expect((await certify()).err).toMatch(/^found after \d+ s: DU-1: acknowledged load is gone\n {2}\S.*\n/);
+    expect((await certify()).err).toMatch(
+      /^found after \d+ s: a query misses an acknowledged write \(DU-1\)\n {2}\S.*\n/,
+    );
     expect((await certify(['--quiet'])).err).toBe('');
   });
 
@@ -146,7 +148,7 @@ describe('the terminal', () => {
       encoding: 'utf8',
     });
     expect(status).toBe(78);
-    expect(stdout).toContain('DU-1: acknowledged load is gone');
+    expect(stdout).toContain('a query misses an acknowledged write (DU-1)');
     expect(stdout).not.toContain('tabletproof replay');
   });
 

@@ -117,7 +117,7 @@ describe('what operators bring', () => {
   ])('%s violates %s', async (name, property) => {
     expect(await certify(`recording:${brought(name)}`)).toMatchObject({
       code: 1,
-      out: expect.stringContaining(` ${property}: `),
+      out: expect.stringContaining(`(${property})`),
     });
   });
 

@@ -3,7 +3,7 @@
 
 - report: backend/power-loss-takes-back-a-task
   harm: lost for good
-  needs: a power loss within about 30 s, before the next load on that disk. After a schema change, three replicas do not help if all lose power
+  needs: a power loss before the next load on that disk, and before Linux writes its cache back. After a schema change, three replicas do not help if all lose power
   seenOn: 4.1 of March 2026
   on41: reproduced
   fixtures:
@@ -23,14 +23,14 @@
 
 - report: backend/killed-migration-loses-the-replica
   harm: lost for good
-  needs: a crash at the end of a disk migration. Rows can be lost with `replication_num` 1
+  needs: a crash at the end of a disk migration. Rows are lost only with `replication_num` 1, and their files go to the trash
   seenOn: 3.4.3
   on41: reproduced
   fixtures: [killed-migration-loses-the-replica]
 
 - report: backend/power-loss-takes-a-prepared-load
   harm: stuck
-  needs: a power loss of most replicas within about 30 s of the write, before any publication on their disks
+  needs: a power loss of most replicas, before any publication on their disks and before Linux writes its cache back. If all replicas lose the prepared rows, the load is lost as well as stuck
   seenOn: 4.1 of March 2026
   on41: reproduced
   fixtures: [power-loss-takes-a-prepared-load]

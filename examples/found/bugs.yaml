@@ -9,7 +9,7 @@
     - { name: EX-1-commit-dies-over-a-dropped-partition, harm: lost for good, onCluster: lost for good }
 
 - title: The scheduler deletes the last complete replica on a live backend
-  needs: a decommission, a lagging replica, and a backend that never returns
+  needs: 'with three replicas, a decommission and two failures: one replica misses a load, and another backend never returns'
   on41: reproduced
   cause: scheduler.md#forced-removal
   fixtures:
@@ -19,7 +19,7 @@
     - { name: CP-1-leaving-copy-removed-by-force }
 
 - title: '`RECOVER PARTITION` succeeds after the erase has begun, and the data is then deleted'
-  needs: '`RECOVER` in the 30 s after the recycle bin finds the partition expired'
+  needs: '`RECOVER` in the 30 s after the recycle bin finds that the partition has expired. The files go to the trash of the backends; recovering them from there was not tried'
   alsoSeenOn: [2026-04]
   on41: reproduced
   cause: tables.md#a-recover-that-comes-too-late
@@ -35,7 +35,7 @@
     - { name: CP-2-clone-credited-while-it-runs }
 
 - title: A leader elected between prepare and commit records clones with a version that they lack
-  needs: a clone and a leader change in that time. Rows can be lost if `replication_num` is then lowered
+  needs: a clone and a leader change between prepare and commit. Rows are lost only if `replication_num` is then lowered
   unconfirmed: '3.4.3 refuses that commit, and a leader change just after it was only simulated'
   on41: reproduced
   sharedCause: TransactionState.tabletCommitInfos
@@ -45,8 +45,8 @@
     - { name: CP-2-clone-credited-by-a-new-leader }
     - { name: CP-1-credited-clone-outlives-the-last-copy }
 
-- title: The only replica with a prepared load is deleted, and the commit still succeeds
-  needs: '`tablet_sched_always_force_decommission_replica` (off by default), and a single replica that moves'
+- title: The only replica with a prepared load is deleted, and the load stays `COMMITTED` without its rows
+  needs: '`tablet_sched_always_force_decommission_replica`, an undocumented switch that is off by default, and a table with a single replica that moves'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
   sharedCause: DatabaseTransactionMgr.commitPreparedTransaction
@@ -55,7 +55,7 @@
     - { name: CP-1-forced-removal-under-a-load, harm: lost for good, onCluster: stuck }
 
 - title: A replica that replaces another on the same backend is recorded with a load that it lacks
-  needs: a replacement between write and commit. Rows can be lost with `replication_num` 1
+  needs: a replacement between write and commit. Rows are lost only with `replication_num` 1. On 4.1 it showed in one run of four
   on41: reproduced
   sharedCause: TransactionState.tabletCommitInfos
   cause: loads.md#commit
@@ -155,7 +155,7 @@
     - { name: CP-4-marked-replica-not-synced, harm: stuck }
 
 - title: Every tablet report of a backend ends with an `IllegalStateException`
-  needs: '`recover_with_empty_tablet`, and the loss of a tablet''s only replica'
+  needs: '`recover_with_empty_tablet`, which is off by default, and the loss of a tablet''s only replica'
   unconfirmed: the fixture passes on a simulated 3.4.3
   alsoSeenOn: [2025-12]
   on41: reproduced
@@ -232,7 +232,7 @@
     - { name: EX-1-volume-dropped-during-an-upload, harm: stuck }
 
 - title: No clone starts, because a lowered slot count is applied twice
-  needs: '`tablet_sched_slot_num_per_path` at least halved just as a new leader learns of the disks'
+  needs: '`tablet_sched_slot_num_per_path` at least halved within the one second in which a new leader learns of the disks'
   on41: reproduced
   cause: clones.md#disks-that-come-back
   fixtures:
@@ -259,7 +259,7 @@
     - { name: EX-1-partition-recovered-under-alter, harm: stuck, onCluster: stuck }
 
 - title: A schema change waits for a dropped backend, and blocks the replacement of its replicas
-  needs: '`DROP BACKEND` during the job. The job''s timeout is one day'
+  needs: '`DROP BACKEND` during the job. It ends after a day, when the job times out'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
   cause: tables.md#a-backend-that-is-dropped-during-an-alter
@@ -285,7 +285,7 @@
     - { name: EX-1-colocated-table-gets-no-partition }
 
 - title: A partition in the recycle bin is neither repaired nor moved, and blocks a decommission
-  needs: '`DROP PARTITION` without `FORCE`'
+  needs: '`DROP PARTITION` without `FORCE`. It ends after a day, when the recycle bin erases the partition'
   alsoSeenOn: [3.5.2, 2026-04]
   on41: reproduced
   sharedCause: TabletChecker.checkOneTable

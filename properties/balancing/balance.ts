@@ -84,7 +84,8 @@ export const balanceProperties: readonly Property[] = [
   {
     ...common,
     id: 'LB-11',
-    title: 'a move that is not due to disk usage starts on a backend with at least two replicas more',
+    title:
+      'a move that is not due to disk usage goes from a backend that has at least two replicas more than the destination',
     clauses: ['R23'],
     basis: convention('DiskAndTabletLoadReBalancer', 'counts are evened out only where they differ by more than one'),
     level: 'should',

@@ -27,7 +27,7 @@ export const moveProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-12',
-    title: 'a new replica is put on a path of its medium where one has room and a free slot',
+    title: "a new replica is put on a disk of its table's storage medium, if such a disk has room and a free slot",
     clauses: ['R24'],
     basis: convention('TabletScheduler', 'a repair prefers a path of the medium of the table'),
     form: 'always',

@@ -43,7 +43,7 @@ export const gapProperties: readonly Property[] = [
   {
     ...common,
     id: 'LB-19',
-    title: 'where the load is clearly uneven something is moved',
+    title: 'if the backends are clearly unevenly filled, some replica is moved',
     clauses: ['R23', 'R25', 'R27'],
     basis: declarable(
       stated('Replica balancing', 'the cluster evens out the load of its backends by itself', 'R23'),

@@ -141,7 +141,8 @@ function deviations(profile: Profile): fc.Arbitrary<number> {
 export const loadLaws: readonly Property[] = [
   law({
     id: 'LB-1',
-    title: 'the capacity coefficient is 0.5 below 50 %, 1 above the high water mark, and 2u - 0.5 between',
+    title:
+      'the capacity coefficient is 0.5 for disks that are less than half full, 1 above the high water mark, and in between twice the used share minus 0.5',
     clauses: ['R26'],
     basis: stated(
       'BE load',
@@ -187,7 +188,8 @@ export const loadLaws: readonly Property[] = [
   }),
   law({
     id: 'LB-3',
-    title: 'more replicas never lower the score and raise it while disks are half empty; nor do fuller disks lower it',
+    title:
+      'more replicas or fuller disks never lower the load score of a backend, and more replicas raise it while its disks are half empty',
     clauses: ['R25', 'R26'],
     basis: implied('BE load', 'the score weighs disk use and replica count, and a higher one means more load'),
     level: 'must',
@@ -215,7 +217,7 @@ export const loadLaws: readonly Property[] = [
   }),
   law({
     id: 'LB-5',
-    title: 'where nothing is stored the score is a number, and 0 where there is nothing at all',
+    title: 'the load score is a number even if no data is stored, and it is 0 if there are no replicas either',
     clauses: ['R25'],
     basis: convention('BackendLoadStatistic', 'a part of the score whose average is 0 counts as 0'),
     level: 'should',

@@ -44,7 +44,7 @@ export const moveOutcomes: readonly Property[] = [
   {
     ...common,
     id: 'LB-12',
-    title: 'while nothing else happens moves never lead back to a placement that there was before',
+    title: 'while nothing else happens moves never return the replicas to an earlier placement',
     clauses: ['R23', 'R27'],
     basis: implied('Replica balancing', 'moves are for reaching a balance, which moves in a circle never do'),
     basisOfKinds: {
@@ -73,7 +73,7 @@ export const moveOutcomes: readonly Property[] = [
   {
     ...common,
     id: 'LB-21',
-    title: 'a leader that comes after a move has made its copy does not remove that copy',
+    title: 'if the leader changes after a move has made its copy, the new leader does not remove that copy',
     clauses: ['R11', 'R22', 'R23'],
     basis: implied('Replica balancing', 'a move drops the replica on the backend with high load, whoever leads'),
     level: 'should',

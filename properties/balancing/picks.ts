@@ -52,7 +52,7 @@ export const pickProperties: readonly Property[] = [
   {
     ...common,
     id: 'LB-14',
-    title: 'no replica moves to a backend that has one of the same tablet',
+    title: 'no replica moves to a backend that already has a replica of the same tablet',
     clauses: ['R01', 'R23'],
     basis: stated('Replica balancing', 'replicas of one tablet lie on different backends', 'R01'),
     level: 'must',

@@ -29,7 +29,8 @@ export const loadStatistics: readonly Property[] = [
   {
     ...common,
     id: 'LB-6',
-    title: 'the score comes from shares and numbers of replicas, not from the size of disks',
+    title:
+      'the load score depends on how full the disks are and on the number of replicas, not on the size of the disks',
     clauses: ['R25'],
     basis: stated('BE load', 'a score weighs how full the disks are and how many replicas they hold', 'R25'),
     basisOfKinds: {

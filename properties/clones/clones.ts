@@ -28,7 +28,7 @@ export const cloneProperties: readonly Property[] = [
   {
     ...described,
     id: 'CL-1',
-    title: 'a lagging replica on a living backend is repaired in place and stays the same replica',
+    title: 'a lagging replica on a living backend catches up on that backend, and is not replaced by a new replica',
     clauses: ['R07'],
     occasions: ['crashBackend', 'failWrites', 'stallPublish'],
     basis: stated(
@@ -43,7 +43,7 @@ export const cloneProperties: readonly Property[] = [
   {
     ...described,
     id: 'CL-2',
-    title: 'a lost replica is replaced on a backend that had none of the tablet',
+    title: 'a lost replica is replaced on a backend that had no replica of that tablet',
     clauses: ['R08'],
     basis: convention('TabletScheduler', 'a full clone goes to a backend without a record of the tablet'),
     form: 'step',
@@ -69,7 +69,7 @@ export const cloneProperties: readonly Property[] = [
   {
     ...described,
     id: 'CL-6',
-    title: 'a clone that reports less than the version of its task is not accepted',
+    title: 'a clone that reports an older version than its task asked for is not accepted',
     clauses: ['R10', 'R11'],
     witness: finishedClones,
     conclusive: ['finished without success'],

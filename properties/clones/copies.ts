@@ -35,7 +35,7 @@ export const copyProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'CL-4',
-    title: 'replicas of a tablet read the same, however they were repaired',
+    title: 'all replicas of a tablet return the same rows, however they were repaired',
     clauses: ['R07', 'R08'],
     basis: implied('Automatic replica repair', 'clones duplicate data, so replicas of one version hold the same'),
     form: 'eventually',

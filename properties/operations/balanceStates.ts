@@ -49,7 +49,7 @@ export const balanceStateProperties: readonly Property[] = [
     ...ofAnswer,
     id: 'BS-2',
     title:
-      'the states of balance of disks say whether their use is even, and otherwise name the fullest and the emptiest',
+      'the balance state of disks says whether they are evenly filled, and otherwise names the fullest and the emptiest disk',
     clauses: ['R33'],
     basis: stated(
       'View System Balance Status',

@@ -37,7 +37,7 @@ export const cellProperties: readonly Property[] = [
   {
     ...described,
     id: 'SQL-22',
-    title: 'a replica that has long held its rows is shown with them, and with a size',
+    title: 'a replica that has had its rows for a while is shown with their number and with its size',
     clauses: ['R18', 'R20'],
     needs: ['advance', 'showTablets'],
     basis: stated('Check replica status', 'SHOW TABLET shows the size and the row count of tablets', 'R18'),

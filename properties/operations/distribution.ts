@@ -33,7 +33,7 @@ export const distributionProperties: readonly TabletProperty[] = [
     ...common,
     form: 'outcome',
     id: 'SQL-8',
-    title: 'the graph has no shorter bar for more replicas',
+    title: 'in ADMIN SHOW REPLICA DISTRIBUTION, a backend with more replicas never has a shorter bar',
     clauses: ['R19'],
     basis: implied('Check replica status', 'the graph is for seeing whether replicas are spread evenly'),
     basisOfKinds: {

@@ -20,7 +20,7 @@ import { mayBeUrgentAnyway, newTasks } from './newTasks.ts';
 export const endedHintProperties: readonly Property[] = [
   {
     id: 'CK-14',
-    title: 'a hint that was cancelled or lost with the leader makes no later repair urgent',
+    title: 'a repair hint that was cancelled, or lost in a leader change, makes no later repair urgent',
     clauses: ['R22'],
     level: 'should',
     suite: 'operations',

@@ -68,7 +68,7 @@ export const formProperties: readonly Property[] = [
   {
     ...common,
     id: 'SQL-15',
-    title: 'a task waits, runs or has ended, one of the three',
+    title: 'each task is in exactly one of the lists of waiting, running and ended tasks',
     clauses: ['R28'],
     basis: implied(
       'Check tablet scheduling tasks',
@@ -85,7 +85,7 @@ export const formProperties: readonly Property[] = [
   {
     ...common,
     id: 'SQL-16',
-    title: 'showing something changes nothing',
+    title: 'a SHOW statement changes nothing',
     clauses: ['R15', 'R16', 'R17', 'R18', 'R19', 'R20', 'R28'],
     basis: implied('Check replica status', 'these statements are for checking, and no effect of them is named'),
     needs: ['virtualTime'],

@@ -27,7 +27,8 @@ export const hintProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-4',
-    title: 'ADMIN REPAIR TABLE makes the waiting tasks of the object VERY_HIGH at once, and no others',
+    title:
+      'ADMIN REPAIR TABLE gives the waiting tasks of that table or partition the priority VERY_HIGH at once, and no other tasks',
     clauses: ['R21'],
     occasions: ['stallClones'],
     basis: implied('Set replica priority level', 'the hint is for the table or the partitions that it names'),
@@ -41,7 +42,7 @@ export const hintProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-6',
-    title: 'a hint is listed from when it is given until its time is over',
+    title: 'a repair hint is listed from when it is given until it expires',
     clauses: ['R22'],
     basis: declarable(
       convention('TabletChecker', 'a hint has a lifetime, meant to be four hours'),
@@ -72,7 +73,7 @@ export const hintProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-8',
-    title: 'no hint outlives the leader, and repair goes on under the next one',
+    title: 'repair hints end when the leader changes, and repairs go on under the new leader',
     clauses: ['R22'],
     basis: stated('Set replica priority level', 'no hint outlives the leader that was given it', 'R22'),
     basisOfKinds: {
@@ -87,7 +88,7 @@ export const hintProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-9',
-    title: 'a hint for one partition after another is as good as one for both',
+    title: 'two repair hints for one partition each have the same effect as one hint for both partitions',
     clauses: ['R21'],
     basis: implied('Set replica priority level', 'a hint ends by a cancel or with the leader, not by another hint'),
     basisOfKinds: {

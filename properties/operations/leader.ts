@@ -24,7 +24,8 @@ import {
 export const leaderProperties: readonly Property[] = [
   {
     id: 'CK-13',
-    title: 'another leader and a restarted backend find the same tables, backends, replicas, bad marks and slots',
+    title:
+      'after a leader change or the restart of a backend, the cluster has the same tables, backends, replicas, bad marks and slots',
     clauses: ['R12', 'R22', 'R30'],
     basis: implied(
       'Set replica priority level',

@@ -16,7 +16,8 @@ const lists: ReadonlyMap<string, (observation: Observation) => readonly string[]
 export const listProperties: readonly Property[] = [
   {
     id: 'SQL-19',
-    title: 'the lists of waiting and of running tasks show exactly those',
+    title:
+      'the list of waiting tasks shows exactly the tasks that wait, and the list of running tasks exactly those that run',
     clauses: ['R28'],
     occasions: ['stallClones'],
     basis: stated('Check tablet scheduling tasks', 'one list shows the pending tasks, another the running ones', 'R28'),

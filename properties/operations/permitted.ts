@@ -111,7 +111,7 @@ export const permissionProperties: readonly Property[] = [
   {
     ...described,
     id: 'RF-3',
-    title: 'a statement that the documents allow is carried out',
+    title: 'a statement that the documentation allows is carried out',
     clauses: ['R01', 'R04', 'R21', 'R30'],
     basis: implied('Overview', 'a statement that the page offers can be used'),
     basisOfKinds: basisOfRefusals,

@@ -34,7 +34,7 @@ export const statusProperties: readonly TabletProperty[] = [
   {
     ...common,
     id: 'SQL-4',
-    title: 'every replica has a row, and so has each that is missing',
+    title: 'ADMIN SHOW REPLICA STATUS has a row for every replica, and for each replica that is missing',
     clauses: ['R17'],
     basis: implied(
       'Check replica status',

@@ -23,7 +23,8 @@ const failedAttempt = implied(
 export const taskTimeProperties: readonly Property[] = [
   {
     id: 'SQL-24',
-    title: 'a task shows its visits, its failures and the version that it was started for, and its times are in order',
+    title:
+      'a task shows when the scheduler looked at it, its failures and the version that it was started for, and its times are in order',
     clauses: ['R28'],
     basis: stated(
       'Check tablet scheduling tasks',

@@ -29,7 +29,8 @@ export const urgencyProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-5',
-    title: 'a hinted repair is queued with VERY_HIGH in the next round of the checker',
+    title:
+      'a repair that ADMIN REPAIR TABLE asked for is queued with the priority VERY_HIGH in the next round of the checker',
     clauses: ['R21'],
     basis: stated(
       'Set replica priority level',
@@ -50,7 +51,7 @@ export const urgencyProperties: readonly Property[] = [
   {
     ...described,
     id: 'CK-10',
-    title: 'a full queue does not keep out hinted repairs',
+    title: 'a full queue does not keep out repairs that ADMIN REPAIR TABLE asked for',
     clauses: ['R21'],
     basis: convention('TabletChecker', 'hinted tablets are queued whatever the limit of the queue'),
     level: 'should',

@@ -26,7 +26,7 @@ import { recoveries } from './recoveries.ts';
 export const damageProperties: readonly Property[] = [
   {
     id: 'DU-3',
-    title: 'no backend dies, no disk goes offline and no replica turns bad unless somebody has harmed it',
+    title: 'no backend dies, no disk goes offline and no replica turns bad unless a fault was injected there',
     clauses: ['R06'],
     level: 'should',
     suite: 'replication',

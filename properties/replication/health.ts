@@ -158,7 +158,7 @@ function isDisputed({ backend, version, tooFarBehind }: ReplicaFacts, facts: Tab
 export const healthProperties: readonly Property[] = [
   aboutDiagnosis(
     'TH-1',
-    'the status of a tablet follows from the counts of its alive, complete and stable replicas',
+    'the status of a tablet follows from how many of its replicas are alive, how many are complete, and how many are on backends that stay',
     ['R06', 'R07', 'R08'],
     convention('TabletChecker', 'a fixed table leads from the counts of replicas to the name of a status'),
     (facts, status, profile) => {
@@ -168,7 +168,7 @@ export const healthProperties: readonly Property[] = [
   ),
   aboutDiagnosis(
     'TH-2',
-    'a tablet is HEALTHY exactly when it has N replicas, all alive and complete',
+    'a tablet is HEALTHY exactly when it has its configured number of replicas, all alive and complete',
     ['R01', 'R06'],
     implied(
       'Automatic replica repair',
@@ -187,7 +187,7 @@ export const healthProperties: readonly Property[] = [
     ...described,
     form: 'law',
     id: 'TH-6',
-    title: 'a silent backend counts as dead once it was silent for longer than the tolerance',
+    title: 'a backend counts as dead once it has not answered for longer than the configured time',
     clauses: ['R06', 'R08'],
     basis: convention(
       'TabletChecker',
@@ -232,7 +232,7 @@ export const healthProperties: readonly Property[] = [
   },
   aboutDiagnosis(
     'TH-8',
-    'a lost replica is replaced first when a backend without a replica of the tablet is free',
+    'if some backend has no replica of a tablet, a lost replica of that tablet is replaced before anything is removed',
     ['R08', 'R11'],
     convention('TabletChecker', 'a missing replica is dealt with before a lagging one'),
     (_facts, status) =>

@@ -202,7 +202,8 @@ export const healthLaws: readonly Property[] = [
   }),
   law({
     id: 'TH-11',
-    title: 'a complete replica on a backend that is being emptied is moved, not given up',
+    title:
+      'a complete replica on a backend that is being decommissioned is moved to another backend, and not just dropped',
     clauses: ['R06', 'R12'],
     basis: convention('TabletChecker', 'a replica on a decommissioned backend gives the status REPLICA_RELOCATING'),
     tablets: leaving,
@@ -211,7 +212,7 @@ export const healthLaws: readonly Property[] = [
   }),
   law({
     id: 'TH-13',
-    title: 'a new copy that is behind is repaired before anything of its tablet is removed',
+    title: 'a new replica that lags behind is repaired before any other replica of its tablet is removed',
     clauses: ['R11'],
     basis: convention('TabletChecker', 'a new copy that needs further repair comes before every other status'),
     level: 'should',

@@ -18,7 +18,7 @@ import {
 export const lossProperties: readonly Property[] = [
   {
     id: 'DU-2',
-    title: 'a replica whose data is gone does not pass for a sound one',
+    title: 'a replica whose data is gone is not shown as healthy',
     clauses: ['R06', 'R14'],
     basis: whileRepairing(implied('Overview', 'any replica that fails is repaired, so its failure must be noticed')),
     // Most targets cannot be told to lose data, and are certified all the same.

@@ -28,7 +28,7 @@ import {
 export const outageProperties: readonly Property[] = [
   {
     id: 'SC-31',
-    title: 'a repair that the living backends can carry out happens while another backend stays dead',
+    title: 'a repair that the live backends can carry out is made, even if another backend stays dead',
     clauses: ['R08', 'R14'],
     basis: whileRepairing(
       stated(

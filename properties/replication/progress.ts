@@ -39,7 +39,7 @@ export const progressProperties: readonly Property[] = [
   },
   {
     id: 'SC-28',
-    title: 'a lagging replica gets its turn while another one of its tablet needs repair after repair',
+    title: 'a lagging replica is repaired even if another replica of its tablet keeps needing repairs',
     clauses: ['R07', 'R14'],
     basis: implied('Automatic replica repair', 'each failed replica gets its clone, so none is passed over for ever'),
     level: 'should',

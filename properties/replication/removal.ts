@@ -32,7 +32,7 @@ export const removalProperties: readonly Property[] = [
     ...described,
     id: 'SC-17',
     title:
-      'of redundant replicas the least useful goes first: dropped, bad, dead, lagging or decommissioned, then the others',
+      'the least useful redundant replica is removed first: one that is dropped, bad, dead, lagging or decommissioned goes before the others',
     clauses: ['R11'],
     basis: convention('TabletScheduler', 'reasons for a removal are tried in a fixed order'),
     witness: relievedBackends,
@@ -71,7 +71,7 @@ export const removalProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-20',
-    title: 'while nothing happens from outside a tablet is not cloned again and again',
+    title: 'while there are no writes and no faults, a tablet is not cloned again and again',
     clauses: ['R14'],
     basis: implied(
       'Automatic replica repair',
@@ -83,7 +83,7 @@ export const removalProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-25',
-    title: 'no replica is removed to make room while another backend could take its successor',
+    title: 'no replica is removed to make room while another backend could take the new replica',
     clauses: ['R08', 'R11'],
     basis: convention('TabletChecker', 'FORCE_REDUNDANT is meant for tablets that have a replica on every backend'),
     level: 'should',

@@ -92,7 +92,7 @@ export const schedulerProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-11',
-    title: 'a new replica is put on a living backend with room that has none of the tablet',
+    title: 'a new replica is put on a live backend that has room and holds no replica of that tablet',
     clauses: ['R01', 'R08'],
     basis: stated(
       'Automatic replica repair',
@@ -171,7 +171,7 @@ export const schedulerProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-16',
-    title: 'a task removes one redundant replica, and only of a tablet with more than N',
+    title: 'a task removes one redundant replica, and only from a tablet that has more replicas than configured',
     clauses: ['R11'],
     witness: orphans,
     basis: stated('Automatic replica repair', 'the replicas that a repair removes are the redundant ones', 'R11'),
@@ -199,7 +199,7 @@ export const schedulerProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-27',
-    title: 'the scheduler removes no complete replica of a tablet that is then short of complete ones',
+    title: 'the scheduler does not remove a complete replica if that leaves its tablet with too few complete replicas',
     clauses: ['R11', 'R12'],
     basis: implied(
       'Automatic replica repair',

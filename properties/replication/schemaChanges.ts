@@ -5,7 +5,7 @@ import { about, Cluster, convention, type Property, type Say, type Step, Tablets
 export const schemaChangeProperties: readonly Property[] = [
   {
     id: 'SC-21',
-    title: 'while a schema changes only lagging replicas of its table are repaired',
+    title: 'during a schema change, only lagging replicas of that table are repaired',
     clauses: ['R09'],
     basis: convention('TabletScheduler', 'a table that is being altered gets no new replicas'),
     level: 'should',

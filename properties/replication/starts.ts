@@ -44,7 +44,8 @@ export const startProperties: readonly Property[] = [
     form: 'step',
     of: 'all',
     id: 'SC-3',
-    title: 'of two equally urgent tasks that could start the one visited longest ago is started first',
+    title:
+      'of two equally urgent tasks that could start the one that the scheduler has not looked at for longer is started first',
     clauses: ['R09'],
     occasions: ['stallClones'],
     basis: convention('TabletSchedCtx', 'of equally urgent tasks the one visited longest ago comes first'),

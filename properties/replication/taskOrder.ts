@@ -72,7 +72,7 @@ export const taskOrderLaws: readonly Property[] = [
     form: 'law',
     needs: ['laws'],
     id: 'SC-4',
-    title: 'waiting tasks are ordered by priority, then by the time of their last visit',
+    title: 'waiting tasks are ordered by priority, then by when the scheduler last looked at them',
     clauses: ['R09'],
     basis: convention('TabletSchedCtx', 'of equally urgent tasks the one visited longest ago comes first'),
     basisOfKinds: {

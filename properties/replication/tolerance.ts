@@ -26,7 +26,7 @@ const PRECISION_MS = 1_000;
 export const toleranceProperties: readonly Property[] = [
   {
     id: 'CK-15',
-    title: 'no replica is replaced while the silence of its backend is still tolerated',
+    title: 'no replica is replaced while its backend has been down for less than the tolerated time',
     clauses: ['R06', 'R08'],
     basis: declarable(
       convention('TabletChecker', 'a silent backend keeps its replicas until its tolerance is over'),

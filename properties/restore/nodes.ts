@@ -21,7 +21,8 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'RS-10',
     conclusive: true,
-    title: 'after a restore there are the leader and the FEs of the file, without the section the leader alone',
+    title:
+      'a restored cluster has the leader and the frontends that the restore file lists, or only the leader if the file lists none',
     clauses: ['S14'],
     basis: stated(
       'Appendix',
@@ -35,7 +36,8 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'RS-11',
     conclusive: true,
-    title: 'after a restore there are the compute nodes of the file, without the section those of the snapshot',
+    title:
+      'a restored cluster has the compute nodes that the restore file lists, or those of the snapshot if the file has no such section',
     clauses: ['S15'],
     basis: stated(
       'Appendix',
@@ -49,7 +51,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'RS-12',
     conclusive: true,
-    title: 'after a restore the volumes of the file lie where it says, and their tables with them',
+    title: 'after a restore, the volumes and their tables are at the locations that the restore file gives',
     clauses: ['S16'],
     basis: stated('Restore the cluster', 'the storage volumes are configured anew as the file says', 'S16'),
     judge: judgeVolumes,
@@ -57,7 +59,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-16',
-    title: 'the restore probe answers finished when nodes and volumes are as they will be, and not before',
+    title: 'the restore probe answers finished only once the nodes and volumes are in their final state',
     clauses: ['S12'],
     basis: convention('RestoreClusterSnapshotMgr', 'an FE can be asked whether its restore is over'),
     level: 'should',

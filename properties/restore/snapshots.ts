@@ -62,7 +62,7 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-13',
-    title: 'the same restore again leads to the same cluster',
+    title: 'repeating a restore gives the same cluster',
     clauses: ['S12'],
     basis: implied('Cluster Snapshot', 'a snapshot is one state, whenever it is restored'),
     form: 'eventually',

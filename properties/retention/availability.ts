@@ -32,7 +32,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-1',
-    title: 'while ON a snapshot is finished in every interval',
+    title: 'while automated snapshots are on, a snapshot is finished in every interval',
     clauses: ['S02', 'S03'],
     basis: declarable(
       stated(
@@ -56,7 +56,8 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-2',
-    title: 'once a snapshot was finished while ON, one that can be restored is always in the bucket',
+    title:
+      'from the first finished snapshot until snapshots are switched off, the bucket always has one that can be restored',
     clauses: ['S06'],
     basis: stated('Cluster Snapshot', 'there is never a moment without a snapshot to restore from', 'S06'),
     form: 'always',
@@ -65,7 +66,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-3',
-    title: 'once a snapshot was finished while ON, one is always listed',
+    title: 'from the first finished snapshot until snapshots are switched off, a snapshot is always listed',
     clauses: ['S06', 'S08'],
     basis: implied(
       'View cluster snapshot',
@@ -95,7 +96,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'SN-5',
     conclusive: true,
-    title: 'folders of superseded and of failed jobs go while ON',
+    title: 'while automated snapshots are on, the folders of older snapshots and of failed jobs are deleted',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'only one snapshot is kept, so no older one stays in its place'),
     basisOfKinds: failedUploads,

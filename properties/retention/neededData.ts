@@ -51,7 +51,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-17',
-    title: 'both images of a snapshot capture the same moment',
+    title: 'the images of the frontend and of the star manager in a snapshot capture the same moment',
     clauses: ['S03', 'S10'],
     losesRows: ['needed data deleted'],
     basis: stated('Cluster Snapshot', 'all that a snapshot holds belongs to a single moment', 'S10'),

@@ -43,7 +43,7 @@ export const cloneLimitLaws: readonly Property[] = [
     ...described,
     form: 'law',
     id: 'SL-10',
-    title: 'no configured number of slots stops all clones, and a sensible one is taken as it is',
+    title: 'no value of the setting for slots stops all clones, and a value within the allowed range is used as it is',
     clauses: ['R30'],
     basis: convention('TabletScheduler', 'a number of slots that makes no sense is brought within limits'),
     basisOfKinds: {

@@ -52,7 +52,7 @@ export const slotNumberProperties: readonly Property[] = [
   {
     ...ofSteps,
     id: 'SL-8',
-    title: 'a smaller number of slots ends nothing that runs, and lets nothing start on a path that has too many',
+    title: 'lowering the number of slots ends no running clone, but no new clone starts on a disk that runs too many',
     clauses: ['R30'],
     occasions: ['stallClones'],
     basis: stated('Resource control', 'a clone waits until there is a free slot', 'R29'),
@@ -66,7 +66,7 @@ export const slotNumberProperties: readonly Property[] = [
   {
     ...ofSteps,
     id: 'SL-11',
-    title: 'the slots of a backend or disk that is gone disappear, and one that comes has all of its slots free',
+    title: 'the slots of a backend or disk that is gone disappear, and a new backend or disk has all of its slots free',
     clauses: ['R30'],
     basis: implied('Resource control', 'each disk has its slots, and only clones take them'),
     basisOfKinds: {

@@ -20,7 +20,7 @@ export const slotProperties: readonly Property[] = [
   {
     ...described,
     id: 'SL-1',
-    title: 'no path runs more clones than it has slots',
+    title: 'no disk takes part in more clones at once than it has slots',
     clauses: ['R10', 'R29'],
     basis: stated('Resource control', 'a clone waits until there is a free slot', 'R29'),
     judge: onEachPath(judgeLimit),
@@ -28,7 +28,7 @@ export const slotProperties: readonly Property[] = [
   {
     ...described,
     id: 'SL-2',
-    title: 'the free slots of a path are its slots less the clones that use it',
+    title: 'the number of free slots of a disk is its number of slots minus the clones that use it',
     clauses: ['R10', 'R29'],
     basis: implied('Resource control', 'each clone takes one slot at each end, and nothing else takes any'),
     judge: onEachPath(judgeBooks),

@@ -51,7 +51,8 @@ export const editionProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-23',
-    title: 'ON without a name takes the built-in volume whichever is the default, and is refused when that is gone',
+    title:
+      'switching snapshots on without naming a volume uses the built-in volume, not the default one, and is refused if the built-in volume was dropped',
     clauses: ['S20'],
     basis: stated(
       'Automated cluster snapshot',

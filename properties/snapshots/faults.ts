@@ -82,7 +82,7 @@ export const faultProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-18',
-    title: 'failed attempts and what is cleaned up after them leave the live snapshot as it is',
+    title: 'a failed snapshot job, and the clean-up after it, leave the current snapshot as it is',
     clauses: ['S06'],
     basis: implied(
       'Cluster Snapshot',

@@ -63,7 +63,7 @@ export const jobCourseProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-10',
-    title: 'a snapshot expires only for a newer one that is finished, or for OFF',
+    title: 'a snapshot expires only because a newer one has finished, or because snapshots are switched off',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'there is never a moment without a snapshot to restore from, until OFF'),
     form: 'step',

@@ -19,7 +19,7 @@ export const historyProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-14',
-    title: 'the history gives up ended jobs only, the oldest first',
+    title: 'only jobs that have ended are removed from the list of jobs, the oldest first',
     clauses: ['S09'],
     basis: convention('ClusterSnapshotMgr', 'the history of jobs is cut from its old end'),
     level: 'should',

@@ -43,7 +43,7 @@ export const scheduleProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-13',
-    title: 'a new interval holds from the next decision on, without a restart',
+    title: 'a changed snapshot interval applies to the next job, without a restart',
     clauses: ['S03'],
     basis: convention('the page FE Configuration', 'the interval of snapshots can be changed at run time'),
     start: watchNewInterval,

@@ -67,7 +67,7 @@ export const objectProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SP-4',
-    title: 'a folder whose deletion has begun goes as a whole',
+    title: 'once the deletion of a snapshot has begun, its whole folder is deleted',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'a snapshot that is dropped is no longer in the store'),
     basisOfKinds: failedUploads,
@@ -97,7 +97,7 @@ export const objectProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SP-9',
-    title: 'a slash at the end of a location changes no key',
+    title: "a slash at the end of a volume's location does not change the keys of the objects",
     clauses: ['S05'],
     basis: implied(
       'Automated cluster snapshot',

@@ -20,7 +20,7 @@ const statements: readonly CommandKind[] = ['enableSnapshots', 'disableSnapshots
 export const statementProperties: readonly SharedDataProperty[] = [
   {
     id: 'RF-6',
-    title: 'with shared data, too, a statement that the documents allow is carried out, and a refusal says why',
+    title: 'with shared data, too, a statement that the documentation allows is carried out, and a refusal says why',
     clauses: ['S02', 'S03', 'S07', 'S10'],
     basis: stated('Automated cluster snapshot', 'snapshots are switched on and off by these statements', 'S02'),
     basisOfKinds: {

@@ -51,7 +51,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-9',
-    title: 'a snapshot from before OFF is never offered again after the next ON',
+    title: 'a snapshot from before snapshots were switched off is never listed again after they are switched on',
     clauses: ['S07', 'S08'],
     basis: implied('Automated cluster snapshot', 'what OFF has purged cannot be offered again'),
     level: 'should',
@@ -62,7 +62,8 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'SN-10',
     conclusive: true,
-    title: 'what OFF could not delete is deleted once the store works again',
+    title:
+      'a snapshot that could not be deleted when snapshots were switched off is deleted once the store works again',
     clauses: ['S07'],
     basis: declarable(
       implied('Automated cluster snapshot', 'the purge after OFF is automatic, so one failure must not end it'),

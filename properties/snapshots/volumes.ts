@@ -33,7 +33,8 @@ export const volumeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-12',
-    title: 'snapshots go to the volume of ON, and what lies on another volume is deleted there',
+    title:
+      'snapshots go to the volume that was named when they were switched on, and an old snapshot is deleted on the volume where it lies',
     clauses: ['S02'],
     basis: stated(
       'Automated cluster snapshot',
@@ -55,7 +56,8 @@ export const volumeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-14',
-    title: 'the volume in use cannot be dropped, and one that is gone holds up neither snapshots nor OFF',
+    title:
+      'the volume in use cannot be dropped, and a volume that was dropped blocks neither new snapshots nor switching them off',
     clauses: ['S02', 'S07'],
     basis: implied('Automated cluster snapshot', 'snapshots go on until OFF, and OFF has no condition'),
     basisOfKinds: {

@@ -67,7 +67,7 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-16',
-    title: 'a write that was acknowledged as committed becomes visible once a write quorum can publish it',
+    title: 'a write that was answered as committed becomes visible once a write quorum can publish it',
     clauses: ['R02'],
     occasions: ['stallPublish'],
     basis: whileRepairing(

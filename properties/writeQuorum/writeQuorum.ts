@@ -74,7 +74,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-10',
-    title: 'a replica with a gap does not count towards the quorum, even when it reports success',
+    title: 'a replica that has missed an earlier write does not count towards the quorum, even when it reports success',
     clauses: ['R05'],
     basis: convention('OlapTableTxnStateListener', 'a replica that has missed a version does not count at a commit'),
     witness: () => judgeCommit,
@@ -122,7 +122,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-14',
-    title: 'an unknown write_quorum is refused, and the old one is kept',
+    title: 'an unknown value of write_quorum is refused, and the table keeps its old value',
     clauses: ['R04'],
     basis: implied('Write quorum', 'write_quorum has three values, so no other can be set'),
     conclusive: true,

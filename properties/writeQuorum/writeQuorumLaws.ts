@@ -40,7 +40,8 @@ export const writeQuorumLaws: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-2',
-    title: 'ONE asks for no more than MAJORITY, MAJORITY for no more than ALL, all between 1 and N',
+    title:
+      'the quorum ONE needs no more replicas than MAJORITY, and MAJORITY no more than ALL; each needs between 1 and all N',
     clauses: ['R03'],
     basis: implied('Write quorum', 'one replica is no more than most, and most are no more than all'),
     form: 'law',
@@ -93,7 +94,8 @@ export const writeQuorumLaws: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-17',
-    title: 'no report lowers a replica version, and a failed version is either cleared or still ahead',
+    title:
+      'no report of a backend lowers the version of a replica, and a version that the replica missed is either cleared or still above its version',
     clauses: ['R05'],
     basis: convention('Replica', 'three versions are kept of a replica, and reports update them by fixed rules'),
     form: 'law',
@@ -103,7 +105,7 @@ export const writeQuorumLaws: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-18',
-    title: 'the same report a second time changes neither what a replica holds nor what it missed',
+    title: 'a repeated report changes neither the version of a replica nor the version that it missed',
     clauses: ['R05'],
     basis: convention('Replica', 'the rules for the three versions give the same for a report that comes twice'),
     form: 'law',

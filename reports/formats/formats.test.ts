@@ -51,7 +51,7 @@ test.each([
     JSON.parse(sarifJson(named, '.', '1')).runs[0].results[0].locations[0].physicalLocation.artifactLocation.uri,
   ).toBe(file);
   expect(annotations(named, '.')).toEqual([
-    expect.stringMatching(`^::error file=${file},title=DU-1%3A [^\n]*%250A[^\n]*$`),
+    expect.stringMatching(`^::error file=${file},title=[^:]+ \\(DU-1\\)::[^\n]*%250A[^\n]*$`),
   ]);
 });
 

@@ -1,4 +1,4 @@
-import type { ListedPromise, PromiseGroup } from '../promises.ts';
+import type { ListedPromise, PromiseGroup } from '../outline/promises.ts';
 import { capitalized } from '../text.ts';
 import type { VerdictView } from '../view.ts';
 import { type Content, html, type Markup } from './markup.ts';

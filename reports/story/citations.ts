@@ -11,7 +11,7 @@ export interface Citation {
 }
 
 const replicaPage = 'https://docs.starrocks.io/docs/administration/management/resource_management/Replica/';
-const snapshotPage = 'https://docs.starrocks.io/docs/administration/cluster_snapshot/';
+const snapshotPage = 'https://docs.starrocks.io/docs/administration/management/cluster_snapshot/';
 
 /** The clauses that each section promises. */
 const clausesIn: Readonly<Record<Section, readonly string[]>> = {

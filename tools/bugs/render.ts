@@ -5,18 +5,24 @@ import { backendBugs, backendRow } from './backend.ts';
 import { frontendRow } from './frontend.ts';
 import { type BugRow, causesOf, isHeadline, isSevere } from './row.ts';
 
-const legend = `- **Backend** marks the bugs of [real backends](../targets/backend.md). The others are bugs of the frontend, found with simulated backends.
-- **Seen on** names the unmodified builds that showed the bug; "all" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The months are the main branch at \`de0fe4a\` and \`782d218\`. Other builds may have it too.
-- **Fixed in** is the first build known to have a fix. Where a bug that loses rows or is stuck has none, its cause is still in the source of 2026-04.
-- **Real cluster** says whether [3.4.3 with real backends](#on-a-real-cluster) showed it too, or why no cluster has. With "only real backends" the kit acted as the frontend; by its source, a real one can send the same tasks.
-- **On 4.1** is the result with real backends of that release. Bugs without a result have a known fix, and were not tried.
-- **Evidence** links the report, the cause, and each fixture by the [property](properties.md) that it breaks. The reports of the first four tables are written for filing upstream.`;
+const legend = `The tables use these words:
+
+- **Backend** marks a bug in StarRocks' C++ backend, found with [real backends](../targets/backend.md). All other bugs are in the frontend, and were found with simulated backends.
+- **Needs** says what must happen for the bug to show. A *load* is a write, and the [glossary](glossary.md#starrocks) has the other terms.
+- **Seen on** names the unmodified builds on which the bug showed. "All" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The two months stand for the main branch at the commits \`de0fe4a\` and \`782d218\`. Other builds may have the bug too.
+- **Fixed in** names the first build that is known to have a fix. If a bug that loses rows or leaves something stuck has no such note, its cause is still in the source of 2026-04.
+- **Real cluster** says whether [a cluster of 3.4.3 with real backends](#on-a-real-cluster) showed the bug too, or why none has. "Only real backends" means that the kit itself sent the tasks to real backends. According to its source, a real frontend can send the same tasks.
+- **On 4.1** is the result of trying the bug with real backends of 4.1. If that cell is empty, the bug has a known fix, and was not tried.
+- **Evidence** links the bug's report, the explanation of its cause, and its fixtures. Each fixture is named by the [property](properties.md) that it breaks. The reports of the first four tables are written so that they can be filed with StarRocks.`;
 
 const confirmedOn41 = `## Confirmed on 4.1
 
-Findings that go back to one method or field share a number, even if they need two patches.
-Each report has a shell script that showed the bug on a real cluster of \`branch-4.1\` at \`ad83983\` (March 2026), without the kit. The [harm](reports.md#harm) is that of the fixtures; the scripts give the cluster at most two minutes to recover.
-To try one on your build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a checkout. It starts a [cluster](../targets/cluster.md), and exits with 1 if the bug shows.`;
+If several findings go back to the same method or field, they count as one bug and share a number, even if fixing them takes two patches.
+Each report contains a shell script that showed the bug without the kit, on a real cluster of \`branch-4.1\` at \`ad83983\` (March 2026).
+The backends of that cluster were [reduced builds](../results.md#tested-platforms), and for 18 of the 20 bugs the cluster's intervals were shortened.
+
+The column [harm](reports.md#harm) says what remained at the end of the bug's fixture. The shell scripts are less patient: they give the cluster at most two minutes to recover.
+To try a script on your own build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](../targets/cluster.md), runs the script, and exits with 1 if the bug shows.`;
 
 const sections: readonly (readonly [harms: readonly BugRow['harm'][], heading: string, meaning: string])[] = [
   [
@@ -32,11 +38,19 @@ const sections: readonly (readonly [harms: readonly BugRow['harm'][], heading: s
   [
     ['leftover'],
     'Wrong metadata or leftover files',
-    'These last, so the kit measures them as stuck, but no run showed them blocking anything.',
+    'The wrong metadata or the files stay for good, so the kit measures the harm of these bugs as stuck. But no run showed that they block anything.',
   ],
-  [['latent'], 'Latent', 'A follower or an image has wrong metadata, but no query of the kit showed that.'],
+  [
+    ['latent'],
+    'Latent',
+    'A follower or an image has wrong metadata, but none of the queries of the kit gave a wrong answer because of it.',
+  ],
   [['healed'], 'The cluster recovers', 'Queries, loads and snapshots work again once the faults have ended.'],
-  [[undefined], 'Harm not measured', 'Some of these may be intended, and only differ from the documentation.'],
+  [
+    [undefined],
+    'Harm not measured',
+    'In some of these cases StarRocks differs from its documentation, but its developers may have intended that.',
+  ],
 ];
 
 const replaying = `## Replay one
@@ -47,24 +61,24 @@ const replaying = `## Replay one
 npx tabletproof replay examples/found/SC-15-last-copy-dropped.json --target frontend:output/fe --no-harm   # exit code 1
 \`\`\`
 
-A frontend's fixture runs on a virtual clock, so it fails every time on the build where it was found. \`replay\` also lists other bugs that it meets on the way.
-The [recordings](../../fixtures/frontends/README.md) show many of these bugs without a build.`;
+The fixture of a frontend's bug runs on a virtual clock, so it fails every time on the build on which the bug was found. If the scenario meets other bugs too, \`replay\` lists those as well.
+If you have no build of StarRocks, you can see many of these bugs in the [recordings](../../fixtures/frontends/README.md) that come with the kit's repository.`;
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../limits.md#tested-platforms) and shortened timings. The tests check [recordings](../../fixtures/staged/README.md) of those runs.
-"With script" means that the report's shell script showed the bug without the kit, and that a [control](../../fixtures/controls), which differs in one circumstance, passed.
+[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../results.md#tested-platforms) and shortened timings. The kit's own tests check [recordings](../../fixtures/staged/README.md) of those runs.
+"With script" means that the shell script in the report showed the bug without the kit. It also means that a [control scenario](../../fixtures/controls) passed, which is the same scenario with one circumstance changed.
 
-The harm there is what clients see about a minute after the faults have ended, and [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation.`;
+On a real cluster, the harm is measured by what clients see about a minute after the faults have ended. It [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation. The tables then say "measured as stuck".`;
 
 const limits = `## Limits
 
-- The [harm](reports.md#harm) is that of the fixtures. One more fault can make it worse.
-- The harm of a backend's bug is model-labelled, without the wait of 20 minutes, and for a replica that no frontend repairs. Its report says what was tried.
-- Fixtures run with shortened timings. Reports from the simulation say whether [the defaults](reports.md#default-timings) show the bug too. The two bugs of stale tablet reports, and that of a second database, did not show with them.
+- The [harm](reports.md#harm) in the tables is the harm that the bug's fixture does. With one more fault, the same bug can do worse harm.
+- The harm of a backend's bug was not measured by waiting 20 minutes. A language model judged it, on the assumption that no frontend repairs the replica. The bug's report says what was tried.
+- The fixtures run with shortened intervals. The report of each bug from the simulation says whether the bug also shows with [StarRocks' default intervals](reports.md#default-timings). Three bugs did not: the two that need a stale tablet report, and the one that needs a second database of the same name.
 - Causes, conditions and the grouping by cause and harm are model-labelled: a language model read them from the source and the runs.
-- A partial copy of StarRocks' issues and pull requests was searched in January 2027 for the unfixed bugs of the first four tables. Their reports link related ones. Search again before you file one.
-- Only a real cluster of 4.1 has shown that [an expired task has no reason](../../examples/reproduced/SC-8-expiry-without-a-reason.bug-report.md), and that [a forgotten load blocks clones](../../examples/reproduced/CK-8-forgotten-load-blocks-clones.bug-report.md).
+- "Without a known fix" means that no fix was found in a partial copy of StarRocks' issues and pull requests. It does not mean that nobody knew of the bug: the reports link related issues, and the cause of bug 5 was already known. Search again before you file a bug.
+- Two bugs have shown only on a real cluster of 4.1, and not in the simulation: [an expired task gives no reason](../../examples/reproduced/SC-8-expiry-without-a-reason.bug-report.md), and [a forgotten load blocks clones](../../examples/reproduced/CK-8-forgotten-load-blocks-clones.bug-report.md).
 - Three further bugs have no fixture: 4.1 [throws when it cancels a stream load](../../examples/reproduced/cancelled-stream-load-throws.bug-report.md), a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
 
 /** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
@@ -94,8 +108,10 @@ export function renderBugs(): string {
 function summaryOf(bugs: readonly BugRow[]): string {
   const counted = bugs.filter(isHeadline);
   const losing = counted.filter(({ harm }) => harm === 'lost for good');
-  return `A real cluster has confirmed **${causesOf(counted).length} bugs without a known fix; ${causesOf(losing).length} of them can lose rows**, and the others leave something [stuck](#stuck).
-They account for ${counted.length} of these ${bugs.length} findings. The rest are fixed, unconfirmed or less harmful.`;
+  return `A real cluster has confirmed **${causesOf(counted).length} bugs without a known fix; ${causesOf(losing).length} of them can lose rows** under the conditions that the first table gives. The others leave something [stuck](#stuck).
+None of these losses follows from the failure of one backend among three replicas. Each needs the failure of several backends, a table with only one replica or a lowered number of replicas, or a partition that had already expired.
+
+Those bugs account for ${counted.length} of the ${bugs.length} findings on this page. The other findings are fixed, unconfirmed or less harmful.`;
 }
 
 function confirmedTable(bugs: readonly BugRow[]): string {

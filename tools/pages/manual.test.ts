@@ -2,9 +2,8 @@ import { dirname, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { exits } from '../../cli/exits.ts';
 import { run } from '../../cli/program.ts';
+import { anchorsOf } from './markdown.ts';
 import { pages } from './pages.ts';
-
-const USER_INDEX = 'docs/README.md';
 
 /** The commits of StarRocks that identify a source or a build. Any other is taken for one of the kit. */
 const starRocksCommits = ['ad83983', 'de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
@@ -14,11 +13,11 @@ const FORMATS_PAGE = 'fixtures/released/README.md';
 
 const docs = pages.filter(({ path }) => path.startsWith('docs/'));
 
-/** The index of the part of the documentation to which a page belongs. */
-function indexOf(path: string): string {
-  if (path.startsWith('docs/starrocks/')) return 'docs/starrocks/README.md';
-  if (path.startsWith('docs/contributing/') || path === 'docs/architecture.md') return 'docs/contributing/README.md';
-  return USER_INDEX;
+/** The indexes of the part of the documentation to which a page belongs. */
+function indexesOf(path: string): readonly string[] {
+  if (path.startsWith('docs/starrocks/')) return ['docs/starrocks/README.md'];
+  if (path.startsWith('docs/contributing/') || path === 'docs/architecture.md') return ['docs/contributing/README.md'];
+  return ['docs/README.md', 'docs/starrocks.md'];
 }
 
 function textOf(wanted: string): string {
@@ -35,11 +34,26 @@ test('the README counts the bugs as their generated list does', () => {
 });
 
 test('the index of each part links all its pages', () => {
-  const unlisted = docs.filter(({ path }) => {
-    const index = indexOf(path);
-    return path !== index && !textOf(index).includes(`](${relative(dirname(index), path)})`);
-  });
+  const lists = (index: string, path: string): boolean =>
+    path === index || textOf(index).includes(`](${relative(dirname(index), path)})`);
+  const unlisted = docs.filter(({ path }) => !indexesOf(path).some((index) => lists(index, path)));
   expect(unlisted.map(({ path }) => path)).toEqual([]);
+});
+
+// Messages, lists of deviations and example files of released kits name these places, and users have kept those.
+test.each([
+  'docs/nightly.md',
+  'docs/reference/deviations.md',
+  'docs/reference/fixtures.md',
+  'docs/reference/sqlTargets.md',
+  'docs/reference/typescript.md',
+  'docs/starrocks/releases.md',
+  'docs/targets/frontend.md',
+  'docs/targets/mysql.md#rights',
+])('%s stays where it is', (place) => {
+  const [path = '', section] = place.split('#');
+  expect(textOf(path)).toMatch(/^# /);
+  if (section !== undefined) expect(anchorsOf(textOf(path))).toContain(section);
 });
 
 test('no page names a commit of the kit', () => {

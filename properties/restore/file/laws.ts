@@ -174,7 +174,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
   }),
   law({
     id: 'YM-10',
-    title: 'a file or section without content is the same as none, or is refused',
+    title: 'an empty restore file or section is treated as absent, or is refused',
     clauses: ['S13', 'S14', 'S15', 'S16'],
     basis: implied('Appendix', 'a section without content names no node and no volume'),
     level: 'should',

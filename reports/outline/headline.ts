@@ -1,9 +1,9 @@
-import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../engine/index.ts';
-import { isInSuites, subjectDefinitions } from '../properties/subjects.ts';
-import { type Findings, newCauses } from './findings.ts';
+import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../../engine/index.ts';
+import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { type Findings, newCauses } from '../findings.ts';
+import { isPartial, warningsOf } from '../summary.ts';
+import { counted, plain } from '../text.ts';
 import { keptIn } from './promises.ts';
-import { isPartial, warningsOf } from './summary.ts';
-import { counted, plain } from './text.ts';
 
 // The sentence with which every report of the reference's properties begins. It says what was tested and what held or
 // broke, in words that need no knowledge of the kit. Ids and counts of verdicts come after it.

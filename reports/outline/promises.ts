@@ -1,7 +1,7 @@
-import { type CampaignResult, type PropertyResult, subjectResults } from '../engine/index.ts';
-import { grouped } from '../model/util/lists.ts';
-import { isInSuites, subjectDefinitions } from '../properties/subjects.ts';
-import { capitalized, counted } from './text.ts';
+import { type CampaignResult, type PropertyResult, subjectResults } from '../../engine/index.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { capitalized, counted } from '../text.ts';
 
 // What reports list under "Promises kept" and "Not checked". A promise is a property, named by its title.
 
