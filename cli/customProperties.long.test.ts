@@ -50,7 +50,7 @@ test('shards are merged only with their definitions', async () => {
   expect(await tabletproof(merge)).toMatchObject({ code: 64, err: expect.stringContaining('custom properties X-1') });
   expect(await tabletproof([...merge, ...defined])).toMatchObject({
     code: 1,
-    out: expect.stringContaining('X-1: new replica'),
+    out: expect.stringContaining('new replica (X-1)'),
   });
 });
 

@@ -72,7 +72,7 @@ describe('history', () => {
 describe('the terminal', () => {
   test('has failures first, in 80 columns, and no table', { tags: 'long' }, async () => {
     const { out: text } = await certify();
-    expect(text).toMatch(/^FAIL /);
+    expect(text).toMatch(/^Violation: memory:lagging-replica-read broke a promise about write quorum/);
     expect(text).not.toContain('exercised');
     expect(text).toMatch(/^ +https:\S+\/Replica\/#[a-z-]+$/m);
     expect(

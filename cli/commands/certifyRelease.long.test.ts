@@ -56,7 +56,7 @@ test('what a release does otherwise than documented is a violation, and none by 
   const before = await config();
   // Without the list, the failures of the scenarios before it are repeated, and those repetitions count as runs.
   const unlisted = await certify(...short, '--runs', '10', '--profile', 'documented-3.4');
-  expect(unlisted.out).toContain('SQL-11: wrong number of rows');
+  expect(unlisted.out).toContain('wrong number of rows (SQL-11)');
   expect(unlisted.code).toBe(exits.violates);
   const listed = await certify(...short, '--deviations', 'starrocks-main', '--verbose');
   expect(listed.out).toContain('SQL-11 (wrong number of rows) is known, seen');
@@ -128,7 +128,7 @@ test('a run that was killed goes on with what it had found', { timeout: 300_000 
   // The time is used up, so whatever is reported comes from the checkpoint.
   const resumed = await certify(...endless, '--resume', '--time', '1s');
   expect(resumed.err).toContain('resuming after');
-  expect(resumed.out).toContain('SQL-11: wrong number of rows');
+  expect(resumed.out).toContain('wrong number of rows (SQL-11)');
   expect(saved()).toBe('');
 });
 

@@ -240,7 +240,7 @@ describe('a program that', () => {
       "say(q.ask === 'hello' ? hello : {observation: seen, ...(q.ask === 'apply' ? {outcome: {kind: 'done'}} : {})})",
     );
     const { code, out } = await certify(takesAll, [...replication, '--runs', '30']);
-    expect(out).toMatch(/WQ-14: unknown quorum accepted/);
+    expect(out).toMatch(/unknown quorum accepted \(WQ-14\)/);
     expect(code).toBe(exits.violates);
   });
 

@@ -99,10 +99,10 @@ test('the reports of a leaked slot begin with it, count free slots, and fail onl
 }, async () => {
   const findings = told(await planted('slot-kept-on-timeout', timeout));
   const page = reportPage(findings);
-  expect(page).toMatch(/<h2>Findings.*1\/2 free.*<h2>Subjects/s);
+  expect(page).toMatch(/<h2>Violations.*1\/2 free.*<h2>Subjects/s);
   expect(page.match(/(?<=fail<\/span> <a [^>]+>)R\d+/g)).toEqual(['R29']);
   expect(page).toMatch(/R10<\/t[dh]><td><span class="tag idle">related/);
-  expect(reportMarkdown(findings, 0)).toMatch(/## Failed.*\| subject/s);
+  expect(reportMarkdown(findings, 0)).toMatch(/## Violation.*\| subject/s);
 });
 
 test('a leaked slot is one cause, told at the second of the timeout', { tags: 'long' }, async () => {

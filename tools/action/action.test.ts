@@ -163,7 +163,7 @@ describe('a run', { tags: 'long' }, () => {
 
   test('fails when certify has checked too little, and keeps the report', () => {
     const { status, summary } = run({ command: 'certify', target: 'memory', report: 'night' });
-    expect([status, summary]).toEqual([2, expect.stringContaining('## tabletproof: unknown')]);
+    expect([status, summary]).toEqual([2, expect.stringContaining('## No verdict on')]);
     expect(existsSync(join(workspace, 'night/report.html'))).toBe(true);
   });
 
