@@ -14,6 +14,9 @@ import { unconfirmedPath } from './unconfirmed.ts';
 /** The recorded run within a report. */
 export const recordingName = 'recording.jsonl.gz';
 
+/** The subfolder of a report with the crash states on which a store has failed. Later runs keep them. */
+export const statesFolder = 'crash-states';
+
 const ownFiles = [
   historyPath,
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
@@ -84,7 +87,7 @@ export function writeFindings(findings: Findings, more: FolderContent, recording
   const earlier = earlierFindings(folder, counterexamples, complete);
   const files = new Map([...summaryFiles(findings, earlier.count), ...counterexamples, ...more]);
   const kept = new Map([...earlier.files, ...ownLogs(folder)]);
-  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, linked, kept });
+  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, linked, kept, carried: statesFolder });
   return reportOf(result, complete);
 }
 
@@ -99,7 +102,7 @@ export function replaceReport(
   stored: ReadonlyMap<string, string> = new Map(),
 ): void {
   const kept = new Map([...earlierFindings(folder, files, complete).files, ...ownLogs(folder), ...stored]);
-  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, kept });
+  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, kept, carried: statesFolder });
 }
 
 /**
@@ -109,7 +112,7 @@ export function replaceReport(
  * @throws OutputError when it cannot.
  */
 export function expectReportFolder(folder: string): void {
-  expectReplaceable(folder, isReportFile);
+  expectReplaceable(folder, isReportFile, statesFolder);
   beginRun(folder);
   noteEarlierLogs(folder);
 }
