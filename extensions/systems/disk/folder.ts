@@ -28,6 +28,8 @@ const CHUNK = 256 * PAGE;
 const TMPFS = 0x01021994;
 const zeros = Buffer.alloc(CHUNK);
 
+type Owner = Inode['owner'];
+
 /** A folder has more data than an image may hold. */
 export class TooMuchData extends Error {
   constructor(what: string) {
@@ -82,11 +84,12 @@ export class Folder {
     return image;
   }
 
-  /** Makes the folder hold exactly the image, with its hard links, modes and times of modification. */
+  /** Makes the folder hold exactly the image, with its hard links, modes and times. A new file gets the owner of its folder. */
   write(image: Image): void {
     this.#forgetIfUnsure();
     const firstPaths = new Map<number, string>();
-    const fill = (path: string, folder: Inode): void => {
+    const fill = (path: string, folder: Inode, inherited: Owner): void => {
+      const owner = folder.owner ?? inherited;
       for (const name of readdirSync(path)) if (!folder.entries.has(name)) this.#remove(join(path, name));
       for (const [name, number] of folder.entries) {
         const inode = image.get(number);
@@ -94,13 +97,13 @@ export class Folder {
         const firstPath = firstPaths.get(number);
         if (inode === undefined) continue;
         if (firstPath === undefined) firstPaths.set(number, child);
-        if (inode.kind !== 'folder') this.#writeFile(child, inode, firstPath);
-        else if (firstPath === undefined) fill(this.#writableFolder(child), inode);
+        if (inode.kind !== 'folder') this.#writeFile(child, inode, owner, firstPath);
+        else if (firstPath === undefined) fill(this.#writableFolder(child), inode, owner);
         else this.#remove(child);
       }
-      setAttributes(path, folder);
+      setAttributes(path, folder, owner);
     };
-    fill(this.path, image.get(ROOT) ?? emptyInode('folder', 0o700, 0));
+    fill(this.path, image.get(ROOT) ?? emptyInode('folder', 0o700, 0), undefined);
   }
 
   /** tmpfs does not always note the time of a change that is made through a mapping. */
@@ -147,7 +150,7 @@ export class Folder {
   }
 
   /** @param firstPath another name of the same inode, which has been written already. */
-  #writeFile(path: string, inode: Inode, firstPath: string | undefined): void {
+  #writeFile(path: string, inode: Inode, folderOwner: Owner, firstPath: string | undefined): void {
     const stats = lstatSync(path, { throwIfNoEntry: false });
     const known = this.#known.get(path);
     if (firstPath !== undefined && stats?.ino === lstatSync(firstPath).ino) return;
@@ -159,7 +162,7 @@ export class Folder {
     }
     if (inode.kind === 'symlink') symlinkSync(inode.target, path);
     else writePages(path, inode);
-    setAttributes(path, inode);
+    setAttributes(path, inode, inode.owner ?? folderOwner);
     this.#known.set(path, { inode, stamp: stampOf(lstatSync(path)) });
   }
 
@@ -185,6 +188,18 @@ export class Folder {
   }
 }
 
+/** The image of a folder that holds no more than a driver's configuration; otherwise undefined. */
+export function imageIfSmall(path: string): Image | undefined {
+  try {
+    const names = readdirSync(path, { recursive: true, encoding: 'utf8' });
+    const isSmall = names.length <= 32 && names.every((name) => lstatSync(join(path, name)).size <= CHUNK);
+    return isSmall ? new Folder(path).read() : undefined;
+  } catch {
+    // A command of the driver is changing the folder.
+    return undefined;
+  }
+}
+
 /** Pages that follow each other go out in one call, and those that are absent stay holes. */
 function writePages(path: string, { pages, size }: Inode): void {
   const handle = openSync(path, 'wx', 0o600);
@@ -204,7 +219,7 @@ function writePages(path: string, { pages, size }: Inode): void {
   }
 }
 
-function setAttributes(path: string, { kind, mode, owner, modifiedMs }: Inode): void {
+function setAttributes(path: string, { kind, mode, modifiedMs }: Inode, owner: Owner): void {
   if (owner && owner.uid !== 0 && process.getuid?.() === 0) lchownSync(path, owner.uid, owner.gid);
   if (kind !== 'symlink') chmodSync(path, mode);
   lutimesSync(path, modifiedMs / 1000, modifiedMs / 1000);

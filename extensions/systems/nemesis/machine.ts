@@ -1,7 +1,9 @@
 /** The machine on which a driver's `Processes` run. It sees their folders and programs, and so can inject faults. */
 import type { ChildProcess } from 'node:child_process';
 import { basename } from 'node:path';
-import type { Host, HostedProcesses, Nemesis } from '../support/host.ts';
+import { imageIfSmall } from '../disk/folder.ts';
+import type { Image } from '../disk/index.ts';
+import type { Host, HostedProcesses, Launching, Nemesis, Program } from '../support/host.ts';
 import { isRunning } from '../support/output.ts';
 import { treeOf } from '../support/processTree.ts';
 import { dataFiles } from './damage.ts';
@@ -22,6 +24,10 @@ export interface Member {
   /** When its programs ran. Files from other times are the driver's. */
   readonly periods: { readonly fromMs: number; toMs: number }[];
   server?: ChildProcess;
+  /** The server as it was last started. */
+  program?: Program;
+  /** The folder before the server's first start, unless a tool had already filled it. */
+  firstImage?: Image | undefined;
   isNew: boolean;
 }
 
@@ -36,6 +42,8 @@ export function nodeOf(server: string, nodes: readonly string[]): string {
 export class Machine implements Host {
   /** What the driver uses that lies beyond this machine's processes. */
   outside: string | undefined;
+  /** While it is set, it gives the command behind which a program is started. */
+  wrapperFor: ((name: string, program: Program) => readonly string[] | undefined) | undefined;
   readonly network: Network | undefined;
   readonly #members = new Map<string, Member>();
 
@@ -63,16 +71,21 @@ export class Machine implements Host {
     this.#members.set(name, { processes, folder, disk, periods: [], isNew: true });
   }
 
-  launch(name: string, program: string, isServer: boolean, spawn: (group?: number) => ChildProcess): ChildProcess {
-    if (remoteControls.includes(basename(program))) this.leave(basename(program));
+  launch(name: string, program: Program, spawn: (launching: Launching) => ChildProcess): ChildProcess {
+    const { isServer } = program;
+    if (remoteControls.includes(basename(program.name))) this.leave(basename(program.name));
     const member = this.member(name);
+    if (isServer && member.server === undefined) member.firstImage = imageIfSmall(member.folder);
     // Drivers do not sync the files that they prepare. A later sync would save what a crashed server has not.
     if (isServer && member.isNew) member.disk?.sync();
     const period = { fromMs: Date.now() + 1, toMs: Number.POSITIVE_INFINITY };
     // Commands beside a running server are clients, of which there may be thousands.
     if (isServer || !isRunning(member.server)) member.periods.push(period);
-    const child = spawn(isServer ? this.network?.groupOf(name) : undefined);
-    if (isServer) Object.assign(member, { server: child, isNew: false });
+    const child = spawn({
+      group: isServer ? this.network?.groupOf(name) : undefined,
+      wrapper: this.wrapperFor?.(name, program),
+    });
+    if (isServer) Object.assign(member, { server: child, program, isNew: false });
     return child.on('exit', () => {
       period.toMs = Date.now() + 1;
     });

@@ -8,6 +8,25 @@ export interface HostedProcesses {
   stop(node: string): Promise<void>;
   freeze(node: string, on: boolean): Promise<void>;
   terminate(node: string, timeoutMs: number): Promise<boolean>;
+  exits(): readonly { readonly node: string; readonly text: string }[];
+}
+
+/** A program that `Processes` is about to start in the folder of a node. */
+export interface Program {
+  /** As the driver has named it. */
+  readonly name: string;
+  readonly args: readonly string[];
+  /** The variables that the driver has given. */
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly isServer: boolean;
+  readonly isUnprivileged: boolean;
+}
+
+/** What a host changes in the start of a program. */
+export interface Launching {
+  readonly group?: number | undefined;
+  /** A command that gets the program and its arguments as further arguments, and keeps its process id. */
+  readonly wrapper?: readonly string[] | undefined;
 }
 
 /** Where `Processes` lets the kit add faults. */
@@ -18,8 +37,8 @@ export interface Host {
   leave(means: string): void;
   /** A folder exists. It may be known already. */
   addFolder(processes: HostedProcesses, node: string, folder: string): void;
-  /** Calls `spawn`, with a group id if the program needs one. */
-  launch(node: string, program: string, isServer: boolean, spawn: (group?: number) => ChildProcess): ChildProcess;
+  /** Calls `spawn`. */
+  launch(node: string, program: Program, spawn: (launching: Launching) => ChildProcess): ChildProcess;
   /** Empties a folder that is mounted; undefined for any other. */
   wipe(node: string): Promise<void> | undefined;
   /** Unmounts the folders. */

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
-import { Guard } from './guard.ts';
-import type { Nemesis } from './host.ts';
+import { Guard, locate } from './guard.ts';
+import type { Launching, Nemesis } from './host.ts';
 import { endOf, isRunning, lastLines, tailOf, wholeLog } from './output.ts';
 import { askToEnd, killDaemons, signalTogether, untilAll } from './processTree.ts';
 import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
@@ -184,9 +184,18 @@ export class Processes implements Resource {
     const env = { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG, HOME: cwd, TMPDIR: cwd, ...options.env };
     noteSecrets(env, args);
     const user = options.unprivileged && process.getuid?.() === 0 ? this.#giveToNobody(cwd) : {};
-    const spawn = (gid = user.gid) =>
-      this.#guard.spawn(program, args, ['ignore', output, output], { cwd, env, ...user, gid });
-    const child = this.#host?.launch(node, program, output !== 'pipe', spawn) ?? spawn();
+    const spawn = ({ group: gid = user.gid, wrapper = [] }: Launching = {}): ChildProcess => {
+      const [first = program, ...rest] = [...wrapper, locate(program, env.PATH), ...args];
+      return this.#guard.spawn(first, rest, ['ignore', output, output], { cwd, env, ...user, gid });
+    };
+    const launched = {
+      name: program,
+      args,
+      env: options.env ?? {},
+      isServer: output !== 'pipe',
+      isUnprivileged: options.unprivileged === true,
+    };
+    const child = this.#host?.launch(node, launched, spawn) ?? spawn();
     if (child.pid !== undefined) this.#running.set(child, node);
     return child.on('exit', () => this.#running.delete(child));
   }
