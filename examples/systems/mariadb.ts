@@ -1,6 +1,5 @@
 // MariaDB Galera Cluster: three nodes that all take writes.
 // Needs mariadbd, mariadb-install-db, rsync and lsof on the PATH, and Galera 4.
-import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { mysqlClient, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
@@ -60,8 +59,7 @@ export default async function open(size = 3, moreOptions: string[] = [], recover
   const operations = await client.prepare();
   for (const node of nodes.slice(1)) {
     await startAt(node, origin, false);
-    // A SELECT that reaches a node while it joins can hang.
-    await retry(async () => assert((await client.query(node, "SHOW STATUS LIKE 'wsrep_ready'"))[0]?.Value === 'ON'));
+    await retry(() => client.query(node, 'SELECT 1'));
   }
   return {
     ...operations,

@@ -38,6 +38,12 @@ test('a call that was never sent is refused, and one that is overdue is not', as
   expect(dropped).toEqual(['frozen']);
 });
 
+test('a call fails at once when its connection is lost, even if the library stays silent', async () => {
+  const connections = new Connections({ connect: async (_, onLost) => onLost, drop() {} });
+  const call = connections.use('a', (lose) => new Promise(() => setImmediate(lose)));
+  await expect(call).rejects.toThrow('the connection was lost');
+});
+
 test('calls follow the leader past a node that never answers, and are refused without one', async () => {
   const nodes = ['frozen', 'a', 'b'];
   const routeTo = (leader: string) => {

@@ -24,6 +24,8 @@ export class Connections<Connection> {
   /** The server of each connection that serves no call. */
   readonly #idle = new Map<Connection, string>();
   readonly #open = new Set<Connection>();
+  /** For each connection that serves a call, what makes that call fail. */
+  readonly #failures = new Map<Connection, (error: Error) => void>();
   readonly #busy = new Map<string, number>();
   #isClosed = false;
 
@@ -55,12 +57,13 @@ export class Connections<Connection> {
 
   async #run<Reply>(server: string, connection: Connection, call: (connection: Connection) => Promise<Reply>) {
     let timer: NodeJS.Timeout | undefined;
-    const overdue = new Promise<never>((_, reject) => {
+    const unanswered = new Promise<never>((_, reject) => {
+      this.#failures.set(connection, reject);
       const giveUp = () => reject(new Error(`${server} did not answer within ${this.timeoutMs} ms`));
       timer = setTimeout(giveUp, this.timeoutMs).unref();
     });
     try {
-      const reply = await Promise.race([call(connection), overdue]);
+      const reply = await Promise.race([call(connection), unanswered]);
       if (this.#open.has(connection)) this.#idle.set(connection, server);
       return reply;
     } catch (error) {
@@ -68,6 +71,7 @@ export class Connections<Connection> {
       throw error;
     } finally {
       clearTimeout(timer);
+      this.#failures.delete(connection);
     }
   }
 
@@ -96,6 +100,8 @@ export class Connections<Connection> {
   #drop(connection: Connection | undefined): void {
     if (connection === undefined || !this.#open.delete(connection)) return;
     this.#idle.delete(connection);
+    // mysql2 never answers the call on a connection that is dropped.
+    this.#failures.get(connection)?.(new Error('the connection was lost'));
     this.connector.drop(connection);
   }
 }

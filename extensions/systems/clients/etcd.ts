@@ -102,7 +102,7 @@ function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Op
 
 /** A client that reads linearizably, and always finds the leader itself. */
 export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
-  const library = await optionalLibrary('etcd3', import('etcd3'));
+  const library = await optionalLibrary('etcd3', async () => await import('etcd3'));
   const { nodes, entry = [] } = options;
   const servers = [...nodes, ...entry];
   const connections = new Map(servers.map((server) => [server, new library.Etcd3(settingsFor(options, server))]));

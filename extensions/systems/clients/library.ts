@@ -1,12 +1,12 @@
 import { codeOf } from '../../../fixtures/errors.ts';
 
 /**
- * Waits for the import of an optional peer dependency.
+ * Imports an optional peer dependency.
  * @throws Error that says what to install.
  */
-export async function optionalLibrary<Library>(name: string, loading: Promise<Library>): Promise<Library> {
+export async function optionalLibrary<Library>(name: string, load: () => Promise<Library>): Promise<Library> {
   try {
-    return await loading;
+    return await load();
   } catch (error) {
     if (!['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(codeOf(error) ?? '')) throw error;
     throw new Error(`the package ${name} is missing: npm install --save-dev ${name}`);

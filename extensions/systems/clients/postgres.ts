@@ -50,7 +50,7 @@ const statements = {
 
 /** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
 export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
-  const { default: pg } = await optionalLibrary('pg', import('pg'));
+  const { default: pg } = await optionalLibrary('pg', async () => await import('pg'));
   const { user = 'postgres', password = '', database = 'postgres', timeoutMs } = options;
   const connector: Connector<Connection> = {
     async connect(server, onLost) {

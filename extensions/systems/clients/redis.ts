@@ -42,7 +42,7 @@ export function isRedisRefusal(error: unknown): boolean {
 }
 
 async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
-  const library = await optionalLibrary('ioredis', import('ioredis'));
+  const library = await optionalLibrary('ioredis', async () => await import('ioredis'));
   return {
     async connect(server, onLost) {
       const isSentinel = options.sentinels?.includes(server);
