@@ -76,8 +76,8 @@ async function finish(fresh) {
   const { bundle } = await import('./bundle.js');
   for (const path of sources) {
     if (basename(path) === 'bundled.ts') await bundle(join(root, path), join(fresh, dirname(path), 'bundled.js'));
-    // The user's JDK compiles the Java.
-    if (/\.(java|groovy|gz)$/.test(path)) cpSync(join(root, path), join(fresh, path));
+    // The user's JDK compiles the Java, and the user's engine builds the image.
+    if (/\.(java|groovy|gz|Dockerfile)$/.test(path)) cpSync(join(root, path), join(fresh, path));
   }
   (await import('./trim.js')).trim(root, fresh);
   // npm makes programs executable for installed packages only.
@@ -138,7 +138,9 @@ function filesIn(place) {
   if (/\.ts$/.test(place)) return [place];
   return readdirSync(join(root, place), { recursive: true, encoding: 'utf8' })
     .filter(
-      (name) => /\.(?:ts|json|java|groovy)$|seedCorpus\.json\.gz$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name),
+      (name) =>
+        /\.(?:ts|json|java|groovy|Dockerfile)$|seedCorpus\.json\.gz$/.test(name) &&
+        !/\.test\.ts$|\btesting\b/.test(name),
     )
     .map((name) => join(place, name))
     .sort();

@@ -7,12 +7,12 @@ import { unlessGone } from '../support/processTree.ts';
 const SECTOR = 512;
 const zeros = Buffer.alloc(SECTOR);
 /** What servers unpack or note for themselves. */
-const NO_DATA = /\.(jar|so|pid)$/;
+export const NO_DATA = /\.(jar|so|pid)$/;
 /** The ids and values of the kit's workloads. */
-const RECORD = /[wv]\d{2}/;
+export const RECORD = /[wv]\d{2}/;
 
 /** For each sector that is not empty the offset of a byte that is not zero, and of a record if it has one. */
-interface Contents {
+export interface Contents {
   readonly file: string;
   readonly used: number[];
   readonly records: number[];
@@ -51,7 +51,7 @@ async function contentsOf(file: string, skip: number): Promise<Contents> {
 }
 
 /** A third of all picks hit a record, a third any data of a file with records, and a third any data of any file. */
-function placeOf(
+export function placeOf(
   all: readonly Contents[],
   pick: number,
 ): { readonly file: string; readonly offset: number } | undefined {
@@ -66,6 +66,18 @@ function placeOf(
   return (
     chosen && { file: chosen.file, offset: at(pick % 3 === 2 && most > 0 ? chosen.records : chosen.used, ofBytes) ?? 0 }
   );
+}
+
+/** The proof of a damage, for a file that had this size. */
+export function describeDamage(
+  name: string,
+  { size, offset }: { readonly size: number; readonly offset: number },
+  how: 'flip' | 'truncate',
+  pick: number,
+): string {
+  return how === 'truncate'
+    ? `${name} was cut from ${size} to ${offset} bytes`
+    : `bit ${pick % 8} at offset ${offset} of ${name} was flipped`;
 }
 
 /** Flips a bit of one of these files or cuts it short, durably. Says where, or nothing if none holds data. */
@@ -90,9 +102,7 @@ export async function damage(
     await handle.chmod(mode);
     await handle.utimes(atime, mtime);
     await handle.sync();
-    return how === 'truncate'
-      ? `${name} was cut from ${size} to ${offset} bytes`
-      : `bit ${pick % 8} at offset ${offset} of ${name} was flipped`;
+    return describeDamage(name, { size, offset }, how, pick);
   } finally {
     await handle.close();
   }
