@@ -12,6 +12,7 @@ import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { backupJobSchema } from './schemas/backupJob.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
+import { composeSchema } from './schemas/compose.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
 import { explanationSchema } from './schemas/explanation.ts';
@@ -63,6 +64,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   systemFixtureSchema,
   historySchema,
   backupJobSchema,
+  composeSchema,
   fixtureSchema,
   lawSchema,
   lawTypesSchema,

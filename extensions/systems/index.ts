@@ -3,6 +3,7 @@ export type { Backups, Snapshot, StoreFaults, StoreRequest } from './backups/dri
 export { backupJob } from './backups/job/open.ts';
 export { checkHistory, checkSystem, type SystemOptions, type SystemResult } from './check.ts';
 export * from './clients/index.ts';
+export { composeSystem } from './compose/index.ts';
 export type { Answer, MachineFaults, OpenSystem, Replicated, Store, SystemDriver } from './driver.ts';
 export type { Copy, Replica, Sharded } from './sharded/driver.ts';
 export { stdioSystem } from './stdio/open.ts';

@@ -2,6 +2,7 @@ import { UsageError } from '../../../cli/errors.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
 import { withoutOurs } from '../../../cli/targets/stdio.ts';
+import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
 import { stdioSystem } from '../stdio/open.ts';
 import { noteSecrets, redact } from '../support/secrets.ts';
 
@@ -14,6 +15,12 @@ export interface LoadedDriver {
 
 function loadProgram(command: string): LoadedDriver {
   return { open: stdioSystem(argvOf(command), { env: withoutOurs(process.env) }) };
+}
+
+async function loadYaml(name: string): Promise<LoadedDriver> {
+  if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
+  const { loadCompose } = await import('../compose/open.ts');
+  return { open: await loadCompose(name), source: namedFiles(name)[0] ?? name };
 }
 
 function throwRedacted(error: unknown): never {
@@ -29,7 +36,7 @@ function throwRedacted(error: unknown): never {
  */
 export async function loadDriver(name: string): Promise<LoadedDriver> {
   if (name.startsWith('stdio:')) return loadProgram(name.slice('stdio:'.length));
-  if (/\.ya?ml$/i.test(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
+  if (/\.ya?ml$/i.test(name)) return loadYaml(name);
   if (/\.(ba)?sh$/.test(name))
     throw new UsageError('a backup script needs a job file; `tabletproof init backup` writes one');
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];

@@ -1,0 +1,214 @@
+/**
+ * Replaces all that the services mount, so that no container can write to anything that existed before:
+ *
+ * - A data folder of a node gets an empty disk.
+ * - Any other volume, and a data folder of another service, becomes a new, empty volume.
+ * - Any other writable folder or text file of the host is copied.
+ * - The rest is mounted read-only, unless it leads to a socket or a device.
+ */
+import type { Stats } from 'node:fs';
+import { relative } from 'node:path';
+import { messageOf } from '../../../../fixtures/errors.ts';
+import type { Flaw } from '../../../../model/util/flaw.ts';
+import type { Cluster } from '../file/cluster.ts';
+import type { Mount, Service } from '../file/project.ts';
+import { refusal } from '../file/safety.ts';
+import { smallText } from '../file/secrets.ts';
+import { dataFoldersOf, type ImageVolumes, isForData, normalized, sourceKey } from './dataFolders.ts';
+import { isSystemPath, specialKind, statOf, survey } from './hostPaths.ts';
+
+const LARGEST_COPY_MB = 256;
+
+/** The owner and the permissions of a folder or file. */
+export type Access = Pick<Stats, 'uid' | 'gid' | 'mode'>;
+
+/** The disk under one data folder. */
+export interface Disk {
+  /** The name of its volume in the rewritten file. */
+  readonly volume: string;
+  readonly node: string;
+  readonly folder: string;
+  /** Those of the host's folder that it replaces. */
+  readonly access: Access | undefined;
+  /** The other services that mount it. */
+  readonly sharers: string[];
+}
+
+/** A new volume that is no disk. */
+export interface Volume {
+  readonly volume: string;
+  /** The host's folder that it replaces, and whether it starts with a copy of that. */
+  readonly replaces?: { readonly path: string; readonly access: Access | undefined; readonly isCopied: boolean };
+}
+
+/** A file of the host, of which a container gets a copy. */
+export interface CopiedFile {
+  readonly service: string;
+  readonly target: string;
+  readonly content: string;
+  readonly access: Access;
+}
+
+/** A path of the host that no container may have. Its message follows the path in a sentence. */
+class UnsafePath extends Error {}
+
+function expectOrdinary(path: string): Stats | undefined {
+  if (isSystemPath(path))
+    throw new UnsafePath(path.endsWith('.sock') ? 'is a socket of the host' : "belongs to the host's system");
+  const stats = statOf(path);
+  const kind = stats && specialKind(stats);
+  if (kind !== undefined) throw new UnsafePath(`is ${kind} of the host`);
+  return stats;
+}
+
+/** The mounts of a cluster's copy. */
+export class Storage {
+  readonly disks: Disk[] = [];
+  readonly files: CopiedFile[] = [];
+  readonly flaws: Flaw[] = [];
+  readonly #mounts = new Map<string, readonly Mount[]>();
+  readonly #volumes = new Map<string, Volume>();
+  /** By the key of a source, the disks that replace it. There are several if nodes share a folder. */
+  readonly #disksBySource = new Map<string, Disk[]>();
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly images: ImageVolumes,
+  ) {
+    for (const node of cluster.nodes) this.#guarded(node, '', () => this.#addDisks(node));
+    for (const [name, service] of Object.entries(cluster.project.services)) {
+      this.#mounts.set(name, this.#mountsFor(name, service));
+      this.#checkGrantedFiles(name, service);
+    }
+  }
+
+  get volumes(): readonly Volume[] {
+    return [...this.#volumes.values()];
+  }
+
+  /** What the user should know of where the data lies. */
+  get notes(): readonly string[] {
+    const { nodes, files } = this.cluster;
+    const foldersOf = (node: string) =>
+      this.disks.flatMap((disk) => (disk.node === node ? disk.folder : [])).join(', ');
+    const places = [...new Set(nodes.map(foldersOf))].filter((folders) => folders !== '');
+    const described = places.map(
+      (folders) => `${folders} of ${nodes.filter((node) => foldersOf(node) === folders).join(', ')}`,
+    );
+    const copied = this.volumes.flatMap(({ replaces }) =>
+      replaces?.isCopied ? relative(files.folder, replaces.path) || '.' : [],
+    );
+    return [
+      ...(places.length > 0 ? [`New, empty disks held ${described.join('; ')}.`] : []),
+      ...(copied.length > 0 ? [`The containers got copies of the folders ${copied.join(', ')}.`] : []),
+    ];
+  }
+
+  mountsOf(service: string): readonly Mount[] {
+    return this.#mounts.get(service) ?? [];
+  }
+
+  #addDisks(node: string): void {
+    const mounts = this.cluster.project.services[node]?.volumes ?? [];
+    for (const folder of dataFoldersOf(this.cluster, node, this.images)) {
+      const mount = mounts.find(({ target }) => normalized(target) === folder);
+      const access = mount?.type === 'bind' ? statOf(mount.source ?? '') : undefined;
+      const disk = { volume: `disk${this.disks.length + 1}`, node, folder, access, sharers: [] };
+      this.disks.push(disk);
+      const key = mount && sourceKey(mount);
+      if (key !== undefined) this.#disksBySource.set(key, [...(this.#disksBySource.get(key) ?? []), disk]);
+    }
+  }
+
+  #mountsFor(name: string, { volumes: given = [] }: Service): readonly Mount[] {
+    const own = this.disks.filter(({ node }) => node === name);
+    const mountAt = (folder: string) => given.find(({ target }) => normalized(target) === folder);
+    const others = given.filter(({ target }) => !own.some(({ folder }) => folder === normalized(target)));
+    return [
+      ...own.map(({ volume, folder }) => inVolume(volume, mountAt(folder) ?? { type: 'volume', target: folder })),
+      ...others.flatMap((mount) => this.#guarded(name, mount.source ?? '', () => this.#replace(name, mount)) ?? []),
+    ];
+  }
+
+  /** Undefined if the container gets a copy of a file instead. */
+  #replace(service: string, mount: Mount): Mount | undefined {
+    if (mount.type === 'tmpfs' || mount.type === 'image') return mount;
+    if (mount.type !== 'volume' && mount.type !== 'bind') throw new UnsafePath(`has the type ${mount.type}`);
+    const key = sourceKey(mount);
+    if (key === undefined) return mount;
+    const [disk, ...furtherDisks] = this.#disksBySource.get(key) ?? [];
+    if (disk !== undefined && furtherDisks.length === 0) {
+      if (disk.node !== service) disk.sharers.push(service);
+      return inVolume(disk.volume, mount);
+    }
+    return mount.type === 'volume' ? inVolume(this.#volumeFor(key), mount) : this.#replaceBind(service, key, mount);
+  }
+
+  #replaceBind(service: string, key: string, mount: Mount): Mount | undefined {
+    const { source: path = '', target, read_only } = mount;
+    const access = expectOrdinary(path);
+    const readOnly = { type: 'bind', source: path, target, read_only: true };
+    if (access?.isFile()) {
+      const isWritten = !read_only && !this.cluster.project.services[service]?.read_only;
+      const content = isWritten ? smallText(path) : undefined;
+      if (!content) return readOnly;
+      this.files.push({ service, target, content, access });
+      return undefined;
+    }
+    const isWrittenByAny = this.#allMounts().some((each) => sourceKey(each) === key && !each.read_only);
+    const isData =
+      isWrittenByAny &&
+      (this.#disksBySource.has(key) || isForData(this.cluster, service, this.images, normalized(target)));
+    if (access === undefined || isData) return inVolume(this.#volumeFor(key, { path, access, isCopied: false }), mount);
+    const { bytes, danger } = survey(path);
+    if (danger !== undefined) throw new UnsafePath(danger);
+    if (!isWrittenByAny) return readOnly;
+    if (bytes > LARGEST_COPY_MB * 1e6)
+      throw new UnsafePath(
+        `is writable, and too large to copy (over ${LARGEST_COPY_MB} MB); add :ro, or name ${target} under data`,
+      );
+    return inVolume(this.#volumeFor(key, { path, access, isCopied: true }), mount);
+  }
+
+  #allMounts(): readonly Mount[] {
+    return Object.values(this.cluster.project.services).flatMap(({ volumes = [] }) => volumes);
+  }
+
+  #volumeFor(key: string, replaces?: Volume['replaces']): string {
+    const volume = this.#volumes.get(key) ?? {
+      volume: `volume${this.#volumes.size + 1}`,
+      ...(replaces && { replaces }),
+    };
+    this.#volumes.set(key, volume);
+    return volume.volume;
+  }
+
+  /** Compose mounts these read-only, which does not help against a socket. */
+  #checkGrantedFiles(name: string, service: Service): void {
+    for (const kind of ['configs', 'secrets'] as const) {
+      for (const path of service[kind]?.flatMap(({ source }) => this.cluster.project[kind]?.[source]?.file ?? []) ??
+        []) {
+        const check = () => {
+          const danger = expectOrdinary(path)?.isDirectory() ? survey(path).danger : undefined;
+          if (danger !== undefined) throw new UnsafePath(danger);
+        };
+        this.#guarded(name, path, check, kind);
+      }
+    }
+  }
+
+  #guarded<Result>(service: string, path: string, work: () => Result, key = 'volumes'): Result | undefined {
+    try {
+      return work();
+    } catch (error) {
+      const reason = error instanceof UnsafePath ? error.message : `cannot be checked (${messageOf(error)})`;
+      this.flaws.push(refusal(service, key, `has ${path || 'a path'}, which ${reason}`));
+      return undefined;
+    }
+  }
+}
+
+/** A bind mount hides what the image has at its target, whereas a new volume gets a copy of that. */
+function inVolume(source: string, { type, target, read_only = false, volume }: Mount): Mount {
+  return { type: 'volume', source, target, read_only, volume: { nocopy: type === 'bind' || volume?.nocopy === true } };
+}

@@ -1,0 +1,168 @@
+/**
+ * The disks under the nodes' data folders. Each is an ext4 image in memory on a loop device, which the engine mounts as
+ * a volume. One container of the kit's makes them and keeps them mounted too, so that it can fill them and cut their
+ * power. Where the engine allows no loop devices, they are ordinary volumes, which can only be damaged and emptied.
+ */
+import { accessScript, diskVolumeName } from './copy/rewrite.ts';
+import type { Disk } from './copy/storage.ts';
+import { damageIn } from './damage.ts';
+import type { Docker } from './engine/connection.ts';
+import type { Lease } from './engine/engine.ts';
+import { DISKS_LABEL } from './engine/removal.ts';
+import { Shell } from './engine/shell.ts';
+
+/** With its default options, ext4 saves much that nobody has synced. */
+const OPTIONS = 'noinit_itable,noauto_da_alloc,commit=3600';
+
+// The scripts get the name of a disk. The kit's files lie in the data folder only while their fault lasts.
+// A loop device of `mount` ends with its last user, so `sleep` keeps it over a power loss, and nothing keeps it longer.
+const CREATE = `mkdir -p /disks/$1
+  truncate -s $2G /images/$1
+  mkfs.ext4 -q -m0 -b4096 -N262144 -Jsize=64 -O^resize_inode -Elazy_journal_init=1 /images/$1
+  [ -e /dev/loop-control ] || mknod /dev/loop-control c 10 237
+  for attempt in 1 2 3 4 5; do
+    free=$(losetup --find | cut -d ' ' -f 1)
+    [ -e "$free" ] || mknod "$free" b $(tr : ' ' </sys/block/\${free#/dev/}/dev)
+    problem=$(mount -t ext4 -o loop,${OPTIONS} /images/$1 /disks/$1 2>&1) && break
+    [ $attempt != 5 ] || { echo "$problem"; exit 1; }
+  done
+  device=$(findmnt --noheadings --output SOURCE /disks/$1)
+  exec 3<$device
+  sleep infinity >/dev/null 2>&1 &
+  rmdir /disks/$1/lost+found
+  echo $device`;
+/** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops, and writes nothing more. */
+const SHUT_DOWN = `perl -e 'open(F, "<", $ARGV[0]) and ioctl(F, 0x8004587d, $flags = pack("L", 2)) or die "$!\\n"'`;
+const CUT_POWER = `: >/disks/$1/.tabletproof-unsynced
+  ${SHUT_DOWN} /disks/$1
+  umount /disks/$1
+  for attempt in $(seq 500); do [ -e /sys/fs/ext4/\${2#/dev/} ] && sleep 0.02 || break; done
+  [ ! -e /sys/fs/ext4/\${2#/dev/} ] || { echo 'something else still has the disk mounted'; exit 1; }
+  mount -t ext4 -o ${OPTIONS} $2 /disks/$1
+  rm /disks/$1/.tabletproof-unsynced 2>/dev/null || echo gone`;
+const FILL = `filler=/disks/$1/.tabletproof-filler
+  fallocate -l $2G $filler 2>/dev/null || sync $filler
+  dd if=/dev/zero of=$filler bs=4k count=10000 oflag=append conv=notrunc 2>&1 || :`;
+/** Only the folder is synced, or the next power loss would bring the filler back. */
+const FREE = 'rm -f /disks/$1/.tabletproof-filler; sync /disks/$1';
+const FIND_MARK = `mark=$1; shift
+  find "$@" -name "*$mark*" ! -name '.tabletproof-*' | grep -q . || grep -rqaF -D skip -e "$mark" "$@" && echo found || :`;
+
+/** What the disks of one copy are made with. */
+export interface DiskOptions {
+  readonly docker: Docker;
+  readonly lease: Lease;
+  readonly toolImage: string;
+  readonly onLoopDevices: boolean;
+  readonly gigabytes: number;
+}
+
+const pathOf = ({ volume }: Disk): string => `/disks/${volume}`;
+
+async function startKeeper({ docker, lease, toolImage, onLoopDevices }: DiskOptions, disks: readonly Disk[]) {
+  const withLoopDevices = {
+    CapAdd: ['SYS_ADMIN'],
+    DeviceCgroupRules: ['b 7:* rmw', 'c 10:237 rmw'],
+    SecurityOpt: ['apparmor=unconfined', 'label=disable'],
+    Tmpfs: { '/images': '' },
+  };
+  const withVolumes = { Binds: disks.map((disk) => `${diskVolumeName(lease.name, disk.volume)}:${pathOf(disk)}`) };
+  const keeper = await docker.createContainer({
+    name: `${lease.name}-disks`,
+    Image: toolImage,
+    Cmd: ['sleep', 'infinity'],
+    Labels: { ...lease.labels, [DISKS_LABEL]: '' },
+    HostConfig: { NetworkMode: 'none', ...(onLoopDevices ? withLoopDevices : withVolumes) },
+  });
+  await keeper.start();
+  return Shell.open(keeper);
+}
+
+/** The disks of one copy of a cluster. */
+export class Disks {
+  readonly #devices = new Map<Disk, string>();
+  /** The nodes on whose disks the workload's data was seen. */
+  readonly #proven = new Set<string>();
+  /** Older files came from the image. */
+  #createdAt = '';
+
+  private constructor(
+    private readonly options: DiskOptions,
+    private readonly disks: readonly Disk[],
+    private readonly shell: Shell,
+  ) {}
+
+  /** Creates the disks, and a volume for each. They are removed with the lease. */
+  static async create(options: DiskOptions, disks: readonly Disk[]): Promise<Disks> {
+    const { docker, lease, onLoopDevices, gigabytes } = options;
+    const createVolume = ({ volume }: Disk, DriverOpts = {}) =>
+      docker.createVolume({ Name: diskVolumeName(lease.name, volume), Labels: { ...lease.labels }, DriverOpts });
+    if (!onLoopDevices) await Promise.all(disks.map((disk) => createVolume(disk)));
+    const created = new Disks(options, disks, await startKeeper(options, disks));
+    created.#createdAt = await created.shell.run('date +%s');
+    for (const disk of disks) {
+      if (onLoopDevices) {
+        const device = await created.shell.run(CREATE, disk.volume, `${gigabytes}`);
+        created.#devices.set(disk, device);
+        await createVolume(disk, { type: 'ext4', device, o: OPTIONS });
+      }
+      await created.shell.run(accessScript(pathOf(disk), disk.access));
+    }
+    return created;
+  }
+
+  /** @throws Error if the loop devices are gone. Their names may then mean the disks of somebody else. */
+  async expectPresent(): Promise<void> {
+    await this.shell.run(':');
+  }
+
+  /** The other services that mount a disk of these nodes. */
+  sharersOf(nodes: readonly string[]): readonly string[] {
+    return [...new Set(this.#of(nodes).flatMap(({ sharers }) => sharers))];
+  }
+
+  async sync(nodes: readonly string[]): Promise<void> {
+    for (const disk of this.#of(nodes)) await this.shell.run('sync --file-system "$1"', pathOf(disk));
+  }
+
+  /** Whether a file of a node, by its name or its content, has a word that the workload has stored. */
+  async holds(node: string, mark: string): Promise<boolean> {
+    if (this.#proven.has(node)) return true;
+    const isFound = (await this.shell.run(FIND_MARK, mark, ...this.#of([node]).map(pathOf))).endsWith('found');
+    if (isFound) this.#proven.add(node);
+    return isFound;
+  }
+
+  /** Discards what was not synced, and says whether a file of the kit's went with it. No container may use the disks. */
+  async cutPower(nodes: readonly string[]): Promise<boolean> {
+    const outputs = this.#of(nodes).map((disk) =>
+      this.shell.run(CUT_POWER, disk.volume, this.#devices.get(disk) ?? ''),
+    );
+    return (await Promise.all(outputs)).every((output) => output.endsWith('gone'));
+  }
+
+  /** Takes all room, and says whether a write then failed for that reason. */
+  async fill(node: string): Promise<boolean> {
+    const outputs = this.#of([node]).map(({ volume }) => this.shell.run(FILL, volume, `${this.options.gigabytes}`));
+    return (await Promise.all(outputs)).every((output) => output.includes('No space left'));
+  }
+
+  async free(node: string): Promise<void> {
+    for (const { volume } of this.#of([node])) await this.shell.run(FREE, volume);
+  }
+
+  async wipe(node: string): Promise<void> {
+    for (const disk of this.#of([node]))
+      await this.shell.run(`find "$1" -mindepth 1 -delete; ${accessScript(pathOf(disk), disk.access)}`, pathOf(disk));
+  }
+
+  /** Damages a file that the stopped node has written. Says where, or nothing if there is none. */
+  damage(node: string, how: 'flip' | 'truncate', pick: number): Promise<string | undefined> {
+    const folders = new Map(this.#of([node]).map((disk) => [pathOf(disk), disk.folder]));
+    return damageIn(this.shell, { folders, since: this.#createdAt }, how, pick);
+  }
+
+  #of(nodes: readonly string[]): readonly Disk[] {
+    return this.disks.filter(({ node }) => nodes.includes(node));
+  }
+}

@@ -1,0 +1,87 @@
+/** The Docker engine as this process uses it. All that it makes there is labelled, and removed however the kit ends. */
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { Socket } from 'node:net';
+import type { Writable } from 'node:stream';
+import { nodeArguments } from '../../support/guard.ts';
+import type { Settings } from '../file/project.ts';
+import { type Connection, connectToEngine, type Docker } from './connection.ts';
+import { runCompose } from './program.ts';
+import { COPY_LABEL, RUN_LABEL, removeLabelled } from './removal.ts';
+
+/** A name with labels under which containers, networks and volumes are made, and removed together. */
+export interface Lease {
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  release(): Promise<void>;
+}
+
+/** A compose file that is handed to Compose on its standard input, so that its passwords are written to no disk. */
+export interface Handover {
+  readonly name: string;
+  readonly file: Settings;
+  /** Where Compose looks for `.env`. */
+  readonly folder: string;
+  readonly signal?: AbortSignal;
+}
+
+function startGuard(label: string, address: string): Writable {
+  // Detached, since Ctrl-C goes to all processes of the terminal's group.
+  const guard = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), label], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+    env: { ...process.env, DOCKER_HOST: address },
+  });
+  guard.on('error', () => undefined).unref();
+  if (guard.stdin instanceof Socket) guard.stdin.unref();
+  return guard.stdin.on('error', () => undefined);
+}
+
+export class Engine {
+  static #opened: Promise<Engine> | undefined;
+  readonly docker: Docker;
+  readonly #address: string;
+  readonly #run = randomBytes(5).toString('hex');
+  readonly #guard: Writable;
+  #leases = 0;
+
+  private constructor({ docker, address }: Connection) {
+    this.docker = docker;
+    this.#address = address;
+    this.#guard = startGuard(`${RUN_LABEL}=${this.#run}`, address);
+  }
+
+  /** @throws TargetError if there is no engine. */
+  static open(): Promise<Engine> {
+    Engine.#opened ??= connectToEngine().then((connection) => new Engine(connection));
+    return Engine.#opened;
+  }
+
+  /** A lease that is never released ends with this process. */
+  lease(): Lease {
+    this.#leases += 1;
+    const name = `tabletproof-${this.#run}-${this.#leases}`;
+    const dismiss = this.#guarding(name);
+    return {
+      name,
+      labels: { [RUN_LABEL]: this.#run, [COPY_LABEL]: name },
+      release: () => removeLabelled(this.docker, `${COPY_LABEL}=${name}`).then(dismiss),
+    };
+  }
+
+  /** @throws ComposeFailure */
+  async compose({ name, file, folder, signal }: Handover, ...args: readonly string[]): Promise<void> {
+    const { DOCKER_CONTEXT: _, ...inherited } = process.env;
+    await runCompose(['--project-name', name, '--project-directory', folder, '--file', '-', ...args], {
+      input: JSON.stringify(file).replaceAll('$', '$$$$'),
+      env: { ...inherited, DOCKER_HOST: this.#address },
+      signal,
+      onStart: (group) => this.#guarding(`${group}`),
+    });
+  }
+
+  #guarding(name: string): () => void {
+    this.#guard.write(`+${name}\n`);
+    return () => void this.#guard.write(`-${name}\n`);
+  }
+}

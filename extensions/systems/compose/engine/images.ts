@@ -1,0 +1,108 @@
+/** Sees to it that the engine has the images of a cluster, and the kit's own. No image of the user's is replaced. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { TargetError } from '../../../../adapters/adapter.ts';
+import { messageOf } from '../../../../fixtures/errors.ts';
+import { normalized } from '../copy/dataFolders.ts';
+import type { Cluster } from '../file/cluster.ts';
+import { type Service, without } from '../file/project.ts';
+import { withoutPasswords } from '../file/secrets.ts';
+import { accepting } from './connection.ts';
+import type { Engine, Lease } from './engine.ts';
+
+/** Tells the user of a step that may take long. */
+export type Announce = (text: string) => void;
+
+/** The images of a cluster's services. */
+export interface Images {
+  readonly names: ReadonlyMap<string, string>;
+  /** The folders that each declares by `VOLUME`. */
+  readonly volumes: ReadonlyMap<string, readonly string[]>;
+}
+
+const dockerfile = fileURLToPath(new URL('./tools.Dockerfile', import.meta.url));
+
+const inspect = (engine: Engine, image: string) => engine.docker.getImage(image).inspect().catch(accepting(404));
+
+function failing(what: string): (error: unknown) => never {
+  return (error) => {
+    throw new TargetError('unable', withoutPasswords(`${what}: ${messageOf(error)}`));
+  };
+}
+
+/**
+ * The kit's image. It is built once for each Dockerfile and base, and stays in the engine.
+ * @throws TargetError if it cannot be built.
+ */
+export async function toolImage(engine: Engine, announce: Announce): Promise<string> {
+  const base = process.env.TABLETPROOF_BASE_IMAGE;
+  const digest = createHash('sha256')
+    .update(readFileSync(dockerfile))
+    .update(base ?? '')
+    .digest('hex');
+  const image = `tabletproof-tools:${digest.slice(0, 12)}`;
+  if (await inspect(engine, image)) return image;
+  announce(`building ${image}, once`);
+  const folder = dirname(dockerfile);
+  const build = { context: folder, dockerfile, args: base ? { BASE: base } : {} };
+  await engine
+    .compose({ name: 'tabletproof', file: { services: { tools: { image, build } } }, folder }, 'build')
+    .catch(failing(`the kit's image cannot be built from ${dockerfile} (TABLETPROOF_BASE_IMAGE chooses another base)`));
+  return image;
+}
+
+/** The user's tags and caches are left alone: the image gets a name of the kit's, and goes when the kit ends. */
+async function build(engine: Engine, { files, project }: Cluster, lease: Lease, name: string, service: Service) {
+  const image = `${lease.name}-${name}`.toLowerCase();
+  const settings = { ...without(service.build ?? {}, ['tags', 'cache_to']), labels: lease.labels };
+  const file = {
+    services: { built: { image, build: settings, platform: service.platform } },
+    secrets: project.secrets ?? {},
+  };
+  await engine
+    .compose({ name: lease.name, file, folder: files.folder }, 'build')
+    .catch(failing(`the image of ${name} cannot be built`));
+  return image;
+}
+
+async function pull(engine: Engine, { files }: Cluster, name: string, { image, platform, pull_policy }: Service) {
+  const missing = `the image ${image} of ${name} is not in the engine`;
+  if (pull_policy === 'never') throw new TargetError('unable', `${missing}, and its pull_policy is never`);
+  await engine
+    .compose({ name: 'tabletproof', file: { services: { pulled: { image, platform } } }, folder: files.folder }, 'pull')
+    .catch(failing(`${missing}, and cannot be pulled`));
+}
+
+/**
+ * Builds and pulls the images that are missing, as `docker compose up` would.
+ * @throws TargetError with the service and the cause.
+ */
+export async function imagesOf(engine: Engine, cluster: Cluster, announce: Announce): Promise<Images> {
+  const services = Object.entries(cluster.project.services);
+  const names = new Map<string, string>();
+  /** By the `image` of a service, which others may use too, or else by its `build`. */
+  const built = new Map<string, string>();
+  let lease: Lease | undefined;
+  const keyOf = (service: Service) => service.image ?? JSON.stringify(service.build);
+  for (const [name, service] of services) {
+    if (service.build === undefined || built.has(keyOf(service))) continue;
+    if (service.image !== undefined && service.pull_policy !== 'build' && (await inspect(engine, service.image)))
+      continue;
+    announce(`building the image of ${name}`);
+    lease ??= engine.lease();
+    built.set(keyOf(service), await build(engine, cluster, lease, name, service));
+  }
+  const volumes = new Map<string, readonly string[]>();
+  for (const [name, service] of services) {
+    const image = built.get(keyOf(service)) ?? service.image ?? '';
+    if (!(await inspect(engine, image))) {
+      if (service.pull_policy !== 'never') announce(`pulling ${image}`);
+      await pull(engine, cluster, name, service);
+    }
+    names.set(name, image);
+    volumes.set(name, Object.keys((await inspect(engine, image))?.Config.Volumes ?? {}).map(normalized));
+  }
+  return { names, volumes };
+}

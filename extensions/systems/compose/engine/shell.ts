@@ -1,0 +1,50 @@
+/** A shell that stays open in one of the kit's containers. An `exec` for each fault would take a tenth of a second. */
+import { randomUUID } from 'node:crypto';
+import { createInterface } from 'node:readline';
+import { type Duplex, PassThrough } from 'node:stream';
+import type { Container } from './connection.ts';
+
+const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
+
+export class Shell {
+  readonly #lines: AsyncIterator<string>;
+  readonly #endMark = randomUUID();
+  #last: Promise<unknown> = Promise.resolve();
+
+  private constructor(
+    private readonly stream: Duplex,
+    container: Container,
+  ) {
+    const output = new PassThrough();
+    container.modem.demuxStream(stream, output, output);
+    for (const event of ['error', 'close']) stream.on(event, () => output.end());
+    this.#lines = createInterface({ input: output })[Symbol.asyncIterator]();
+  }
+
+  static async open(container: Container): Promise<Shell> {
+    const exec = await container.exec({ Cmd: ['sh'], AttachStdin: true, AttachStdout: true, AttachStderr: true });
+    return new Shell(await exec.start({ hijack: true, stdin: true }), container);
+  }
+
+  /**
+   * Runs a script after the earlier ones, and gives its output. It ends at the first command that fails.
+   * @throws Error with its output if it fails, or if the container has ended.
+   */
+  run(script: string, ...args: readonly string[]): Promise<string> {
+    const running = this.#last.then(() => this.#run(script, args));
+    this.#last = running.catch(() => undefined);
+    return running;
+  }
+
+  async #run(script: string, args: readonly string[]): Promise<string> {
+    const command = ['sh', '-ec', script, 'sh', ...args].map(quoted).join(' ');
+    this.stream.write(`${command} </dev/null 2>&1; printf '\\n%s %s\\n' ${this.#endMark} $?\n`);
+    const lines: string[] = [];
+    for (let next = await this.#lines.next(); !next.done; next = await this.#lines.next()) {
+      if (next.value === `${this.#endMark} 0`) return lines.join('\n').trim();
+      if (next.value.startsWith(this.#endMark)) throw new Error(lines.join(' ').trim());
+      lines.push(next.value);
+    }
+    throw new Error("a container of the kit's has ended");
+  }
+}

@@ -1,0 +1,74 @@
+/** The faults of a driver, on the containers of a compose file. */
+import type { MachineFaults, Store } from '../driver.ts';
+import { cutLinks } from './firewall.ts';
+import type { Blueprint, Stack } from './stack.ts';
+
+/** The members of a driver that inject faults. */
+export type Faults = MachineFaults & Pick<Store, 'start' | 'stop' | 'freeze' | 'unavailable'>;
+
+/** Why each fault cannot be had, if it cannot. */
+function reasonsAgainst({ cluster, storage, obstacles }: Blueprint): Readonly<Record<string, string | undefined>> {
+  const bare = cluster.nodes.filter((node) => !storage.disks.some((disk) => disk.node === node));
+  const noFolder =
+    bare.length === 0
+      ? undefined
+      : `no volume holds the data of ${bare.join(', ')}; name the folder under data in x-tabletproof`;
+  const noDisks = noFolder ?? obstacles.loopDevices;
+  return {
+    freeze: obstacles.pause,
+    partition: obstacles.firewall,
+    power: noDisks,
+    'disk-full': noDisks,
+    corruption: noFolder,
+  };
+}
+
+/** @param warn is told of a fault that could not hit the data. */
+export function faultsOn(stack: Stack, warn: (text: string) => void): Faults {
+  const { disks, blueprint } = stack;
+  const reasons = reasonsAgainst(blueprint);
+  // Every client has this word in the names of its tables, keys or bucket.
+  const mark = blueprint.cluster.block.bucket ?? 'tabletproof';
+
+  /** A fault of a disk proves nothing if the data lies elsewhere. */
+  async function holdData(nodes: readonly string[]): Promise<boolean> {
+    for (const node of nodes) {
+      if (await disks.holds(node, mark)) continue;
+      const folders = blueprint.storage.disks.flatMap((disk) => (disk.node === node ? disk.folder : [])).join(', ');
+      warn(
+        `${node} has stored none of the test's data in ${folders}. If it lies elsewhere, name that folder under data`,
+      );
+      return false;
+    }
+    return true;
+  }
+
+  async function cutPower(nodes: readonly string[]): Promise<string | undefined> {
+    await Promise.all(nodes.map((node) => stack.server(node).kill()));
+    const hadData = await holdData(nodes);
+    const isProven = await stack.without(disks.sharersOf(nodes), () => disks.cutPower(nodes));
+    return hadData && isProven ? `an unsynced test write is gone from the disk of ${nodes.join(', ')}` : undefined;
+  }
+
+  async function fillDisk(node: string, on: boolean): Promise<string | undefined> {
+    if (!on) return void (await disks.free(node));
+    const isProven = (await disks.fill(node)) && (await holdData([node]));
+    return isProven ? `a test write to the disk of ${node} failed with ENOSPC` : undefined;
+  }
+
+  return {
+    unavailable: Object.fromEntries(
+      Object.entries(reasons).flatMap(([fault, reason]) => (reason ? [[fault, reason]] : [])),
+    ),
+    start: (node) => stack.server(node).start(),
+    stop: (node) => stack.server(node).kill(),
+    stopGracefully: async (node) =>
+      (await stack.server(node).shutDown())
+        ? `${node} ended after its stop signal`
+        : `${node} did not end within its stop_grace_period, and was killed`,
+    ...(!reasons.freeze && { freeze: (node, on) => stack.server(node).freeze(on) }),
+    ...(!reasons.partition && { cutLinks: (links) => cutLinks(stack.holders, links) }),
+    ...(!reasons.power && { cutPower, fillDisk, syncDisks: (nodes) => disks.sync(nodes) }),
+    ...(!reasons.corruption && { damageFile: (node, how, pick) => disks.damage(node, how, pick) }),
+  };
+}

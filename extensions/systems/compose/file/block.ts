@@ -1,0 +1,225 @@
+/** The block `x-tabletproof`, which says what in a compose file is the cluster, and what it promises. */
+import { refined } from '../../../../adapters/documents/document.ts';
+import { checkOfWritten } from '../../../../fixtures/schemas.ts';
+import { didYouMean } from '../../../../model/util/closest.ts';
+import type { Checked, Flaw } from '../../../../model/util/flaw.ts';
+import { isObject } from '../../../../model/util/json.ts';
+import {
+  between,
+  closed,
+  described,
+  either,
+  flag,
+  listOf,
+  mapOf,
+  matching,
+  oneOf,
+  optional,
+  text,
+} from '../../../../model/util/schema.ts';
+import { mapValues, type Project, replicasOf } from './project.ts';
+
+export const clientNames = ['mysql', 's3', 'postgres', 'redis', 'etcd'] as const;
+export type ClientName = (typeof clientNames)[number];
+
+/** The value of `leader` for a cluster in which every node takes writes. */
+export const ANY_NODE = 'any';
+
+type OneOrMore = string | readonly string[];
+
+/** A command in the container of a service. */
+export interface Command {
+  readonly service: string;
+  readonly run: OneOrMore;
+}
+
+/** As in `schemas/compose.schema.json`. */
+export interface Block {
+  readonly client: ClientName;
+  readonly nodes: readonly string[];
+  readonly leader?: string;
+  readonly failover?: boolean;
+  readonly quorum?: number;
+  readonly data?: OneOrMore | Readonly<Record<string, OneOrMore>>;
+  readonly port?: number | Readonly<Record<string, number>>;
+  readonly entry?: OneOrMore;
+  readonly ownCopies?: boolean;
+  readonly user?: string;
+  readonly password?: string;
+  readonly database?: string;
+  readonly bucket?: string;
+  readonly region?: string;
+  readonly wait?: number;
+  readonly sentinels?: readonly string[];
+  readonly sentinelPassword?: string;
+  readonly sides?: Readonly<Record<string, string>>;
+  readonly skip?: readonly string[];
+  readonly setup?: readonly Command[];
+  readonly repair?: readonly Command[];
+  readonly staleReads?: boolean;
+  readonly monotonicReads?: boolean;
+  readonly dynamicQuorum?: boolean;
+  readonly lazyRepair?: boolean;
+  readonly notPromised?: Readonly<Record<string, string>>;
+  readonly settleMs?: number;
+  readonly writeTimeoutMs?: number;
+  readonly diskGigabytes?: number;
+  readonly jobs?: number;
+}
+
+const name = text(200, 1);
+const names = listOf(name, 100, 1);
+const folder = matching('^/[^\\n]*[^/\\n]/?$', 500);
+const folders = either(folder, listOf(folder, 16, 1));
+const port = between(1, 65_535);
+const milliseconds = between(1000, 3_600_000);
+const commands = listOf(
+  closed<Command>({
+    service: described('In whose container it runs.', name),
+    run: described(
+      'A script for `sh -c`, or a program with its arguments.',
+      either(text(20_000, 1), listOf(text(), 200, 1)),
+    ),
+  }),
+);
+
+export const blockSchema = closed<Block>({
+  client: described('The protocol in which the kit writes and reads.', oneOf(clientNames)),
+  nodes: described('The services that hold the data. Faults hit only these.', names),
+  leader: optional('The node that takes the writes, if there is no failover; `any` if every node does.', name),
+  failover: optional('Whether another node takes over when the leader fails.', flag),
+  quorum: optional('How many nodes, the leader included, hold a write when it is acknowledged.', between(1, 99)),
+  data: optional('The data folders in the containers: for all nodes, or by node.', either(folders, mapOf(folders))),
+  port: optional("The port in the containers, if it is not the protocol's usual one.", either(port, mapOf(port))),
+  entry: optional(
+    'The proxies or gateways that the application uses, as SERVICE or SERVICE:PORT.',
+    either(name, names),
+  ),
+  ownCopies: optional('False if the nodes behind the entry do not speak the protocol.', flag),
+  user: optional('For S3, the access key. Taken from the usual variables when absent.', text(500)),
+  password: optional('For S3, the secret key. Taken from the usual variables when absent.', text(500)),
+  database: optional('For mysql and postgres: where the two tables are created.', name),
+  bucket: optional('For s3; `tabletproof` when absent.', name),
+  region: optional('For s3; `us-east-1` when absent.', name),
+  wait: optional('For redis: for how many replicas the application waits by WAIT.', between(0, 99)),
+  sentinels: optional('For redis: the Sentinels that the application asks, as SERVICE or SERVICE:PORT.', names),
+  sentinelPassword: optional('For redis: the password of the Sentinels.', text(500)),
+  sides: optional('For other services: the node with which each is cut off in a partition.', mapOf(name)),
+  skip: optional('Services that are not started.', names),
+  setup: optional("Commands after the start, in order. A node's run again when it gets an empty disk.", commands),
+  repair: optional("An operator's repair, which runs once faults are over.", commands),
+  staleReads: optional('Whether reads may lag.', flag),
+  monotonicReads: optional('Promises that what was once read stays.', flag),
+  dynamicQuorum: optional('Whether the quorum is a majority of the last membership, as in Galera.', flag),
+  lazyRepair: optional('Whether the design lets a node stay behind for good.', flag),
+  notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
+  settleMs: optional('The longest that a restart, an election or a catch-up may take.', milliseconds),
+  writeTimeoutMs: optional('How long writes are watched without a quorum.', milliseconds),
+  diskGigabytes: optional('The size of each data folder; 4 when absent.', between(1, 64)),
+  jobs: optional('How many copies of the cluster may run at once.', between(1, 16)),
+});
+
+const checkForm = checkOfWritten<Block>(blockSchema.json);
+
+const numbers = ['quorum', 'port', 'wait', 'settleMs', 'writeTimeoutMs', 'diskGigabytes', 'jobs'];
+const flags = ['failover', 'ownCopies', 'staleReads', 'monotonicReads', 'dynamicQuorum', 'lazyRepair'];
+const credentials = ['user', 'password', 'sentinelPassword'];
+
+/** The value of a variable is always a text, and a password of digits is a number to YAML. */
+function withIntendedType(value: unknown, key: string): unknown {
+  if (numbers.includes(key) && typeof value === 'string' && /^\d+$/.test(value)) return Number(value);
+  if (flags.includes(key) && (value === 'true' || value === 'false')) return value === 'true';
+  return credentials.includes(key) && typeof value === 'number' ? String(value) : value;
+}
+
+/** The service in `SERVICE` or `SERVICE:PORT`. */
+export function serviceIn(address: string): string {
+  return address.replace(/:\d+$/, '');
+}
+
+/** The names that the containers of a service have in the block: `db`, or with replicas `db-1`, `db-2` and so on. */
+export function containersOf({ services }: Project, service: string): readonly string[] {
+  const replicas = replicasOf(services[service] ?? {});
+  return replicas === 1 ? [service] : Array.from({ length: replicas }, (_, nth) => `${service}-${nth + 1}`);
+}
+
+function unknownNames(pointer: string, given: readonly string[], known: readonly string[], what: string): Flaw[] {
+  return given
+    .filter((each) => !known.includes(each))
+    .map((each) => ({
+      pointer,
+      found: `${each} is no ${what}${didYouMean(each, known)}`,
+      expected: `one of ${known.join(', ')}`,
+    }));
+}
+
+function nameFlaws(block: Block, project: Project): readonly Flaw[] {
+  const { leader = ANY_NODE, sides = {}, skip = [], setup = [], repair = [], sentinels = [], data, port } = block;
+  const all = Object.keys(project.services);
+  const started = all.filter((service) => !skip.includes(service));
+  const containers = started.flatMap((service) => containersOf(project, service));
+  const nodes = block.nodes.flatMap((node) => containersOf(project, node));
+  const either = [...new Set([...started, ...containers])];
+  const others = containers.filter((service) => !nodes.includes(service));
+  const keysOf = (value: unknown) => (isObject(value) ? Object.keys(value) : []);
+  const servicesOf = (list: readonly Command[]) => list.map(({ service }) => service);
+  return [
+    ...unknownNames('/nodes', block.nodes, either, 'service that is started'),
+    ...unknownNames('/skip', skip, all, 'service'),
+    ...unknownNames('/leader', [leader], [...nodes, ANY_NODE], 'node'),
+    ...unknownNames('/entry', [block.entry ?? []].flat().map(serviceIn), either, 'service'),
+    ...unknownNames('/sentinels', sentinels.map(serviceIn), either, 'service'),
+    ...unknownNames('/sides', Object.keys(sides), others, 'service beside the nodes'),
+    ...unknownNames('/sides', Object.values(sides), nodes, 'node'),
+    ...unknownNames('/data', keysOf(data), nodes, 'node'),
+    ...unknownNames('/port', keysOf(port), nodes, 'node'),
+    ...unknownNames('/setup', servicesOf(setup), either, 'service'),
+    ...unknownNames('/repair', servicesOf(repair), either, 'service'),
+  ];
+}
+
+const clientsOfKey: Readonly<Record<string, readonly ClientName[]>> = {
+  leader: ['mysql', 'postgres', 'redis', 's3'],
+  failover: ['mysql', 'postgres', 'redis'],
+  database: ['mysql', 'postgres'],
+  bucket: ['s3'],
+  region: ['s3'],
+  wait: ['redis'],
+  sentinels: ['redis'],
+  sentinelPassword: ['redis'],
+};
+
+function contradictions(block: Block, project: Project): readonly Flaw[] {
+  const { client, leader, failover, sentinels, quorum = 1, wait = 0, ownCopies, entry } = block;
+  const nodes = block.nodes.flatMap((node) => containersOf(project, node));
+  const flaw = (key: string, found: string, expected: string): Flaw => ({ pointer: `/${key}`, found, expected });
+  const strayKeys = Object.keys(block).filter((key) => clientsOfKey[key]?.includes(client) === false);
+  return [
+    ...strayKeys.map((key) =>
+      flaw(key, `the client ${client} has no ${key}`, `it only with ${clientsOfKey[key]?.join(', ')}`),
+    ),
+    new Set(nodes).size < nodes.length && flaw('nodes', 'a node is named twice', 'each once'),
+    nodes.length === 0 && flaw('nodes', 'these services have no replicas', 'at least one container'),
+    leader !== undefined &&
+      (failover || sentinels) &&
+      flaw('leader', 'a fixed leader beside failover', 'one of the two'),
+    quorum > nodes.length && flaw('quorum', `quorum is ${quorum}`, `at most ${nodes.length}, the number of nodes`),
+    wait > 0 &&
+      wait >= nodes.length &&
+      flaw('wait', `wait is ${wait}`, `at most ${nodes.length - 1}, the number of replicas`),
+    ownCopies === false && entry === undefined && flaw('ownCopies', 'no service is left to talk to', 'an entry'),
+  ].flatMap((each) => each || []);
+}
+
+function placed(checked: Checked<Block>): Checked<Block> {
+  if ('value' in checked) return checked;
+  return { flaws: checked.flaws.map((flaw) => ({ ...flaw, pointer: `/x-tabletproof${flaw.pointer}` })) };
+}
+
+/** Checks the block of a project against its schema and its services. Flaws point into the compose file. */
+export function checkBlock(project: Project): Checked<Block> {
+  const given = project['x-tabletproof'];
+  const form = checkForm(isObject(given) ? mapValues(given, withIntendedType) : given);
+  const flawsIn = (block: Block) => [...nameFlaws(block, project), ...contradictions(block, project)];
+  return placed(refined(form, flawsIn, (block) => block));
+}

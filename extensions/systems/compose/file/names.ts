@@ -1,0 +1,39 @@
+/** Which files a target such as `system:compose.yaml,tabletproof.yaml` means. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { topOfYaml } from '../../../../adapters/documents/yaml.ts';
+import { readTextFile } from '../../../../fixtures/fileForm.ts';
+
+/** The files that Compose finds by itself, in the order of its preference. */
+export const usualNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+
+const overrideNames = ['compose', 'docker-compose'].flatMap((name) => [
+  `${name}.override.yml`,
+  `${name}.override.yaml`,
+]);
+
+/** The files that are named, separated by commas. */
+export function namedFiles(target: string): readonly string[] {
+  return existsSync(target) ? [target] : target.split(',');
+}
+
+/** Whether a YAML file is meant for Compose, and is no backup job. */
+export function isComposeFile(path: string, text: string): boolean {
+  const top = topOfYaml(text);
+  if (['services', 'include', 'x-tabletproof'].some((key) => top.has(key))) return true;
+  return /compose/i.test(basename(path)) && !['backup', 'list', 'restore'].some((key) => top.has(key));
+}
+
+/** @throws MissingInputError if the first file cannot be read. */
+export function isComposeTarget(target: string): boolean {
+  const [first = '', ...others] = namedFiles(target);
+  return isComposeFile(first, readTextFile(first)) || others.length > 0;
+}
+
+/** The override file that a plain `docker compose up` would add to the first of these files, unless it is among them. */
+export function overrideOf(files: readonly string[]): string | undefined {
+  const [first = ''] = files;
+  if (!usualNames.includes(basename(first))) return undefined;
+  const override = overrideNames.map((name) => join(dirname(first), name)).find((path) => existsSync(path));
+  return files.some((file) => resolve(file) === resolve(override ?? '')) ? undefined : override;
+}

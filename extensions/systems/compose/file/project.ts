@@ -1,0 +1,185 @@
+/** A compose file as `docker compose config` gives it: merged, with its variables resolved, and in the long syntax. */
+import { checkOf } from '../../../../fixtures/schemas.ts';
+import {
+  anything,
+  flag,
+  listOf,
+  mapOf,
+  natural,
+  open,
+  optional,
+  orNull,
+  texts,
+  words,
+} from '../../../../model/util/schema.ts';
+
+/** Settings that the kit passes on or refuses as a whole. */
+export type Settings = Readonly<Record<string, unknown>>;
+
+/** An entry of a service's `volumes`. */
+export interface Mount {
+  readonly type: string;
+  readonly source?: string;
+  readonly target: string;
+  readonly read_only?: boolean;
+  readonly volume?: { readonly nocopy?: boolean; readonly subpath?: string };
+}
+
+/** How a service joins a network. */
+export interface Attachment {
+  readonly aliases?: readonly string[];
+  readonly ipv4_address?: string;
+}
+
+/** An entry of a service's `configs` or `secrets`. */
+export interface Grant {
+  readonly source: string;
+  readonly target?: string;
+}
+
+/** The settings of a service that the kit looks into. */
+interface KnownSettings {
+  readonly image?: string;
+  readonly build?: Settings;
+  readonly command?: readonly string[] | null;
+  readonly entrypoint?: readonly string[] | null;
+  readonly environment?: Readonly<Record<string, string | null>>;
+  readonly container_name?: string;
+  readonly hostname?: string;
+  readonly restart?: string;
+  readonly pull_policy?: string;
+  readonly read_only?: boolean;
+  readonly volumes?: readonly Mount[];
+  readonly tmpfs?: readonly string[];
+  readonly configs?: readonly Grant[];
+  readonly secrets?: readonly Grant[];
+  readonly networks?: Readonly<Record<string, Attachment | null>>;
+  readonly network_mode?: string;
+  readonly links?: readonly string[];
+  readonly ports?: readonly { readonly target: number }[];
+  readonly sysctls?: Settings;
+  readonly depends_on?: Settings;
+  readonly cap_add?: readonly string[];
+  readonly security_opt?: readonly string[];
+  readonly scale?: number;
+  readonly deploy?: {
+    readonly replicas?: number;
+    readonly resources?: Settings;
+    readonly restart_policy?: { readonly condition?: string };
+  };
+}
+
+export type Service = KnownSettings & Settings;
+
+/** A top-level entry of `configs` or `secrets`. */
+export interface GrantedFile {
+  readonly file?: string;
+  readonly content?: string;
+  readonly environment?: string;
+}
+
+export interface Network {
+  readonly ipam?: { readonly config?: readonly { readonly subnet?: string }[] };
+}
+
+export interface Project {
+  readonly name: string;
+  readonly services: Readonly<Record<string, Service>>;
+  readonly networks?: Readonly<Record<string, Network>>;
+  readonly configs?: Readonly<Record<string, GrantedFile>>;
+  readonly secrets?: Readonly<Record<string, GrantedFile>>;
+  readonly 'x-tabletproof'?: unknown;
+}
+
+const settings = optional(mapOf(anything));
+const grants = optional(listOf(open<Grant>({ source: words, target: optional(words) })));
+const grantedFiles = optional(
+  mapOf(open<GrantedFile>({ file: optional(words), content: optional(words), environment: optional(words) })),
+);
+
+const mount = open<Mount>({
+  type: words,
+  source: optional(words),
+  target: words,
+  read_only: optional(flag),
+  volume: optional(open<NonNullable<Mount['volume']>>({ nocopy: optional(flag), subpath: optional(words) })),
+});
+
+const service = open<KnownSettings>({
+  image: optional(words),
+  build: settings,
+  command: optional(orNull(texts)),
+  entrypoint: optional(orNull(texts)),
+  environment: optional(mapOf(orNull(words))),
+  container_name: optional(words),
+  hostname: optional(words),
+  restart: optional(words),
+  pull_policy: optional(words),
+  read_only: optional(flag),
+  volumes: optional(listOf(mount)),
+  tmpfs: optional(texts),
+  configs: grants,
+  secrets: grants,
+  networks: optional(mapOf(orNull(open<Attachment>({ aliases: optional(texts), ipv4_address: optional(words) })))),
+  network_mode: optional(words),
+  links: optional(texts),
+  ports: optional(listOf(open<{ target: number }>({ target: natural }))),
+  sysctls: settings,
+  depends_on: settings,
+  cap_add: optional(texts),
+  security_opt: optional(texts),
+  scale: optional(natural),
+  deploy: optional(
+    open<NonNullable<KnownSettings['deploy']>>({
+      replicas: optional(natural),
+      resources: settings,
+      restart_policy: optional(open<{ condition?: string }>({ condition: optional(words) })),
+    }),
+  ),
+});
+
+const subnets = listOf(open<{ subnet?: string }>({ subnet: optional(words) }));
+const network = open<Network>({ ipam: optional(open<NonNullable<Network['ipam']>>({ config: optional(subnets) })) });
+
+/** Checks what Compose has printed, which may be of a release that the kit does not know. */
+export const checkProject = checkOf<Project>(
+  open<Omit<Project, 'services'>>({
+    name: words,
+    services: mapOf(service),
+    networks: optional(mapOf(network)),
+    configs: grantedFiles,
+    secrets: grantedFiles,
+    'x-tabletproof': optional(anything),
+  }).json,
+);
+
+/** The words of a service's entry point and command, also those within the script of a shell. */
+export function wordsOf({ entrypoint, command }: Service): readonly string[] {
+  const given = [...(entrypoint ?? []), ...(command ?? [])];
+  return given.flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+}
+
+/** The value of an option in a service's command, written with a space or an equals sign. */
+export function optionOf(service: Service, name: string): string | undefined {
+  const all = wordsOf(service);
+  const joined = all.find((word) => word.startsWith(`${name}=`));
+  return joined?.slice(name.length + 1) ?? (all.includes(name) ? all[all.indexOf(name) + 1] : undefined);
+}
+
+/** How many containers a service has. */
+export function replicasOf({ deploy, scale }: Service): number {
+  return deploy?.replicas ?? scale ?? 1;
+}
+
+/** The entries of an object but those with these keys. */
+export function without<Value>(all: Readonly<Record<string, Value>>, keys: readonly string[]): Record<string, Value> {
+  return Object.fromEntries(Object.entries(all).filter(([key]) => !keys.includes(key)));
+}
+
+/** An object with the same keys and other values. */
+export function mapValues<Value, Mapped>(
+  all: Readonly<Record<string, Value>>,
+  map: (value: Value, key: string) => Mapped,
+): Record<string, Mapped> {
+  return Object.fromEntries(Object.entries(all).map(([key, value]) => [key, map(value, key)]));
+}

@@ -1,0 +1,94 @@
+/** Lets Compose read the user's files, so that anchors, variables, `.env` and overrides mean what they always do. */
+import { dirname, resolve } from 'node:path';
+import { parseAnyYaml, topOfYaml } from '../../../../adapters/documents/yaml.ts';
+import { DataError } from '../../../../fixtures/errors.ts';
+import { readTextFile } from '../../../../fixtures/fileForm.ts';
+import type { Flaw } from '../../../../model/util/flaw.ts';
+import { jsonIn } from '../../../../model/util/json.ts';
+import { ComposeFailure, runCompose } from '../engine/program.ts';
+import { namedFiles, overrideOf } from './names.ts';
+import { checkProject, type Project } from './project.ts';
+import { noteSecretsOf } from './secrets.ts';
+
+/** The user's compose files, merged. */
+export interface ComposeFiles {
+  /** In the order in which they were merged. */
+  readonly paths: readonly string[];
+  /** The folder of the first, to which relative paths refer. */
+  readonly folder: string;
+  readonly project: Project;
+  /** What the user may not expect of how they were read. */
+  readonly notes: readonly string[];
+}
+
+function unreadable(paths: readonly string[], { message }: ComposeFailure): DataError {
+  // Compose repeats a value that it cannot interpolate or parse, and that value is often a password.
+  const found = message
+    .replace(/(escape any \$ with another \$\.).*/s, '$1')
+    .replace(/( in variable name| quoted value) .*/s, '$1');
+  const hasServices = paths.some((path) =>
+    ['services', 'include'].some((key) => topOfYaml(readTextFile(path)).has(key)),
+  );
+  const expected = hasServices
+    ? 'files that `docker compose config` accepts'
+    : 'a file with `services`. Name a second file after the first, as in system:compose.yaml,tabletproof.yaml';
+  return new DataError(paths.join(','), { pointer: '', found: `Compose says: ${found}`, expected });
+}
+
+function unsetVariables(warnings: string): readonly string[] {
+  // A name in lower case is mostly the rest of a password with a dollar sign.
+  const names = new Set([...warnings.matchAll(/"([A-Z][A-Z_]+)\\?" variable is not set/g)].map(([, name]) => name));
+  return names.size === 0 ? [] : [`These variables are not set, and count as empty: ${[...names].join(', ')}.`];
+}
+
+/**
+ * @param target one file, or several with commas between them.
+ * @throws MissingInputError
+ * @throws DataError with what Compose has to say against the files.
+ * @throws TargetError if Compose is not installed.
+ */
+export async function readComposeFiles(target: string): Promise<ComposeFiles> {
+  const [first = '', ...others] = namedFiles(target);
+  const override = overrideOf([first, ...others]);
+  const paths = [first, ...(override === undefined ? [] : [override]), ...others];
+  for (const path of paths) readTextFile(path);
+  const args = [...paths.flatMap((path) => ['--file', resolve(path)]), 'config', '--format', 'json'];
+  const { output, warnings } = await runCompose(args).catch((error: unknown) => {
+    throw error instanceof ComposeFailure ? unreadable(paths, error) : error;
+  });
+  // Compose doubles each dollar sign, so that its output can be read again.
+  const checked = checkProject(jsonIn(output.replaceAll('$$', '$')));
+  if ('flaws' in checked) {
+    const found = `Compose has printed what the kit cannot read, at ${checked.flaws[0]?.pointer || 'its top'}`;
+    throw new DataError(first, { pointer: '', found, expected: 'services, and Compose 2.24 or newer' });
+  }
+  noteSecretsOf(checked.value);
+  const notes = [...(override === undefined ? [] : [`${override} was merged in.`]), ...unsetVariables(warnings)];
+  return { paths, folder: dirname(resolve(first)), project: checked.value, notes };
+}
+
+/** Whether the text of a file has something at this pointer, or at least at its first two steps. */
+function mentions(value: unknown, pointer: string): boolean {
+  const steps = pointer.split('/').slice(1, 3);
+  const child = (parent: unknown, step: string) =>
+    typeof parent === 'object' && parent !== null ? Reflect.get(parent, step) : undefined;
+  return steps.reduce(child, value) !== undefined;
+}
+
+function errorAt(paths: readonly string[], flaw: Flaw): DataError {
+  for (const path of paths.toReversed()) {
+    const parsed = parseAnyYaml(readTextFile(path));
+    if ('value' in parsed && mentions(parsed.value, flaw.pointer))
+      return new DataError(path, parsed.placed([flaw])[0] ?? flaw);
+  }
+  const { key: _, ...withoutKey } = flaw;
+  return new DataError(paths[0] ?? '', withoutKey);
+}
+
+/** One error with all of these flaws, each at its line in the last file that has it. */
+export function errorOf({ paths }: ComposeFiles, flaws: readonly Flaw[]): Error {
+  const errors = flaws.map((flaw) => errorAt(paths, flaw));
+  const [error = new Error()] = errors;
+  error.message = [...new Set(errors.map(({ message }) => message))].join('\n');
+  return error;
+}

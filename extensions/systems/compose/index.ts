@@ -1,0 +1,14 @@
+import type { OpenSystem, Replicated } from '../driver.ts';
+
+/**
+ * The cluster of a compose file with a block `x-tabletproof`, for `conformance` and `checkSystem`.
+ * @param files merged in this order, as by `docker compose -f`.
+ */
+export function composeSystem(...files: readonly [string, ...string[]]): OpenSystem<Replicated> {
+  let loading: Promise<OpenSystem<Replicated>> | undefined;
+  return async () => {
+    const { loadCompose } = await import('./open.ts');
+    loading ??= loadCompose(files.join(','));
+    return (await loading)();
+  };
+}

@@ -1,0 +1,129 @@
+/** A compose file as a system: each `open` starts a new, confined copy of its cluster, and gives a driver for it. */
+import { TargetError } from '../../../adapters/adapter.ts';
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { OpenSystem, Replicated } from '../driver.ts';
+import { Scope } from '../support/scope.ts';
+import { obstaclesIn } from './abilities.ts';
+import { expectLibrary, type OpenClient, openClient } from './clients.ts';
+import { hasFixedSubnets } from './copy/rewrite.ts';
+import { Storage } from './copy/storage.ts';
+import { Engine } from './engine/engine.ts';
+import { type Announce, imagesOf, toolImage } from './engine/images.ts';
+import { faultsOn } from './faults.ts';
+import { type Cluster, clusterIn } from './file/cluster.ts';
+import { errorOf, readComposeFiles } from './file/read.ts';
+import { designOf, watchingForFailover } from './roles.ts';
+import { type Blueprint, Stack } from './stack.ts';
+import { patiently, runSetup } from './startup.ts';
+
+const USUAL_SETTLE_MS = 30_000;
+/** A run mostly waits, so small clusters run side by side. */
+const SMALL_CLUSTER = { services: 5, jobs: 3 };
+/** How long one attempt to create the tables may be repeated by the client itself. */
+const PREPARE_MS = 1000;
+
+/** Prints each text once. */
+function announcer(): Announce {
+  const said = new Set<string>();
+  return (text) => {
+    if (!said.has(text)) process.stderr.write(`${text}\n`);
+    said.add(text);
+  };
+}
+
+function storageFor(cluster: Cluster, imageVolumes: ReadonlyMap<string, readonly string[]>): Storage {
+  const storage = new Storage(cluster, imageVolumes);
+  if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
+  return storage;
+}
+
+async function blueprintOf(target: string, announce: Announce): Promise<Blueprint> {
+  const cluster = clusterIn(await readComposeFiles(target));
+  await expectLibrary(cluster.block.client).catch((error: unknown) =>
+    Promise.reject(new TargetError('unable', messageOf(error))),
+  );
+  const engine = await Engine.open();
+  const images = await imagesOf(engine, cluster, announce);
+  const storage = storageFor(cluster, images.volumes);
+  const tools = await toolImage(engine, announce);
+  return { cluster, storage, engine, images, toolImage: tools, obstacles: await obstaclesIn(engine, tools) };
+}
+
+/** The members of the driver that the block declares. */
+function declarationsOf(cluster: Cluster) {
+  const { block, nodes, project } = cluster;
+  const { settleMs = USUAL_SETTLE_MS, writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
+  const isSmall = Object.keys(project.services).length <= SMALL_CLUSTER.services && !hasFixedSubnets(cluster);
+  return {
+    nodes,
+    settleMs,
+    jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
+    notPromised: { 'CL-1': 'a compose file does not say how full copies are counted', ...block.notPromised },
+    ...(writeTimeoutMs !== undefined && { writeTimeoutMs }),
+    ...(staleReads !== undefined && { staleReads }),
+    ...(monotonicReads !== undefined && { monotonicReads }),
+    ...(dynamicQuorum !== undefined && { dynamicQuorum }),
+    ...(lazyRepair !== undefined && { lazyRepair }),
+  };
+}
+
+/** What an operator does: replace a node, and repair. */
+function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient) {
+  const { block, setup, repair } = stack.blueprint.cluster;
+  async function replace(node: string): Promise<void> {
+    await stack.recreate(node, await beforeReplacing?.(node));
+    await runSetup(
+      stack,
+      client,
+      setup.filter(({ service }) => service === node),
+    );
+  }
+  async function runRepair(): Promise<void> {
+    for (const command of repair) await stack.run(command);
+  }
+  return {
+    ...(block.notPromised?.['SC-11'] === undefined && { replace }),
+    ...(repair.length > 0 && { repair: runRepair }),
+  };
+}
+
+async function openCopy(blueprint: Blueprint, announce: Announce): Promise<Replicated> {
+  const { cluster, storage } = blueprint;
+  Scope.host()?.leave('containers');
+  const stack = new Stack(blueprint);
+  Scope.adopt(stack);
+  await stack.start();
+
+  // The roles are learnt by a client that assumes none.
+  const { client: scout } = await openClient(stack, {});
+  await runSetup(stack, scout, cluster.setup);
+  const { roles, quorum, assumedLeader, notes } = await designOf(stack, scout);
+  await scout.close();
+  const opened = await openClient(stack, roles);
+  const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
+
+  const faults = faultsOn(stack, announce);
+  const driver = {
+    ...declarationsOf(cluster),
+    ...operations,
+    ...faults,
+    ...(assumedLeader !== undefined && watchingForFailover(stack, opened.client, assumedLeader, faults)),
+    ...operatorOf(stack, opened),
+    quorum,
+    notes: [...cluster.notes, ...storage.notes, ...notes],
+    close: () => opened.client.close().then(() => stack.close()),
+  };
+  return driver;
+}
+
+/**
+ * Reads compose files, and gets the engine and the images ready.
+ *
+ * @throws DataError if the files are wrong or unsafe.
+ * @throws TargetError if Compose, the engine, an image or a library is missing.
+ */
+export async function loadCompose(target: string): Promise<OpenSystem<Replicated>> {
+  const announce = announcer();
+  const blueprint = await blueprintOf(target, announce);
+  return () => openCopy(blueprint, announce);
+}

@@ -1,0 +1,66 @@
+/** Who leads a cluster, and how many nodes hold a write: as the block declares it, or else as the servers say. */
+import type { Client } from '../clients/client.ts';
+import type { Roles } from './clients.ts';
+import type { Faults } from './faults.ts';
+import { ANY_NODE } from './file/block.ts';
+import type { Stack } from './stack.ts';
+import { soleLeader } from './startup.ts';
+
+/** The roles, with what was assumed about them. */
+export interface Design {
+  readonly roles: Roles;
+  readonly quorum: number;
+  /** The node that was found to lead, and is only assumed to do so for good. */
+  readonly assumedLeader?: string;
+  readonly notes: readonly string[];
+}
+
+async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quorum'>> {
+  const { block, nodeEndpoints, sentinels } = stack.blueprint.cluster;
+  const declared = block.leader === ANY_NODE ? undefined : block.leader;
+  const hasReplicas = ['mysql', 'postgres', 'redis'].includes(block.client) && nodeEndpoints.length > 0;
+  if (!hasReplicas || block.leader === ANY_NODE) return { roles: { leader: declared }, notes: [] };
+  const leader = await soleLeader(stack, client, declared);
+  if (block.failover || sentinels.length > 0) return { roles: { failover: true }, notes: [] };
+  if (declared !== undefined) return { roles: { leader }, notes: [] };
+  const note = `${leader} was found to lead, and is taken as a fixed leader (see leader and failover in x-tabletproof).`;
+  return { roles: { leader }, assumedLeader: leader, notes: [note] };
+}
+
+/** Waits until the nodes have their roles. */
+export async function designOf(stack: Stack, client: Client): Promise<Design> {
+  const { block, nodes } = stack.blueprint.cluster;
+  const design = await rolesOf(stack, client);
+  if (block.quorum !== undefined) return { ...design, quorum: block.quorum };
+  // Replication from a leader is asynchronous unless somebody says otherwise.
+  const hasLeader = design.roles.leader !== undefined || design.roles.failover === true;
+  const quorum = hasLeader ? 1 + (block.wait ?? 0) : Math.floor(nodes.length / 2) + 1;
+  const note = `An acknowledged write is taken to be on ${quorum} of ${nodes.length} nodes (see quorum in x-tabletproof).`;
+  return { ...design, quorum, notes: [...design.notes, note] };
+}
+
+/**
+ * Ends the run if another node has taken over from a leader that was only assumed to be fixed.
+ * The client would go on writing to the old one, and a sound cluster would be blamed for refusing that.
+ */
+export function watchingForFailover(stack: Stack, client: Client, leader: string, faults: Faults): Partial<Faults> {
+  const others = stack.blueprint.cluster.nodes.filter((node) => node !== leader);
+  async function expectNoFailover(): Promise<void> {
+    const serving = others.filter((node) => stack.server(node).isServing);
+    const answers = await Promise.all(serving.map((node) => client.leads(node).catch(() => false)));
+    const successor = serving.find((_, nth) => answers[nth]);
+    if (successor === undefined) return;
+    throw new Error(
+      `${successor} now takes writes in place of ${leader}. Say failover: true or leader: ${leader} in x-tabletproof`,
+    );
+  }
+  const { start, freeze, cutLinks } = faults;
+  const beforeReturnOf = async (node: string) => node === leader && expectNoFailover();
+  return {
+    start: (node) => beforeReturnOf(node).then(() => start(node)),
+    ...(freeze && {
+      freeze: async (node, on) => (on ? freeze(node, on) : beforeReturnOf(node).then(() => freeze(node, on))),
+    }),
+    ...(cutLinks && { cutLinks: (links) => expectNoFailover().then(() => cutLinks(links)) }),
+  };
+}

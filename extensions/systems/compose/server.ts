@@ -1,0 +1,136 @@
+/**
+ * The container of one node. The kit starts and stops it through the engine's API, since `compose start` would also
+ * start the nodes that it depends on. It also stands in for the restart policy, which would race with its faults.
+ */
+import { isObject } from '../../../model/util/json.ts';
+import { accepting, type Container } from './engine/connection.ts';
+
+const RESTART_PAUSE_MS = 1000;
+const KILLED = 137;
+const NOT_MODIFIED = 304;
+
+/** What a server needs to know of its cluster. */
+export interface Supervision {
+  /** Whether the compose file has it restarted after this exit code. */
+  isRestarted(exitCode: number): boolean;
+  /** Rejects if it must not be started. */
+  beforeStart(): Promise<void>;
+}
+
+export class Server {
+  /** The exit code, while it has ended by itself and nobody will start it again. */
+  exitCode: number | undefined;
+  /** How often it has ended by itself and was started again. */
+  restarts = 0;
+  /** Gives the exit code of the present run. */
+  #run: Promise<number | undefined> = Promise.resolve(undefined);
+  #isWanted = true;
+  #isFrozen = false;
+  #last: Promise<unknown> = Promise.resolve();
+
+  private constructor(
+    private readonly container: Container,
+    private readonly supervision: Supervision,
+  ) {}
+
+  /** Takes over a container that Compose has started. */
+  static async of(container: Container, supervision: Supervision): Promise<Server> {
+    if (supervision.isRestarted(1)) await container.update({ RestartPolicy: { Name: 'no' } });
+    const server = new Server(container, supervision);
+    server.#watch();
+    return server;
+  }
+
+  /** Whether it should answer: it is neither stopped nor frozen. */
+  get isServing(): boolean {
+    return this.#isWanted && !this.#isFrozen && this.exitCode === undefined;
+  }
+
+  start(): Promise<void> {
+    this.#isWanted = true;
+    return this.#inTurn(() => this.#launch());
+  }
+
+  /** Kills it, also if it is frozen, and waits until it has ended. */
+  kill(): Promise<void> {
+    this.abandon();
+    return this.#inTurn(async () => {
+      await this.#unlessEnded(this.container.kill());
+      await this.#run;
+    });
+  }
+
+  /** Stops it as `docker compose stop` would. Says whether it has ended before its grace period did. */
+  shutDown(): Promise<boolean> {
+    this.abandon();
+    return this.#inTurn(async () => {
+      await this.container.stop().catch(accepting(NOT_MODIFIED));
+      return (await this.#run) !== KILLED;
+    });
+  }
+
+  freeze(on: boolean): Promise<void> {
+    this.#isFrozen = on;
+    return this.#inTurn(async () => {
+      const { Running, Paused } = (await this.container.inspect()).State;
+      if (Running && Paused !== on) await this.#unlessEnded(on ? this.container.pause() : this.container.unpause());
+    });
+  }
+
+  /** Removes it with its anonymous volumes. */
+  async remove(): Promise<void> {
+    await this.kill();
+    await this.container.remove({ v: true });
+  }
+
+  /** From now on its end is expected, and it is not started again. */
+  abandon(): void {
+    this.#isWanted = false;
+    this.#isFrozen = false;
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const working = this.#last.then(work);
+    this.#last = working.catch(() => undefined);
+    return working;
+  }
+
+  /** A container may end by itself at any moment, and engines differ in how they then refuse a request. */
+  async #unlessEnded(request: Promise<unknown>): Promise<void> {
+    try {
+      await request;
+    } catch (error) {
+      if ((await this.container.inspect()).State.Running) throw error;
+    }
+  }
+
+  async #launch(): Promise<void> {
+    await this.supervision.beforeStart();
+    await this.container.start().catch(accepting(NOT_MODIFIED));
+    this.exitCode = undefined;
+    this.#watch();
+  }
+
+  #watch(): void {
+    const codeIn = (answer: unknown) => (isObject(answer) ? Number(answer.StatusCode) : undefined);
+    const run = this.container.wait().then(codeIn, () => undefined);
+    this.#run = run;
+    void run.then((exitCode) => {
+      if (exitCode === undefined || !this.#isWanted || this.#run !== run) return;
+      if (this.supervision.isRestarted(exitCode)) this.#restartSoon(run, exitCode);
+      else this.exitCode = exitCode;
+    });
+  }
+
+  #restartSoon(ended: Promise<unknown>, exitCode: number): void {
+    const restart = async (): Promise<void> => {
+      if (!this.#isWanted || this.#run !== ended) return;
+      if (this.#isFrozen) return this.#restartSoon(ended, exitCode);
+      this.restarts += 1;
+      await this.#launch().catch(() => {
+        this.exitCode = exitCode;
+      });
+    };
+    setTimeout(() => this.#inTurn(restart), RESTART_PAUSE_MS).unref();
+  }
+}

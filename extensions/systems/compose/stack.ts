@@ -1,0 +1,226 @@
+/** One running copy of a cluster: its containers, and what can be done to them. It knows no protocol. */
+import { buffer } from 'node:stream/consumers';
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import type { Exit, Resource } from '../support/scope.ts';
+import type { Obstacles } from './abilities.ts';
+import {
+  GATE,
+  gatePorts,
+  heldServices,
+  holderOf,
+  isRestarted,
+  namesOf,
+  type Rewritten,
+  rewrite,
+} from './copy/rewrite.ts';
+import type { Storage } from './copy/storage.ts';
+import { Disks } from './disks.ts';
+import { accepting, type Container } from './engine/connection.ts';
+import type { Engine, Lease } from './engine/engine.ts';
+import type { Images } from './engine/images.ts';
+import { COPY_LABEL } from './engine/removal.ts';
+import { Shell } from './engine/shell.ts';
+import type { Command } from './file/block.ts';
+import type { Cluster } from './file/cluster.ts';
+import type { Service } from './file/project.ts';
+import { withoutPasswords } from './file/secrets.ts';
+import type { Holder } from './firewall.ts';
+import { Server } from './server.ts';
+
+const SERVICE_LABEL = 'com.docker.compose.service';
+const USUAL_DISK_GIGABYTES = 4;
+const TAIL_LINES = 300;
+
+/** All that the copies of a cluster have in common. */
+export interface Blueprint {
+  readonly cluster: Cluster;
+  readonly storage: Storage;
+  readonly engine: Engine;
+  readonly images: Images;
+  readonly toolImage: string;
+  readonly obstacles: Obstacles;
+}
+
+/** The text of what the engine has framed by streams, without passwords. */
+async function printed(frames: Buffer): Promise<string> {
+  const { outputText } = await import('../../cluster/containers/runtime.ts');
+  return withoutPasswords(outputText(frames));
+}
+
+export class Stack implements Resource {
+  /** By the names of the client's endpoints, their ports on 127.0.0.1. */
+  readonly ports: Record<string, number> = {};
+  readonly holders: Holder[] = [];
+  readonly #lease: Lease;
+  readonly #file: Rewritten;
+  readonly #servers = new Map<string, Server>();
+  /** The node of each address and name in the networks. */
+  readonly #nodesByHost = new Map<string, string>();
+  readonly #closing = new AbortController();
+  /** What is making containers now. They are removed only once it has ended. */
+  #making: Promise<unknown> = Promise.resolve();
+  #disks: Disks | undefined;
+  #closed: Promise<void> | undefined;
+
+  constructor(readonly blueprint: Blueprint) {
+    const { cluster, storage, engine, images, toolImage, obstacles } = blueprint;
+    this.#lease = engine.lease();
+    const { name, labels } = this.#lease;
+    const hasFirewall = obstacles.firewall === undefined;
+    this.#file = rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall });
+  }
+
+  get isClosed(): boolean {
+    return this.#closing.signal.aborted;
+  }
+
+  get disks(): Disks {
+    if (this.#disks === undefined) throw new Error('the cluster has not been started');
+    return this.#disks;
+  }
+
+  /** Starts all services as `docker compose up` does, with their dependencies and health checks. */
+  async start(): Promise<void> {
+    const { cluster, storage, engine, toolImage, obstacles } = this.blueprint;
+    const gigabytes = cluster.block.diskGigabytes ?? USUAL_DISK_GIGABYTES;
+    const onLoopDevices = obstacles.loopDevices === undefined;
+    const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes };
+    this.#disks = await this.#make(() => Disks.create(options, storage.disks));
+    await this.#up(this.#file);
+    await Promise.all([
+      this.#findPorts(),
+      ...cluster.nodes.map((node) => this.#takeOver(node)),
+      ...heldServices(cluster).map((service) => this.#findNetwork(service)),
+    ]);
+  }
+
+  server(node: string): Server {
+    const server = this.#servers.get(node);
+    if (server === undefined) throw new Error(`${node} is no node`);
+    return server;
+  }
+
+  /** The node that has this address or name within the networks. */
+  nodeAt(host: string): string | undefined {
+    return this.#nodesByHost.get(host);
+  }
+
+  /** Gives a node a new container and empty disks. `change` may alter its service. */
+  async recreate(node: string, change = (service: Service) => service): Promise<void> {
+    await this.server(node).remove();
+    await this.disks.wipe(node);
+    const { services } = this.#file;
+    await this.#up(
+      { ...this.#file, services: { ...services, [node]: change(services[node] ?? {}) } },
+      '--no-deps',
+      node,
+    );
+    await this.#takeOver(node);
+  }
+
+  /** Kills the running containers of these services while some work is done, and then starts them again. */
+  async without<Result>(services: readonly string[], work: () => Promise<Result>): Promise<Result> {
+    const running =
+      services.length === 0
+        ? []
+        : (await this.#list()).filter(({ service, isRunning }) => isRunning && services.includes(service));
+    await Promise.all(running.map(({ container }) => container.stop({ t: 0 }).catch(accepting(304))));
+    const result = await work();
+    await Promise.all(running.map(({ container }) => container.start()));
+    return result;
+  }
+
+  /** @throws Error with the end of its output if the command fails. */
+  async run({ service, run }: Command): Promise<void> {
+    const Cmd = typeof run === 'string' ? ['sh', '-ec', run] : [...run];
+    const exec = await (await this.#containerOf(service)).exec({ Cmd, AttachStdout: true, AttachStderr: true });
+    const output = await printed(await buffer(await exec.start({})));
+    const { ExitCode } = await exec.inspect();
+    if (ExitCode !== 0)
+      throw new Error(`a command in ${service} ended with exit code ${ExitCode}: ${output.trim().slice(-400)}`);
+  }
+
+  /** The end of the log of each of the user's services. */
+  async logs(): Promise<readonly ProgramLog[]> {
+    const own = (await this.#list()).filter(({ service }) => service in this.blueprint.cluster.project.services);
+    const logs = own.map(async ({ service, container }) => {
+      const frames = await container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES });
+      return { name: service, text: await printed(frames) };
+    });
+    return (await Promise.all(logs)).sort((one, other) => one.name.localeCompare(other.name));
+  }
+
+  exits(): readonly Exit[] {
+    return [...this.#servers].flatMap(([node, { exitCode }]) =>
+      exitCode === undefined ? [] : { node, text: `${node} ended with exit code ${exitCode}` },
+    );
+  }
+
+  close(): Promise<void> {
+    this.#closing.abort(new Error('the cluster has been closed'));
+    for (const server of this.#servers.values()) server.abandon();
+    this.#closed ??= this.#making.then(() => this.#lease.release());
+    return this.#closed;
+  }
+
+  #make<Made>(work: () => Promise<Made>): Promise<Made> {
+    this.#closing.signal.throwIfAborted();
+    const working = work();
+    this.#making = Promise.allSettled([this.#making, working]);
+    return working;
+  }
+
+  async #up(file: Rewritten, ...selection: readonly string[]): Promise<void> {
+    const { engine, cluster } = this.blueprint;
+    const handover = { name: this.#lease.name, file, folder: cluster.files.folder, signal: this.#closing.signal };
+    await this.#make(() => engine.compose(handover, 'up', '--detach', ...selection)).catch((error: unknown) => {
+      const said = withoutPasswords(messageOf(error)).replaceAll(`${this.#lease.name}-`, '');
+      const advice = /Pool overlaps/i.test(said) ? '. The file fixes a subnet that is in use; stop what has it' : '';
+      throw new Error(`Compose could not start the cluster: ${said}${advice}`);
+    });
+  }
+
+  async #list() {
+    const { docker } = this.blueprint.engine;
+    const all = await docker.listContainers({ all: true, filters: { label: [`${COPY_LABEL}=${this.#lease.name}`] } });
+    return all.map(({ Id, Labels, State }) => ({
+      service: Labels[SERVICE_LABEL] ?? '',
+      container: docker.getContainer(Id),
+      isRunning: State === 'running',
+    }));
+  }
+
+  async #containerOf(service: string): Promise<Container> {
+    const found = (await this.#list()).find((each) => each.service === service);
+    if (found === undefined) throw new Error(`${service} has no container`);
+    return found.container;
+  }
+
+  async #takeOver(node: string): Promise<void> {
+    const service = this.blueprint.cluster.project.services[node] ?? {};
+    const server = await Server.of(await this.#containerOf(node), {
+      isRestarted: (exitCode) => isRestarted(service, exitCode),
+      beforeStart: () => this.disks.expectPresent(),
+    });
+    this.#servers.set(node, server);
+  }
+
+  async #findPorts(): Promise<void> {
+    const { Ports } = (await (await this.#containerOf(GATE)).inspect()).NetworkSettings;
+    for (const [{ name }, port] of gatePorts(this.blueprint.cluster))
+      this.ports[name] = Number(Ports[`${port}/tcp`]?.[0]?.HostPort);
+  }
+
+  async #findNetwork(service: string): Promise<void> {
+    const { cluster } = this.blueprint;
+    const container = await this.#containerOf(holderOf(service));
+    const networks = Object.values((await container.inspect()).NetworkSettings.Networks);
+    const node = cluster.block.sides?.[service] ?? service;
+    const hardwareAddresses = networks.map(({ MacAddress }) => MacAddress);
+    this.holders.push({ node, hardwareAddresses, shell: await Shell.open(container) });
+    if (node !== service) return;
+    for (const host of [...namesOf(cluster, node), ...networks.map(({ IPAddress }) => IPAddress)])
+      this.#nodesByHost.set(host, node);
+  }
+}

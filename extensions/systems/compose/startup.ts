@@ -1,0 +1,95 @@
+/** Waits until a new copy of a cluster serves: runs its setup, learns who leads, and creates the tables. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { Client } from '../clients/client.ts';
+import type { Command } from './file/block.ts';
+import { withoutPasswords } from './file/secrets.ts';
+import type { Stack } from './stack.ts';
+
+/** A first start initialises the data folders, and must fit into the five minutes that the kit gives a driver. */
+const START_MS = 200_000;
+/** How long an error that is the user's to fix may last, since a service may yet create the account or attach a replica. */
+const LASTING_MS = 20_000;
+const MOST_RESTARTS = 30;
+const PAUSE_MS = 200;
+
+const REFUSED_LOGIN =
+  /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature/i;
+
+/** An error that waiting will hardly cure. */
+class Lasting extends Error {}
+
+function classified(error: unknown): unknown {
+  const message = messageOf(error);
+  if (/Redis Cluster/.test(message)) return new Lasting(message);
+  if (error instanceof Lasting || !REFUSED_LOGIN.test(message)) return error;
+  return new Lasting(`${message}. Check user, password and database in x-tabletproof`);
+}
+
+function expectAlive(stack: Stack): void {
+  if (stack.isClosed) throw new Error('the cluster has been closed');
+  for (const node of stack.blueprint.cluster.nodes) {
+    const { exitCode, restarts } = stack.server(node);
+    if (exitCode !== undefined) throw new Error(`${node} has ended before any fault`);
+    if (restarts > MOST_RESTARTS) throw new Error(`${node} has ended ${restarts} times before any fault`);
+  }
+}
+
+/**
+ * Repeats a step of the start until it succeeds.
+ * @throws Error that begins with `what`, once a node has ended or waiting is in vain.
+ */
+export async function patiently<Result>(stack: Stack, what: string, step: () => Promise<Result>): Promise<Result> {
+  const beganMs = performance.now();
+  let hopefulMs = beganMs;
+  for (; ; await sleep(PAUSE_MS)) {
+    expectAlive(stack);
+    try {
+      return await step();
+    } catch (thrown) {
+      const error = classified(thrown);
+      const now = performance.now();
+      if (!(error instanceof Lasting)) hopefulMs = now;
+      if (now - hopefulMs > LASTING_MS || now - beganMs > START_MS)
+        throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`));
+    }
+  }
+}
+
+/** Runs commands in order. Each waits until its service answers, if that is a node, and is repeated if it fails. */
+export async function runSetup(stack: Stack, client: Client, commands: readonly Command[]): Promise<void> {
+  const { nodeEndpoints } = stack.blueprint.cluster;
+  // The command may be the one that creates the account.
+  const answers = (node: string) =>
+    client.leads(node).catch((error: unknown) => classified(error) instanceof Lasting || Promise.reject(error));
+  for (const command of commands) {
+    const { service } = command;
+    if (nodeEndpoints.some(({ name }) => name === service))
+      await patiently(stack, `${service} does not answer`, () => answers(service));
+    const fail = (error: unknown) => Promise.reject(new Lasting(messageOf(error)));
+    await patiently(stack, 'setup fails', () => stack.run(command).catch(fail));
+  }
+}
+
+/**
+ * Waits until one node leads and the others follow it, and gives that node. A replica that is attached only after
+ * the tables were created may never get them.
+ */
+export function soleLeader(stack: Stack, client: Client, declared: string | undefined): Promise<string> {
+  const nodes = stack.blueprint.cluster.nodeEndpoints.map(({ name }) => name);
+  const ask = (node: string) =>
+    client.leads(node).catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`)));
+  return patiently(stack, 'the nodes do not form a cluster', async () => {
+    const answers = await Promise.all(nodes.map(ask));
+    const leaders = nodes.filter((_, nth) => answers[nth]);
+    const [leader] = leaders;
+    if (leader === undefined) throw new Error('no node takes writes');
+    if (leaders.length > 1) {
+      const advice = 'Start replication under setup in x-tabletproof, or say `leader: any` if every node takes writes';
+      throw new Lasting(`${leaders.join(' and ')} take writes and follow no other node. ${advice}`);
+    }
+    if (declared !== undefined && leader !== declared)
+      throw new Lasting(`${leader} takes the writes, but leader is ${declared}`);
+    return leader;
+  });
+}
