@@ -7,6 +7,7 @@ import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
 import { type Context, print } from '../context.ts';
+import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
 
@@ -21,15 +22,18 @@ export function defineInit(command: Command, context: Context): void {
   withFormat(command)
     .argument(
       '[subject]',
-      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; or backup, for a script`,
+      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; backup, for a script; or compose`,
       'quorum',
     )
+    .argument('[file]', 'for compose: your compose file, for which the block x-tabletproof is proposed')
     .option('--to <dir>', 'folder of the files (default: conformance/SUBJECT)')
-    .action((name: string, { to, format }: InitOptions) => {
+    .action(async (name: string, file: string | undefined, { to, format }: InitOptions) => {
+      if (name === 'compose') return initCompose(file, to ?? join('conformance', name), context, format);
+      if (file !== undefined) throw new UsageError(`only \`init compose\` takes a file, and \`init ${name}\` does not`);
       if (name === 'backup') return initBackup(to ?? join('conformance', name), context, format);
       const subject = subjectNames.find((each) => each === name);
       if (subject === undefined && !drivers.includes(name))
-        throw unknownName('subject', name, [...subjectNames, ...drivers, 'backup']);
+        throw unknownName('subject', name, [...subjectNames, ...drivers, 'backup', 'compose']);
       const folder = to ?? join('conformance', name);
       const adapter = join(folder, `${name}.ts`);
       const path = relative('.', adapter).replaceAll(sep, '/');
@@ -60,6 +64,14 @@ function initBackup(folder: string, context: Context, format: InitOptions['forma
     'then put your own commands into job.yaml. They can reach your files, so remove paths to real data first',
   ];
   print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
+}
+
+/** A second compose file with a proposed block, and a test. */
+async function initCompose(file: string | undefined, folder: string, context: Context, format: InitOptions['format']) {
+  const { composeStart } = await import('../../extensions/systems/cli/initCompose.ts');
+  const start = await composeStart(file, folder);
+  const files = writeNew(folder, start.files);
+  print(context, format, { files }, () => [...files.map((each) => `wrote ${each}`), ...start.advice].join('\n'));
 }
 
 function examples(folder: string): string {

@@ -98,6 +98,8 @@ async function checkYaml(path: string, text: string, options: ReadOptions): Prom
   const top = topOfYaml(text);
   if (['keep', 'backup', 'list', 'restore'].filter((key) => top.has(key)).length > 1)
     return checkedAs((await import('../../extensions/systems/backups/job/file.ts')).jobFile, text, 'backup job');
+  if (path !== '-' && !top.has('kind') && (top.has('services') || top.has('x-tabletproof')))
+    return (await import('../../extensions/systems/cli/checkCompose.ts')).checkCompose(path, text);
   if (top.get('kind') === 'tabletproof-accepted') return checkedAs(acceptedFile, text, 'accepted changes');
   const missing = missingRestoreFile(text, top);
   if (missing !== undefined) return missing;

@@ -92,7 +92,7 @@ describe('connecting', () => {
     );
     await expect(connectTo(target)).rejects.toMatchObject({
       fault: 'unable',
-      message: expect.stringContaining('offers no procedures chaos.*'),
+      message: expect.stringMatching(/offers no procedures chaos\.\*.*init compose FILE/),
     });
   });
 

@@ -43,7 +43,8 @@ export async function frontendsOf(wire: Wire): Promise<readonly Frontend[]> {
     throw new TargetError(
       'unable',
       `the target offers no procedures chaos.*, as 'tabletproof serve' does, nor does it answer ${sql}${why}, as a StarRocks ` +
-        'does for a user with OPERATE ON SYSTEM',
+        'does for a user with OPERATE ON SYSTEM. The target mysql:// is only for StarRocks. To test a cluster of MySQL or ' +
+        'MariaDB, give the kit its compose file: `tabletproof init compose FILE` (docs/targets/compose.md)',
     );
   }
   return rowsIn(answer).map((row) => ({

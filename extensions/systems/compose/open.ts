@@ -6,12 +6,12 @@ import { Scope } from '../support/scope.ts';
 import { obstaclesIn } from './abilities.ts';
 import { expectLibrary, type OpenClient, openClient } from './clients.ts';
 import { hasFixedSubnets } from './copy/rewrite.ts';
-import { Storage } from './copy/storage.ts';
+import { storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
 import { type Announce, imagesOf, toolImage } from './engine/images.ts';
 import { faultsOn } from './faults.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
-import { errorOf, readComposeFiles } from './file/read.ts';
+import { readComposeFiles } from './file/read.ts';
 import { designOf, watchingForFailover } from './roles.ts';
 import { type Blueprint, Stack } from './stack.ts';
 import { patiently, runSetup } from './startup.ts';
@@ -29,12 +29,6 @@ function announcer(): Announce {
     if (!said.has(text)) process.stderr.write(`${text}\n`);
     said.add(text);
   };
-}
-
-function storageFor(cluster: Cluster, imageVolumes: ReadonlyMap<string, readonly string[]>): Storage {
-  const storage = new Storage(cluster, imageVolumes);
-  if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
-  return storage;
 }
 
 async function blueprintOf(target: string, announce: Announce): Promise<Blueprint> {

@@ -12,6 +12,7 @@ import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import type { Cluster } from '../file/cluster.ts';
 import type { Mount, Service } from '../file/project.ts';
+import { errorOf } from '../file/read.ts';
 import { refusal } from '../file/safety.ts';
 import { smallText } from '../file/secrets.ts';
 import { dataFoldersOf, type ImageVolumes, isForData, normalized, sourceKey } from './dataFolders.ts';
@@ -206,6 +207,13 @@ export class Storage {
       return undefined;
     }
   }
+}
+
+/** @throws DataError with each mount that cannot be made safe. */
+export function storageFor(cluster: Cluster, images: ImageVolumes): Storage {
+  const storage = new Storage(cluster, images);
+  if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
+  return storage;
 }
 
 /** A bind mount hides what the image has at its target, whereas a new volume gets a copy of that. */

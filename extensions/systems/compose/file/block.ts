@@ -211,15 +211,16 @@ function contradictions(block: Block, project: Project): readonly Flaw[] {
   ].flatMap((each) => each || []);
 }
 
-function placed(checked: Checked<Block>): Checked<Block> {
-  if ('value' in checked) return checked;
-  return { flaws: checked.flaws.map((flaw) => ({ ...flaw, pointer: `/x-tabletproof${flaw.pointer}` })) };
+const inBlock = (flaw: Flaw): Flaw => ({ ...flaw, pointer: `/x-tabletproof${flaw.pointer}` });
+
+/** Checks a block against its schema. Flaws point into the compose file. */
+export function checkBlockForm(given: unknown): Checked<Block> {
+  const checked = checkForm(isObject(given) ? mapValues(given, withIntendedType) : given);
+  return 'value' in checked ? checked : { flaws: checked.flaws.map(inBlock) };
 }
 
-/** Checks the block of a project against its schema and its services. Flaws point into the compose file. */
+/** Checks the block of a project against its schema and its services. */
 export function checkBlock(project: Project): Checked<Block> {
-  const given = project['x-tabletproof'];
-  const form = checkForm(isObject(given) ? mapValues(given, withIntendedType) : given);
-  const flawsIn = (block: Block) => [...nameFlaws(block, project), ...contradictions(block, project)];
-  return placed(refined(form, flawsIn, (block) => block));
+  const flawsIn = (block: Block) => [...nameFlaws(block, project), ...contradictions(block, project)].map(inBlock);
+  return refined(checkBlockForm(project['x-tabletproof']), flawsIn, (block) => block);
 }

@@ -1,0 +1,21 @@
+/** `validate` on a compose file. It needs Compose, but no engine. */
+import { parseAnyYaml, topOfYaml } from '../../../adapters/documents/yaml.ts';
+import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
+import { isObject } from '../../../model/util/json.ts';
+import { storageFor } from '../compose/copy/storage.ts';
+import { checkBlockForm } from '../compose/file/block.ts';
+import { clusterIn } from '../compose/file/cluster.ts';
+import { readComposeFiles } from '../compose/file/read.ts';
+
+/**
+ * A second file, which has only the block, is checked against the schema alone.
+ * @throws DataError
+ */
+export async function checkCompose(path: string, text: string): Promise<CheckedFile> {
+  if (topOfYaml(text).size === 1 && topOfYaml(text).has('x-tabletproof')) {
+    const check = (value: unknown) => checkBlockForm(isObject(value) ? value['x-tabletproof'] : undefined);
+    return checkedAs({ parse: parseAnyYaml, check }, text, 'block for a compose file');
+  }
+  storageFor(clusterIn(await readComposeFiles(path)), new Map());
+  return { kind: 'compose file' };
+}

@@ -1,0 +1,63 @@
+/** What `init compose` writes: the proposed block in a second compose file, and a test. */
+import { existsSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
+import { UsageError } from '../../../cli/errors.ts';
+import { namedFiles, usualNames } from '../compose/file/names.ts';
+import { blankProposal, proposalFor } from '../compose/file/proposal.ts';
+import { readComposeFiles } from '../compose/file/read.ts';
+
+/** The files to write, and what to tell the user then. */
+export interface ComposeStart {
+  readonly files: readonly (readonly [name: string, text: string])[];
+  readonly advice: readonly string[];
+}
+
+const libraries: Readonly<Record<string, string>> = { postgres: ' pg', redis: ' ioredis', etcd: ' etcd3' };
+
+const fromRoot = (path: string): string => relative('.', path).replaceAll(sep, '/');
+
+function testOf(files: readonly string[]): string {
+  return `import { composeSystem } from 'tabletproof/systems';
+import { conformance } from 'tabletproof/systems/vitest';
+
+conformance({
+  system: composeSystem(${files.map((file) => JSON.stringify(file)).join(', ')}),
+  // How \`tabletproof replay\` and \`tabletproof promote\` find the same system.
+  replayTarget: ${JSON.stringify(`system:${files.join(',')}`)},
+});
+`;
+}
+
+/**
+ * @param given the user's compose files, with commas between them; the one that Compose would find when absent.
+ * @param folder where the files will be written.
+ */
+export async function composeStart(given: string | undefined, folder: string): Promise<ComposeStart> {
+  const target = given ?? usualNames.find((name) => existsSync(name));
+  if (target === undefined) throw new UsageError('there is no compose file here; name it: init compose FILE');
+  const { project } = await readComposeFiles(target);
+  const own = namedFiles(target).map(fromRoot);
+  const command = (files: readonly string[]) =>
+    `check it with: npx tabletproof certify --target system:${files.join(',')}`;
+  if (project['x-tabletproof'] !== undefined)
+    return { files: [['compose.test.ts', testOf(own)]], advice: [`${target} has its block already`, command(own)] };
+
+  const proposal = proposalFor(project);
+  const block = proposal ?? blankProposal;
+  const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
+  const client = /client: (\w+)/.exec(block)?.[1] ?? '';
+  return {
+    files: [
+      ['tabletproof.yaml', block],
+      ['compose.test.ts', testOf(all)],
+    ],
+    advice: [
+      `\n${block}`,
+      proposal === undefined
+        ? `no service looks like a store that the kit knows, so fill in ${all.at(-1)}`
+        : `this block is a guess, so read it and correct ${all.at(-1)}`,
+      `it needs Docker, and: npm install --save-dev testcontainers@11${libraries[client] ?? ''}`,
+      command(all),
+    ],
+  };
+}
