@@ -1,9 +1,11 @@
 /** How the check of a stored history grows with its length. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Opened, Reply, Untimed } from '../extensions/systems/history/events.ts';
 import { HistoryFiles } from '../extensions/systems/history/files.ts';
+import { propertiesOf } from '../extensions/systems/kind.ts';
 import { replicated } from '../extensions/systems/replicated/kind.ts';
 import type { Report } from '../reports/report.ts';
 import { version as kit } from '../reports/version.ts';
@@ -16,7 +18,7 @@ const header: Opened = {
   ...{ type: 'opened', kind: 'tabletproof-history', version: 1, kit, date: new Date(0).toISOString() },
   driver: { nodes, quorum: 2, fixedLeader: 'a', settleMs: 1000 },
   methods: ['write', 'read', 'readNode', 'start', 'stop', 'freeze', 'close'],
-  checked: replicated.properties.map(({ id }) => id),
+  checked: propertiesOf(replicated).map(({ id }) => id),
   settleMs: 1000,
 };
 

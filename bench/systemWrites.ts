@@ -1,16 +1,18 @@
 /** The write rate of the kit, beside that of a bare loop over the same driver. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Step } from '../extensions/systems/checks.ts';
 import { loadDriver } from '../extensions/systems/cli/load.ts';
 import type { Store, SystemDriver } from '../extensions/systems/driver.ts';
 import type { HistoryEvent } from '../extensions/systems/history/events.ts';
 import { HistoryFiles } from '../extensions/systems/history/files.ts';
 import { Journal } from '../extensions/systems/history/journal.ts';
 import { Instance } from '../extensions/systems/instance.ts';
-import type { Step } from '../extensions/systems/kind.ts';
+import { propertiesOf } from '../extensions/systems/kind.ts';
 import { withNemesis } from '../extensions/systems/nemesis/open.ts';
-import type { ReplicatedStep } from '../extensions/systems/replicated/steps.ts';
+import type { ReplicatedStep } from '../extensions/systems/replicated/step.ts';
 import { workloads } from '../extensions/systems/workloads/index.ts';
 
 const MEASURED_MS = 5000;
@@ -18,7 +20,7 @@ const isOver = (): boolean => false;
 const isStore = (driver: SystemDriver): driver is Store => 'write' in driver;
 
 async function play(system: Instance, steps: readonly Step[], onEvent?: (event: HistoryEvent) => void): Promise<void> {
-  const checked = system.kind.properties.map(({ id }) => id);
+  const checked = propertiesOf(system.kind).map(({ id }) => id);
   const { obstacle } = await system.play({ system: system.kind.name, steps }, { checked, slack: 1, isOver, onEvent });
   if (obstacle !== undefined) throw new Error(obstacle);
 }

@@ -8,7 +8,7 @@ import { partOf, type TimeShare } from '../engine/search/index.ts';
  */
 const overheads = {
   campaign: { ending: { share: 0.15, mostMs: 10_000 }, openingShare: 0.4, leastShare: 0 },
-  cases: { ending: { share: 0.04, mostMs: Infinity }, openingShare: 1, leastShare: 0 },
+  cases: { ending: { share: 0.04, mostMs: 15_000 }, openingShare: 1, leastShare: 0 },
   comparison: { ending: { share: 0.04, mostMs: 4_000 }, openingShare: 1, leastShare: 0.3 },
 };
 /** For telling the findings on a running cluster, whose whole recording is read and judged again. */

@@ -95,7 +95,7 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly situations?: readonly SituationResult[];
   readonly reach?: CampaignResult['reach'];
   readonly goals?: CampaignResult['goals'];
-  /** The bugs that this run would have caught, on a target with its own kind of case. */
+  /** What happened in each fixed scenario, on a target with its own kind of case. Released reports named bugs here. */
   readonly wouldCatch?: readonly string[];
   readonly notRuledOut?: readonly UnprovenClaim[];
   readonly notTried?: readonly string[];

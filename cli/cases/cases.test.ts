@@ -95,16 +95,16 @@ test("a target's text is only text, in files that pass their schemas", { tags: '
   expect(errorsOf(itfSchema, json('counterexamples/TOY-1/trace.itf.json'))).toBeNull();
 });
 
-test('a certificate says what it would have caught, and what is not promised', async () => {
+test('a certificate says what has happened, and what is not promised', async () => {
   const scheme = variant({
-    goals: [{ situation: 'zero', bug: 'a lost zero', decides: ['TOY-1'], cases: [{ name: 'zero', scenario: [0] }] }],
-    check: () => ({ failures: [], exercised: { 'TOY-1': 1 }, situations: ['zero'] }),
+    goals: [{ situation: 'zero was stored', decides: ['TOY-1'], cases: [{ name: 'zero', scenario: [0] }] }],
+    check: () => ({ failures: [], exercised: { 'TOY-1': 1 }, situations: ['zero was stored'] }),
     notChecked: [{ id: 'TOY-2', title: 'order is kept', reason: 'it is a set', subjects: ['clones'] }],
   });
   const { code, out } = await certify(`${scheme}:100`);
   expect([code, out.trim().split('\n').at(-1)]).toEqual([0, 'conforms; not checked: TOY-2']);
   for (const text of [out, ...['report.json', 'report.md', 'report.html'].map(read)])
-    for (const said of ['it is a set', 'a lost zero']) expect(text).toContain(said);
+    for (const said of ['it is a set', 'zero was stored']) expect(text).toContain(said);
   expect(json('report.json').subjects).toMatchObject([{ subject: 'clones', verdict: 'not checked' }]);
   expect(await codeOf('validate', at('report/report.json'))).toBe(0);
 });

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
+import { listText } from '../../reports/cases/text.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
@@ -134,13 +135,21 @@ async function search(given: Search, session: Session, context: Context): Promis
     .finally(follower.end);
 }
 
-function list({ properties: checked, notChecked = [] }: OpenCaseTarget, { format }: Options, context: Context): number {
-  const properties = checked.map(({ id, title }) => ({ id, title }));
+function list(target: OpenCaseTarget, { format }: Options, context: Context): number {
+  const { notChecked = [], goals = [] } = target;
+  const properties = target.properties.map(({ id, title }) => ({ id, title }));
   const rows = [
     ...properties.map(({ id, title }) => [id, title]),
     ...notChecked.map(({ id, reason }) => [id, `not checked: ${reason}`]),
   ];
-  const document = { properties, ...(notChecked.length > 0 && { notChecked }) };
-  print(context, format, document, () => alignedTable(['property', 'promise'], rows));
+  const runnable = goals.filter(({ obstacle }) => obstacle === undefined);
+  const scenarios = [...new Set(runnable.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+  const document = {
+    properties,
+    ...(notChecked.length > 0 && { notChecked }),
+    ...(scenarios.length > 0 && { scenarios }),
+  };
+  const scenarioList = scenarios.length > 0 ? [listText('fixed scenarios:', scenarios)] : [];
+  print(context, format, document, () => [alignedTable(['property', 'promise'], rows), ...scenarioList].join('\n\n'));
   return exits.conforms;
 }

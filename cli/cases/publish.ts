@@ -92,7 +92,9 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
         : plain(each.heading),
     ),
     ...(report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
-    ...scopeLists(report).map(([title, lines]) => listText(`${title.toLowerCase()}:`, lines)),
+    ...scopeLists(report, verbose ? Number.POSITIVE_INFINITY : undefined).map(([title, lines]) =>
+      listText(`${title.toLowerCase()}:`, lines),
+    ),
     [...[report.extent, ...report.facts].map((line) => plain(line)), `report: ${join(out, 'report.html')}`].join('\n'),
     verdict,
   ].join('\n\n');

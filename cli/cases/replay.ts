@@ -10,6 +10,7 @@ import { inert } from '../../reports/wrapping.ts';
 import { type Io, print } from '../context.ts';
 import { exitOf, exits } from '../exits.ts';
 import { expectOnly, type OutputOptions } from '../options.ts';
+import { SearchProgress } from '../progress.ts';
 import { alignedTable } from '../table.ts';
 import { withSession } from './session.ts';
 import { type CaseTargetEntry, nameAfterScheme } from './targets.ts';
@@ -26,10 +27,23 @@ export async function replayCases(entry: CaseTargetEntry, command: Command, io: 
   const inputs = command.args.map((path) => ({ path, fixture: readAs(form, path) }));
   return withSession(kind, async ({ open, signal, untilInterrupt }) => {
     const cases = inputs.map(({ fixture }) => fixture.scenario);
-    const opened = await open(nameAfterScheme(target, entry), { purpose: 'replay', cases });
+    const progress = new SearchProgress(io.stderr, { inPipe: { firstSeconds: 10, everySeconds: 15 } });
+    let attempt = '';
+    const onStep = (text: string): void => progress.show(`${attempt}: ${text}`);
+    const opened = await progress.during(() =>
+      open(nameAfterScheme(target, entry), { purpose: 'replay', cases, onStep }),
+    );
     const fixtures: ReplayedFile[] = [];
     for (const { path, fixture } of inputs) {
-      const replayed = await untilInterrupt(replayCase(kind, opened, fixture, signal), () => undefined);
+      let attempts = 0;
+      const onCase = (): void => {
+        attempts += 1;
+        attempt = `${path}, attempt ${attempts}`;
+        progress.show(attempt);
+      };
+      const replayed = await progress.during(() =>
+        untilInterrupt(replayCase(kind, opened, fixture, { signal, onCase }), () => undefined),
+      );
       if (replayed === undefined) return exits.interrupted;
       const { description, ...outcome } = replayed;
       const tables = trace ? caseTables(description).map((table) => alignedTable(...table)) : [];

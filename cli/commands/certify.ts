@@ -9,6 +9,7 @@ import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { writeOldBugs } from '../../reports/oldBugs/folder.ts';
 import { withNemesis } from '../cases/nemesis.ts';
+import { withScenario } from '../cases/scenarioOption.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import { type BaselineOptions, givenOldBugs, openWithBaseline, withBaseline } from '../certifying/baseline.ts';
 import { withConfigFile } from '../certifying/configFile.ts';
@@ -121,7 +122,7 @@ export function withCertifyOptions(command: Command): Command {
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first')
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first');
-  return withReporting(withNemesis(command));
+  return withReporting(withScenario(withNemesis(command)));
 }
 
 async function certify(given: CertifyOptions, isGiven: (option: string) => boolean, context: Context): Promise<number> {

@@ -1,7 +1,7 @@
 /** What others may use of this folder; the rest is private. */
 export { Budget, type EarlyEnd, type Interruption, interruption } from './budget.ts';
-export type { Claim, UnprovenClaim } from './cases/claims.ts';
 export type { CaseOptions, CasePlace } from './cases/context.ts';
+export type { Claim, UnprovenClaim } from './cases/facts.ts';
 export { addCell, type GridCell } from './cases/grid.ts';
 export {
   addChecked,
@@ -13,9 +13,12 @@ export {
   type FindingStatus,
   failedFirst,
   findingStatuses,
+  goalResult,
   isSameKind,
   mergeResults,
   NOT_BROUGHT_ABOUT,
+  OUT_OF_TIME,
+  pendingGoal,
   reachedGoal,
   replayOutcomes,
 } from './cases/result.ts';

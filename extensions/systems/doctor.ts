@@ -40,7 +40,11 @@ function faultChecks(driver: SystemDriver, { offered }: Plan): readonly Check[] 
 }
 
 /** The checks of an open system, and what keeps properties from passing. */
-export function doctorChecks({ driver, kind: { name: system } }: Instance, plan: Plan, play: Play): readonly Check[] {
+export function doctorChecks(
+  { driver, kind: { name: system } }: Pick<Instance, 'driver' | 'kind'>,
+  plan: Plan,
+  play: Play,
+): readonly Check[] {
   const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
   const blocked = new Map(
     plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])),

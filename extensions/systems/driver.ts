@@ -9,6 +9,8 @@ export interface SystemDriver {
   readonly notPromised?: Readonly<Record<string, string>>;
   /** The faults that this machine does not allow, each with what to install or allow. */
   readonly unavailable?: Readonly<Record<string, string>>;
+  /** Sentences that the certificate prints as they are, such as what the driver has assumed about the system. */
+  readonly notes?: readonly string[];
   /** The system's release, for the certificate. */
   readonly serverVersion?: string;
   /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
@@ -46,9 +48,16 @@ export interface MachineFaults {
 export interface Store extends SystemDriver, MachineFaults {
   readonly nodes: readonly string[];
   /** Adds an id. It is called while other writes are under way, and never twice with one id. */
-  write(id: string): Promise<Answer>;
+  write(id: string, value?: string): Promise<Answer>;
   /** All ids, read as the application reads. Rejects if it cannot. */
   read(): Promise<readonly string[]>;
+  /**
+   * The value of an id, read as the application reads: `undefined` if the store says that there is none, and a rejection
+   * if it cannot be read. With this method, `write` gets ASCII text to store under each id, and `read` only lists the ids.
+   */
+  readValue?(id: string): Promise<string | Uint8Array | undefined>;
+  /** The length of those values; 1,000 when absent. */
+  readonly valueBytes?: number;
   /** Crashes a node. Its process has ended when this resolves. */
   stop(node: string): Promise<unknown>;
   /** Launches a stopped node on its old data. It need not have joined. */
@@ -59,6 +68,8 @@ export interface Store extends SystemDriver, MachineFaults {
   freeze?(node: string, on: boolean): Promise<unknown>;
   /** Starts a stopped follower with an empty disk, as an operator would. */
   replace?(node: string): Promise<unknown>;
+  /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
+  repair?(): Promise<unknown>;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
   /** Sets a key, apart from the ids. No two calls for one key overlap. */
@@ -80,6 +91,8 @@ export interface Replicated extends Store {
   readonly fixedLeader?: string;
   /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
   readonly staleReads?: boolean;
+  /** Declares that a node may lack what it has missed for as long as it likes. `repair` is then called only around the loss of a disk. */
+  readonly lazyRepair?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
   readonly writeTimeoutMs?: number;
   /** With failover: the node that leads now, so that faults can aim at it. */

@@ -1,10 +1,12 @@
 /** One open system, from `open()` to `close()`. */
 import { messageOf } from '../../fixtures/errors.ts';
 import type { ProgramLog } from '../../reports/cases/kind.ts';
+import { aliasesFor, withAliases, withoutMethods } from './adapted.ts';
+import type { Step } from './checks.ts';
 import type { SystemDriver } from './driver.ts';
 import type { Observations } from './history/checking.ts';
 import { checkingFor, headerOf } from './history/header.ts';
-import type { AnyKind, Session, Step, SystemScenario } from './kind.ts';
+import type { AnyKind, Session, SystemScenario } from './kind.ts';
 import { logTails, startupHints } from './logs.ts';
 import { DriverError, problemOf, type Recorder, Run, Stopped, within } from './run.ts';
 import { Scope } from './support/scope.ts';
@@ -49,8 +51,8 @@ async function watching<T>(isOver: () => boolean, end: () => void, work: () => P
 
 /** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
 async function closeDriver(driver: unknown, scope: Scope, ms = CLOSE_MS): Promise<string | undefined> {
-  const close: unknown = Reflect.get(Object(driver), 'close');
-  const timer = setTimeout(() => scope.close(), ms / 4);
+  const close: unknown = typeof driver === 'object' && driver !== null && Reflect.get(driver, 'close');
+  const timer = setTimeout(() => scope.close(), Math.min(ms, CLOSE_MS) / 4);
   const outcome = await within(ms, () => typeof close === 'function' && close.call(driver));
   clearTimeout(timer);
   await scope.close();
@@ -66,15 +68,27 @@ export class Instance {
   #isHealthy = true;
   #closing: Promise<string | undefined> | undefined;
 
+  /** @param startMs how long `open` has taken. The wait for the first write is added later. */
   private constructor(
     readonly driver: SystemDriver,
     readonly kind: AnyKind,
     private readonly scope: Scope,
+    private readonly aliases: ReadonlyMap<string, string>,
+    public startMs: number,
   ) {}
 
-  /** @throws DriverError if `open` throws, hangs or gives no valid driver. */
-  static async open(open: () => unknown, isOver: () => boolean): Promise<Instance> {
-    const [scope, over, beganMs] = [new Scope(), new AbortController(), performance.now()];
+  /**
+   * @param failedMethods those that the run goes on without, each with its problem.
+   * @throws DriverError if `open` throws, hangs or gives no valid driver.
+   */
+  static async open(
+    open: () => unknown,
+    isOver: () => boolean,
+    failedMethods: ReadonlyMap<string, string> = new Map(),
+  ): Promise<Instance> {
+    const scope = new Scope();
+    const over = new AbortController();
+    const beganMs = performance.now();
     const opening = scope.run(async () => await open());
     const wait = () => within(OPEN_MS, () => opening, over.signal);
     const outcome = await watching(isOver, () => over.abort(), wait);
@@ -84,7 +98,9 @@ export class Instance {
         throw new DriverError('open', problems.join('; '));
       }
       const { driver, kind } = validated(outcome.value);
-      return new Instance(driver, kind, scope);
+      const aliases = aliasesFor(driver);
+      const adapted = withoutMethods(kind, withAliases(kind, driver, aliases), failedMethods);
+      return new Instance(adapted, kind, scope, aliases, performance.now() - beganMs);
     } catch (error) {
       const closing = opening.then((driver) => closeDriver(driver, scope)).catch(() => {});
       await (outcome.is === 'answered' ? closing : scope.close());
@@ -127,11 +143,10 @@ export class Instance {
   close(): Promise<string | undefined> {
     this.#isHealthy = false;
     this.afterwards ??= this.#attached?.run.close();
-    this.#closing ??= closeDriver(
-      this.driver,
-      this.scope,
-      Math.min(CLOSE_MS, Math.max(1000, 2 * this.driver.settleMs)),
-    );
+    const { settleMs } = this.driver;
+    // A system that is slow to start, such as one in many containers, is also slow to remove.
+    const limitMs = Math.max(1000, Math.min(CLOSE_MS, 2 * settleMs), settleMs, 2 * this.startMs);
+    this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
     return this.#closing;
   }
 
@@ -142,7 +157,11 @@ export class Instance {
   }
 
   async #playAll({ name, only, steps }: SystemScenario, { run, session }: Attached): Promise<undefined> {
-    if (run.step < 0) await session.heal();
+    if (run.step < 0) {
+      const beganMs = performance.now();
+      await session.heal();
+      this.startMs += performance.now() - beganMs;
+    }
     run.record({ type: 'scenario', ...(name && { name }), ...(only && { only }), steps });
     await session.begin?.();
     for (const [nth, step] of steps.entries()) {
@@ -159,7 +178,8 @@ export class Instance {
   #recordExits(run: Run): void {
     const exits = this.scope.exits();
     for (const { node, text } of exits)
-      if (!this.#exited.includes(node)) run.record({ type: 'exited', node, text: run.redact(text) });
+      if (!this.#exited.includes(node))
+        run.record({ type: 'exited', node: this.aliases.get(node) ?? node, text: run.redact(text) });
     this.#exited = exits.map(({ node }) => node);
   }
 

@@ -1,16 +1,11 @@
 /** How a kind of system contributes its steps, fixed scenarios and checks. `kinds.ts` lists the kinds. */
 import type * as fc from 'fast-check';
 import type { SchemaOf } from '../../model/util/schema.ts';
-import type { SubjectName } from '../../properties/questions/index.ts';
+import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
+import type { Check, FixedGoal, Step, SystemProperty } from './checks.ts';
 import type { MachineFaults, SystemDriver } from './driver.ts';
 import type { Fault } from './faults/fault.ts';
-import type { Checker } from './history/checker.ts';
 import type { Run } from './run.ts';
-
-/** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */
-export interface Step {
-  readonly do: string;
-}
 
 /** A random scenario, with the size of its cluster if that is not the usual one. */
 export interface DrawnScenario<S extends Step = Step> {
@@ -18,28 +13,10 @@ export interface DrawnScenario<S extends Step = Step> {
   readonly steps: readonly S[];
 }
 
-/** A property of the kit, in words that fit any system of a kind. */
-export interface SystemProperty {
-  readonly id: string;
-  readonly title: string;
-  readonly subjects: readonly SubjectName[];
-}
-
-/** A bug that fixed scenarios look for. Its properties pass only if one of them ended and showed the situation. */
-export interface Bug<Driver, S extends Step> {
-  /** Completes "this run would have caught that ...". */
-  readonly title: string;
-  readonly properties: readonly string[];
-  /** What a checker must see. Completes "it was not seen that ...". */
-  readonly situation: string;
-  /** Further situations, from any scenario. Without them the properties pass, but the run does not claim this bug. */
-  readonly proof?: readonly string[];
-  /** A sound system may be unable to show the situation. Its scenarios run once, and decide only the claim. */
-  readonly isOptional?: boolean;
-  /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are unknown. */
-  readonly needs?: readonly (keyof Driver & string)[];
-  /** Alternatives of at most six steps, tried in order until one shows the situation. */
-  readonly scenarios: readonly { readonly name: string; readonly steps: readonly S[] }[];
+/** The properties of all checks of a kind, in the order of their subjects. */
+export function propertiesOf({ checks }: Pick<AnyKind, 'checks'>): readonly SystemProperty[] {
+  const rank = ({ subjects: [first] }: SystemProperty): number => (first ? subjectNames.indexOf(first) : 0);
+  return checks.flatMap(({ properties }) => properties).sort((one, other) => rank(one) - rank(other));
 }
 
 /** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
@@ -54,7 +31,8 @@ export interface Session<S extends Step> {
 }
 
 /** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
-export type MemberType = `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'counts' | 'object'}${'' | '?'}`;
+export type MemberType =
+  `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'texts' | 'counts' | 'object'}${'' | '?'}`;
 
 /** The members of a driver, beside the common ones and those that inject its faults. */
 export type MemberTypes<Driver> = Readonly<
@@ -67,12 +45,21 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   /** The member by which its drivers are recognised. */
   readonly marker: keyof Driver & string;
   readonly members: MemberTypes<Driver>;
-  readonly properties: readonly SystemProperty[];
+  /** The optional methods without which a run can go on, if they turn out never to work. */
+  readonly dispensable?: readonly (keyof Driver & string)[];
+  /** All verdicts come from these. Of the violations at one event, that of the first check leads the report. */
+  readonly checks: readonly Check<Driver, S>[];
+  /** A driver conforms only if it has the methods for all properties of this subject. */
+  readonly mainSubject: SubjectName;
   readonly stepSchema: SchemaOf<S>;
   /** What is wrong with a driver whose members have the right types. */
   problems?(driver: Driver): readonly string[];
-  /** In the order in which they are looked for. A property that no bug names is shown as not applicable. */
-  bugs(driver: Driver): readonly Bug<Driver, S>[];
+  /** All goals in the order of their importance, given those of the checks. By default just those. */
+  goals?(driver: Driver, ofChecks: readonly FixedGoal<Driver, S>[]): readonly FixedGoal<Driver, S>[];
+  /** The fault that a fixed scenario is about. One scenario of each fault runs before a second of any. */
+  faultOf?(steps: readonly S[]): string;
+  /** What a fault could hit, such as `the leader`, so that the report can name what it has not. */
+  targetsOf?(fault: Fault, driver: Driver): readonly string[];
   /** How many random scenarios run unless the user says so; 5 when absent. */
   readonly runs?: number;
   /** The most random steps in one of them; 10 when absent. */
@@ -89,23 +76,29 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   swarm?(driver: Driver, length: number): fc.Arbitrary<DrawnScenario<S>>;
   /** The step in words, such as "crash follower1". */
   describe(step: S): string;
-  /** All verdicts come from these. They get the driver's values, and may ask which methods it has, but call none. */
-  checkers?(promises: Driver): readonly Checker[];
   /** What no scenario tries on this driver, each with its reason or remedy. */
   notTried?(driver: Driver): readonly string[];
   attach(driver: Driver, run: Run): Session<S>;
 }
 
 /** A kind as the kit sees it. It gets only drivers and steps that were validated against it. */
-export interface AnyKind extends Omit<Kind<SystemDriver, Step>, 'marker' | 'members' | 'stepSchema' | 'bugs'> {
+export interface AnyKind
+  extends Omit<Kind<SystemDriver, Step>, 'marker' | 'members' | 'dispensable' | 'stepSchema' | 'checks' | 'goals'> {
   readonly marker: string;
   readonly members: Readonly<Record<string, MemberType>>;
+  readonly dispensable?: readonly string[];
   readonly stepSchema: SchemaOf<never>;
-  bugs(driver: SystemDriver): readonly AnyBug[];
+  readonly checks: readonly AnyCheck[];
+  goals?(driver: SystemDriver, ofChecks: readonly AnyGoal[]): readonly AnyGoal[];
 }
 
-/** A bug of any kind. */
-export type AnyBug = Omit<Bug<SystemDriver, Step>, 'needs'> & { readonly needs?: readonly string[] };
+/** A goal of any kind. */
+export type AnyGoal = Omit<FixedGoal<SystemDriver, Step>, 'needs'> & { readonly needs?: readonly string[] };
+
+/** A check of any kind. */
+export interface AnyCheck extends Omit<Check<SystemDriver, Step>, 'goals'> {
+  goals?(driver: SystemDriver): readonly AnyGoal[];
+}
 
 /** The case of a `system:` target. It starts on a healthy system, and ends by healing it. */
 export interface SystemScenario {

@@ -12,7 +12,7 @@ export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
   const outcome = await within(READ_MS, () => scope.logs());
   return (outcome.is === 'answered' ? outcome.value : []).flatMap(({ name, text }) => {
     const tail = scope.redact(text).slice(-most.characters).trimEnd().split('\n').slice(-most.lines).join('\n');
-    return tail === '' ? [] : { name, text: tail };
+    return tail === '' ? [] : { name: scope.redact(name), text: tail };
   });
 }
 

@@ -1,12 +1,13 @@
 /** What a scenario has shown, as the search and the reports take it. A stored history goes the same way. */
 import type { CaseFailure, Checked, RunSummary } from '../../engine/search/index.ts';
-import type { FailureProof, OpenCaseTarget, ProgramLog } from '../../reports/cases/kind.ts';
+import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '../../reports/cases/kind.ts';
 import { offeredBy } from './faults/selection.ts';
 import type { TimelineEvent } from './history/checking.ts';
 import type { Account } from './history/journal.ts';
 import type { Played } from './instance.ts';
 import type { AnyKind, EarlierScenario, SystemScenario } from './kind.ts';
 import type { Plan } from './plan.ts';
+import { redact } from './support/secrets.ts';
 
 /** How many chances a scenario gets to fail again, or to show its situation. */
 export const ATTEMPTS = 3;
@@ -78,19 +79,24 @@ export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFai
   };
 }
 
-/** What a plan leaves out, and the faults that a short run may. */
-export function leftOut(
-  kind: AnyKind,
-  plan: Plan,
-): Required<Pick<OpenCaseTarget, 'notChecked' | 'notSelected' | 'notTried' | 'faults'>> {
-  const selected = [...plan.properties, ...plan.omitted].map(({ id }) => id);
+/** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
+export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried }: Plan) {
   return {
-    notChecked: plan.omitted.map(({ status, reason, ...property }) => ({
-      ...property,
-      ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
-    })),
-    notSelected: kind.properties.filter(({ id }) => !selected.includes(id)),
-    notTried: plan.notTried,
-    faults: offeredBy(plan.offered, kind.faults ?? []).map(({ name, title = `a ${name}` }) => ({ name, title })),
+    notChecked: omitted.map(
+      ({ status, reason, ...property }): UncheckedProperty => ({
+        ...property,
+        ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
+      }),
+    ),
+    notSelected,
+    notTried,
+    notes: offered.notes?.map(redact),
+    faults: offeredBy(offered, kind.faults ?? []).map(
+      (fault): ListedFault => ({
+        name: fault.name,
+        title: fault.title ?? `a ${fault.name}`,
+        targets: kind.targetsOf?.(fault, offered),
+      }),
+    ),
   };
 }

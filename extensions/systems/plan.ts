@@ -1,26 +1,30 @@
 /** Which properties a driver is checked for, and by which fixed scenarios. */
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Goal } from '../../engine/search/index.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { counted } from '../../model/util/words.ts';
+import { failedMethods, membersIn } from './adapted.ts';
+import { adviceFor } from './advice.ts';
+import type { Exemption, SystemProperty } from './checks.ts';
 import type { SystemDriver } from './driver.ts';
 import { namesIn, strayName, unusedFaults } from './faults/selection.ts';
-import type { AnyBug, AnyKind, SystemProperty, SystemScenario } from './kind.ts';
-import { membersOf, nearMisses, validated } from './validate.ts';
+import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from './kind.ts';
+import { nearMisses, validated } from './validate.ts';
 
-/** What the user asks for. Without either, everything that the driver's methods allow. */
+/** What the user asks for. Without any of it, everything that the driver's methods allow. */
 export interface Selection {
   /** Subjects, such as `quorum`. */
   readonly suites?: readonly string[] | undefined;
   /** Ids, such as `DU-1`. */
   readonly properties?: readonly string[] | undefined;
+  /** Only the fixed scenarios whose names contain one of these texts run, and only their properties are checked. */
+  readonly scenarios?: readonly string[] | undefined;
   /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
   readonly nemesis?: string | readonly string[] | undefined;
 }
 
 /** A property that a run leaves out, and says so. */
-export interface Omission extends SystemProperty {
-  readonly status: 'not promised' | 'not applicable' | 'not checked';
-  readonly reason: string;
-}
+export interface Omission extends SystemProperty, Exemption {}
 
 /** What a run sets out to show. */
 export interface Plan {
@@ -28,6 +32,8 @@ export interface Plan {
   readonly offered: SystemDriver;
   readonly properties: readonly SystemProperty[];
   readonly omitted: readonly Omission[];
+  /** The properties that the user has left out, wholly or with some of their scenarios. */
+  readonly notSelected: readonly SystemProperty[];
   /** What no scenario tries, each with its reason or remedy. */
   readonly notTried: readonly string[];
   /** What a stored scenario keeps of the selection. */
@@ -38,12 +44,13 @@ export interface Plan {
 /** The selection names something that this kind of system does not have. */
 export class SelectionError extends RangeError {}
 
-function selected({ name, properties: all }: AnyKind, { suites = [], properties = [] }: Selection) {
+function selectedProperties(kind: AnyKind, { suites = [], properties = [] }: Selection): readonly SystemProperty[] {
   const expectAmong = (names: readonly string[], known: readonly string[]): void => {
     const stray = names.find((each) => !known.includes(each));
     if (stray)
-      throw new SelectionError(`a ${name} driver has no ${stray}; there are: ${[...new Set(known)].join(', ')}`);
+      throw new SelectionError(`a ${kind.name} driver has no ${stray}; there are: ${[...new Set(known)].join(', ')}`);
   };
+  const all = propertiesOf(kind);
   const subjects = all.flatMap((each) => each.subjects);
   expectAmong(suites, subjects);
   const inSuites = all.filter((each) => suites.length === 0 || each.subjects.some((one) => suites.includes(one)));
@@ -52,22 +59,41 @@ function selected({ name, properties: all }: AnyKind, { suites = [], properties 
   return inSuites.filter(({ id }) => properties.length === 0 || properties.includes(id));
 }
 
-function adviceOn(bugs: readonly AnyBug[], driver: SystemDriver): string | undefined {
-  const lacking = bugs.flatMap(({ needs = [] }) => needs).filter((name) => Reflect.get(driver, name) === undefined);
-  return lacking.length === 0 ? undefined : `add ${[...new Set(lacking)].join(' and ')} to the driver`;
+function selectedGoals(goals: readonly AnyGoal[], { scenarios: texts = [] }: Selection): readonly AnyGoal[] {
+  if (texts.length === 0) return goals;
+  const matching = ({ scenarios }: AnyGoal, some: readonly string[]) =>
+    scenarios.filter(({ name }) => some.some((text) => name.toLowerCase().includes(text.toLowerCase())));
+  const stray = texts.find((text) => goals.every((goal) => matching(goal, [text]).length === 0));
+  if (stray !== undefined) throw new SelectionError(`no fixed scenario has "${stray}" in its name; --list shows them`);
+  return goals.map((goal) => ({ ...goal, scenarios: matching(goal, texts) })).filter(({ scenarios }) => scenarios[0]);
+}
+
+/** The first goal of each fault, then the second of each, and so on. A run that is short of time has then met them all. */
+function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoal[] {
+  const groups = [...grouped(goals, ({ scenarios }) => kind.faultOf?.(scenarios[0]?.steps ?? []) ?? '').values()];
+  const rounds = Math.max(0, ...groups.map(({ length }) => length));
+  return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
+}
+
+function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly string[] {
+  const needed = new Set(goals.flatMap(({ needs = [] }) => needs));
+  return [...needed].filter((name) => Reflect.get(driver, name) === undefined);
 }
 
 function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection): Pick<Plan, 'offered' | 'notTried'> {
-  const [names, { faults = [] }] = [namesIn(nemesis), kind];
-  const [stray, unused] = [strayName(names, faults), unusedFaults(faults, driver, names)];
+  const names = namesIn(nemesis);
+  const { faults = [] } = kind;
+  const stray = strayName(names, faults);
   if (stray !== undefined) throw new SelectionError(`a ${kind.name} driver has ${stray}`);
+  const unused = unusedFaults(faults, driver, names);
   const refused = unused.find(({ isNamed }) => isNamed);
   if (refused) throw new TargetError('unable', `the fault ${refused.fault.name} cannot be had: ${refused.reason}`);
-  const members = Object.fromEntries(Object.keys(membersOf(kind)).map((name) => [name, Reflect.get(driver, name)]));
-  const unavailable = Object.fromEntries(unused.map(({ fault, reason }) => [fault.name, reason]));
+  const reasons = Object.fromEntries(unused.map(({ fault, reason }) => [fault.name, reason]));
+  const unavailable = { ...driver.unavailable, ...reasons };
   return {
-    offered: unused.length === 0 ? driver : validated({ ...members, unavailable }).driver,
+    offered: unused.length === 0 ? driver : validated({ ...membersIn(kind, driver), unavailable }).driver,
     notTried: [
+      ...failedMethods(kind, driver).map((reason) => `all that needs a method which does not work: ${reason}`),
       ...nearMisses(kind, driver).map(
         ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,
       ),
@@ -78,43 +104,79 @@ function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection):
 }
 
 /**
- * A property for which the driver lacks a method is unknown if it was asked for, or belongs to the first subject of its
- * kind. Otherwise it is shown as not checked.
- *
+ * A property for which the driver lacks a method is unknown if it was asked for, or belongs to the main subject of its
+ * kind. Otherwise it is shown as not checked. So is one that only lacks `readNode`, which many stores cannot have.
+ */
+function exemptionOf(
+  { id, subjects }: SystemProperty,
+  kind: AnyKind,
+  driver: SystemDriver,
+  goals: readonly AnyGoal[],
+  isAskedFor: boolean,
+): Exemption | undefined {
+  const declared = driver.notPromised?.[id];
+  if (declared !== undefined) return { status: 'not promised', reason: declared };
+  const check = kind.checks.find(({ properties }) => properties.some((each) => each.id === id));
+  const exemption = check?.exemption?.(driver, id);
+  if (exemption !== undefined) return exemption;
+  const required = goals.filter(({ properties, isOptional }) => properties.includes(id) && !isOptional);
+  const lacking = lackingFor(required, driver);
+  const isRequired = isAskedFor || (subjects.includes(kind.mainSubject) && lacking.some((name) => name !== 'readNode'));
+  return lacking.length === 0 || isRequired ? undefined : { status: 'not checked', reason: adviceFor(lacking, driver) };
+}
+
+function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | 'properties' | 'scope'>) {
+  const lacking = lackingFor([goal], plan.offered);
+  return {
+    situation: goal.situation,
+    family: JSON.stringify([goal.situation, goal.scenarios.map(({ steps }) => steps.map((step) => step.do))]),
+    ...(goal.proof && { proof: goal.proof }),
+    ...(goal.isOptional && { isOptional: true }),
+    decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
+    cases: goal.scenarios.map(({ name, steps }) => ({
+      name,
+      scenario: { system: kind.name, name, ...plan.scope, steps },
+    })),
+    obstacle: lacking.length === 0 ? undefined : adviceFor(lacking, plan.offered),
+  };
+}
+
+/**
  * @throws SelectionError
  * @throws TargetError if a fault was named that the driver or the machine lacks.
  */
 export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selection): Plan {
   const { offered, notTried } = faultsFor(kind, driver, selection);
-  const bugs = kind.bugs(offered);
+  const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
+  const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
+  const goals = breadthFirst(kind, selectedGoals(allGoals, selection));
+  const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
+  const chosen = selectedProperties(kind, selection).filter(
+    ({ id }) => !selection.scenarios?.length || isDecidedBy(goals, id),
+  );
   const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
-  const chosen = selected(kind, selection);
-  const omitted = chosen.flatMap((property): Omission[] => {
-    const declared = driver.notPromised?.[property.id];
-    if (declared !== undefined) return [{ ...property, status: 'not promised', reason: declared }];
-    const own = bugs.filter(({ properties }) => properties.includes(property.id));
-    if (own.length === 0) return [{ ...property, status: 'not applicable', reason: 'no scenario fits this system' }];
-    const isRequired = isAskedFor || property.subjects.some((each) => each === kind.properties[0]?.subjects[0]);
-    const reason = adviceOn(own, driver);
-    return reason === undefined || isRequired ? [] : [{ ...property, status: 'not checked', reason }];
+  const omitted = chosen.flatMap((property) => {
+    const exemption = exemptionOf(property, kind, offered, goals, isAskedFor);
+    return exemption === undefined ? [] : { ...property, ...exemption };
   });
   const properties = chosen.filter(({ id }) => !omitted.some((each) => each.id === id));
   const scope = isAskedFor ? { only: chosen.map(({ id }) => id) } : {};
-  const goals = bugs.map((bug) => ({
-    bug: bug.title,
-    situation: bug.situation,
-    ...(bug.proof && { proof: bug.proof }),
-    ...(bug.isOptional && { isOptional: true }),
-    decides: bug.properties.filter((id) => properties.some((each) => each.id === id)),
-    cases: bug.scenarios.map(({ name, steps }) => ({ name, scenario: { system: kind.name, name, ...scope, steps } })),
-    obstacle: adviceOn([bug], driver),
-  }));
+  const namesOf = (some: readonly AnyGoal[]) =>
+    new Set(some.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)));
+  const selectedNames = namesOf(goals);
+  const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ name }) => selectedNames.has(name)));
   return {
+    offered,
     properties,
     omitted,
-    offered,
-    notTried,
+    notSelected: propertiesOf(kind).filter((each) => !chosen.includes(each) || isDecidedBy(skipped, each.id)),
+    notTried: [
+      ...(skipped.length > 0 ? [`${counted(namesOf(skipped).size, 'other fixed scenario')} (see --scenario)`] : []),
+      ...notTried,
+    ],
     scope,
-    goals: goals.filter(({ decides }) => decides.length > 0),
+    goals: goals
+      .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
+      .filter(({ decides }) => decides.length > 0),
   };
 }

@@ -2,7 +2,7 @@
 import { TargetError } from '../../adapters/adapter.ts';
 import type { SystemDriver } from './driver.ts';
 import type { Instance } from './instance.ts';
-import type { SystemScenario } from './kind.ts';
+import { propertiesOf, type SystemScenario } from './kind.ts';
 import { DriverError } from './run.ts';
 
 const listIn = (driver: SystemDriver, member: string): readonly unknown[] => [Reflect.get(driver, member) ?? []].flat();
@@ -14,7 +14,7 @@ const lack = (names: Iterable<string>) =>
  * The argument of `open` for a scenario; undefined if the usual system has its size.
  * @throws TargetError if the driver does not offer that size.
  */
-export function sizeToOpen({ nodes }: SystemScenario, { driver }: Instance): number | undefined {
+export function sizeToOpen({ nodes }: SystemScenario, driver: SystemDriver): number | undefined {
   if (nodes === undefined || nodes === listIn(driver, 'nodes').length) return undefined;
   if (listIn(driver, 'clusterSizes').includes(nodes)) return nodes;
   throw lack([`${nodes} among its clusterSizes`]);
@@ -32,7 +32,7 @@ export function expectPlayable({ system, steps, only = [], nodes }: SystemScenar
     throw new DriverError('open', `was asked for ${nodes} nodes, and gave ${length}`);
   const lacking = new Set([
     ...steps.flatMap((step) => kind.lacking?.(step, driver) ?? []),
-    ...only.filter((id) => !kind.properties.some((each) => each.id === id)),
+    ...only.filter((id) => !propertiesOf(kind).some((each) => each.id === id)),
   ]);
   if (lacking.size > 0) throw lack(lacking);
 }

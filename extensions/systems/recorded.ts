@@ -15,7 +15,11 @@ const MOST = { scenarios: 100, lines: 500_000 };
 export interface Recording {
   readonly files: HistoryFiles;
   readonly checked: readonly string[];
-  readonly selection: NonNullable<Opened['selection']>;
+  /** What only the search knows of each header. */
+  readonly origin: Pick<Opened, 'selection' | 'planned'>;
+  /** Gets the methods that have answered on any system since its first scenario began. */
+  readonly working: Set<string>;
+  readonly onStep?: ((text: string) => void) | undefined;
   /** Gets what a system shows outside the result of `play`. */
   readonly strays: StrayRun<SystemScenario, SystemRun>[];
 }
@@ -31,12 +35,21 @@ export function unplayed(obstacle: string, seen: Observations = noObservations()
 /** A deadline is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
 const slackFor = (purpose: Playing['purpose']): number => (purpose === 'confirm' ? 2 : 1);
 
+/** Stores a problem that has left the run without a verdict while no system was open, such as an `open` that failed. */
+export function recordProblem({ files, origin }: Recording, header: Opened, problem: string): void {
+  const file = files.begin();
+  files.keepFirst(file, [problem]);
+  files.append(file, { atMs: 0, ...header, ...origin });
+  files.append(file, { atMs: 0, type: 'closed', lines: 2, problem });
+}
+
 /** Plays scenarios, and tells from its history what each has shown. */
 export class RecordedSystem {
   readonly #played: SystemScenario[] = [];
   #journal: Journal | undefined;
   #playing: Playing | undefined;
   #last: HistoryEvent | undefined;
+  #hasBegun = false;
   #closing: Promise<string | undefined> | undefined;
 
   /** @param nodes the argument with which it was opened. */
@@ -97,13 +110,17 @@ export class RecordedSystem {
   #take(journal: Journal, given: HistoryEvent): void {
     this.#last = this.#withOrigin(given);
     journal.take(this.#last);
+    if (given.type === 'step') this.recording.onStep?.(given.text);
+    if (given.type === 'answer' && given.error === undefined && this.#hasBegun)
+      this.recording.working.add(journal.methodAt(given.call));
+    this.#hasBegun ||= given.type === 'scenario';
     if (given.type !== 'closed') this.recording.files.append(journal.file, this.#last);
   }
 
   /** Adds what only the search knows. */
   #withOrigin(event: HistoryEvent): HistoryEvent {
     if (event.type === 'opened')
-      return { ...event, selection: this.recording.selection, ...(this.nodes && { nodes: this.nodes }) };
+      return { ...event, ...this.recording.origin, ...(this.nodes && { nodes: this.nodes }) };
     if (event.type !== 'scenario' || this.#playing === undefined) return event;
     const { purpose, run } = this.#playing;
     return { ...event, purpose, ...(run && { run }) };

@@ -1,7 +1,8 @@
 /** How reports show and store the scenarios of real systems. */
 import type { CaseDescription, CaseKind } from '../../reports/cases/kind.ts';
+import type { Step } from './checks.ts';
 import { systemFixture } from './fixture.ts';
-import type { Step, SystemScenario } from './kind.ts';
+import type { SystemScenario } from './kind.ts';
 import { kinds } from './kinds.ts';
 import type { SystemFailure, SystemRun } from './outcome.ts';
 

@@ -12,10 +12,16 @@ const LONGEST_ERROR = 1000;
 
 /** The driver threw, hung or answered nonsense. That is no finding about the system. */
 export class DriverError extends Error {
-  constructor(method: string, problem: string) {
+  constructor(
+    readonly method: string,
+    problem: string,
+  ) {
     super(redactSecrets(`the driver's ${method}() ${problem}`));
   }
 }
+
+/** A method threw or hung. If it is optional and has never worked, the run can go on without it. */
+export class MethodFailure extends DriverError {}
 
 /** Ends a scenario that has failed, or whose system is being closed. */
 export class Stopped extends Error {}
@@ -200,19 +206,19 @@ export class Run {
   async call<T>(request: string | Request<T>, work: Work<T>, ms = 2 * this.settleMs): Promise<T> {
     const outcome = await this.within(ms, () => this.invoke(request, work));
     if (outcome.is === 'answered') return outcome.value;
-    throw new DriverError(methodOf(request), problemOf(outcome, ms));
+    throw new MethodFailure(methodOf(request), problemOf(outcome, ms));
   }
 
   /**
    * Calls a method that is safe to repeat, and that a system may refuse while it recovers, such as `throttle`.
    * @throws DriverError if it hangs, or still throws after `settleMs`.
    */
-  async retry<T>(request: string | Request<T>, work: Work<T>): Promise<T> {
+  async retry<T>(request: string | Request<T>, work: Work<T>, ms = 2 * this.settleMs): Promise<T> {
     for (const endMs = performance.now() + this.settleMs; ; await this.sleep(Math.min(500, this.settleMs / 50))) {
-      const outcome = await this.within(2 * this.settleMs, () => this.invoke(request, work));
+      const outcome = await this.within(ms, () => this.invoke(request, work));
       if (outcome.is === 'answered') return outcome.value;
       if (outcome.is === 'rejected' && outcome.error instanceof DriverError) throw outcome.error;
-      if (performance.now() > endMs) throw new DriverError(methodOf(request), problemOf(outcome, 2 * this.settleMs));
+      if (performance.now() > endMs) throw new MethodFailure(methodOf(request), problemOf(outcome, ms));
     }
   }
 

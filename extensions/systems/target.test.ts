@@ -103,8 +103,11 @@ test.each([
 });
 
 test('several jobs give the certificate of one', { tags: 'long' }, async () => {
-  const { caught, runs } = await check(() => memoryCluster(), { runs: 2 });
-  expect(await check(() => memoryCluster(), { runs: 2, jobs: 3 })).toMatchObject({ verdict: 'conforms', caught, runs });
+  const scenariosOn = async (jobs: number) => {
+    const { verdict, summaries = [] } = await check(() => memoryCluster(), { runs: 2, jobs });
+    return { verdict, names: summaries.map(({ name }) => name).sort() };
+  };
+  expect(await scenariosOn(3)).toEqual({ ...(await scenariosOn(1)), verdict: 'conforms' });
 });
 
 test('a scenario gets a system of its size', async () => {

@@ -3,16 +3,19 @@ import { TargetError } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
 import type { Checked, RunSummary } from '../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../reports/cases/kind.ts';
+import { withoutMethods } from './adapted.ts';
 import { doctorChecks } from './doctor.ts';
+import type { SystemDriver } from './driver.ts';
 import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlier.ts';
 import { HistoryFiles, type HistoryPlace } from './history/files.ts';
+import { headerOf } from './history/header.ts';
 import { Instance } from './instance.ts';
-import type { SystemScenario } from './kind.ts';
-import { ATTEMPTS, checkedRun, cutAt, leftOut, type SystemFailure, type SystemRun } from './outcome.ts';
-import { type Plan, planFor, type Selection } from './plan.ts';
+import type { AnyKind, SystemScenario } from './kind.ts';
+import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import { expectPlayable, sizeToOpen } from './playable.ts';
-import { type Playing, RecordedSystem, type Recording, unplayed } from './recorded.ts';
-import { DriverError } from './run.ts';
+import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recorded.ts';
+import { DriverError, MethodFailure } from './run.ts';
 import { UncaughtErrors } from './uncaught.ts';
 import { InvalidDriver } from './validate.ts';
 
@@ -32,6 +35,8 @@ export interface TargetOptions extends Selection, HistoryPlace {
   readonly length?: number | undefined;
   /** The driver's file. */
   readonly source?: string | undefined;
+  /** Gets each step in words, as it begins. */
+  readonly onStep?: (text: string) => void;
   /** Whether to give up opening the first system. */
   readonly isOver?: () => boolean;
 }
@@ -53,6 +58,24 @@ interface Lane {
   running?: Promise<SystemRun> | undefined;
 }
 
+/** All that follows from the methods of the driver. It is made anew if one of them turns out never to work. */
+function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
+  const plan = planFor(kind, driver, options);
+  const { seed, suites, properties, scenarios, nemesis } = options;
+  const selection = { seed, suites, properties, scenarios, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
+  const planned = [...new Set(plan.goals.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+  const recording: Recording = {
+    files: new HistoryFiles(options),
+    checked: plan.properties.map(({ id }) => id),
+    origin: { selection, planned },
+    working: new Set(),
+    onStep: options.onStep,
+    strays: [],
+  };
+  const arbitrary = new ScenariosWithEarlier(kind, plan.offered, options.length);
+  return { driver, plan, scope: scopeOf(kind, plan), arbitrary, recording };
+}
+
 /** Keeps a system open in each lane while its scenarios pass, and opens another after a failure or to confirm one. */
 export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, SystemFailure> {
   readonly attempts = ATTEMPTS;
@@ -61,50 +84,37 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly usualTimeMs = USUAL_TIME_MS;
   readonly usualRuns: number;
   readonly source?: string;
-  readonly plan: Plan;
-  readonly arbitrary: ScenariosWithEarlier;
   readonly lanes: number;
   readonly version: string | undefined;
-  readonly notChecked;
-  readonly notSelected;
-  readonly notTried;
-  readonly faults;
   readonly sizeOf = sizeOf;
   readonly withEarlier = withEarlier;
-  readonly #recording: Recording;
+  readonly #kind: AnyKind;
   readonly #lanes: Lane[];
+  /** The optional methods that the run goes on without, each with its problem. */
+  readonly #failedMethods = new Map<string, string>();
+  /** The longest that a system has taken to start, and that a scenario with a violation has taken. */
+  readonly #longestMs = { start: 0, failure: 0 };
+  #prepared: ReturnType<typeof prepared>;
   /** The first error that has ended a run. */
-  #problem: string | undefined;
+  #problem: DriverError | undefined;
+  /** The same, once `finish` has ended the systems. */
+  #lastProblem: DriverError | undefined;
   #isClosed = false;
 
   private constructor(
     private readonly openSystem: (nodes?: number) => unknown,
     private readonly uncaught: UncaughtErrors,
-    private readonly first: Instance,
-    options: TargetOptions,
+    first: Instance,
+    private readonly options: TargetOptions,
   ) {
-    this.plan = planFor(first.kind, first.driver, options);
-    this.arbitrary = new ScenariosWithEarlier(first.kind, this.plan.offered, options.length);
-    this.usualRuns = first.kind.runs ?? 5;
+    this.#kind = first.kind;
+    this.#prepared = prepared(first.kind, first.driver, options);
+    this.usualRuns = options.scenarios?.length ? 0 : (first.kind.runs ?? 5);
     if (options.source !== undefined) this.source = options.source;
     this.lanes = options.jobs ?? first.driver.jobs ?? 1;
     if (!Number.isInteger(this.lanes) || this.lanes < 1)
       throw new RangeError(`jobs is ${this.lanes}, but must be a whole number from 1`);
     this.version = first.driver.serverVersion;
-    ({
-      notChecked: this.notChecked,
-      notSelected: this.notSelected,
-      notTried: this.notTried,
-      faults: this.faults,
-    } = leftOut(first.kind, this.plan));
-    const { seed, suites, properties, nemesis } = options;
-    const selection = { seed, suites, properties, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
-    this.#recording = {
-      files: new HistoryFiles(options),
-      checked: this.properties.map(({ id }) => id),
-      selection,
-      strays: [],
-    };
     this.#lanes = [{ system: new RecordedSystem(first, undefined, this.#recording) }];
   }
 
@@ -130,6 +140,34 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     }
   }
 
+  get plan(): Plan {
+    return this.#prepared.plan;
+  }
+
+  get arbitrary(): ScenariosWithEarlier {
+    return this.#prepared.arbitrary;
+  }
+
+  get notChecked() {
+    return this.#prepared.scope.notChecked;
+  }
+
+  get notSelected() {
+    return this.#prepared.scope.notSelected;
+  }
+
+  get notTried() {
+    return this.#prepared.scope.notTried;
+  }
+
+  get notes() {
+    return this.#prepared.scope.notes;
+  }
+
+  get faults() {
+    return this.#prepared.scope.faults;
+  }
+
   get properties(): Plan['properties'] {
     return this.plan.properties;
   }
@@ -144,16 +182,17 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   get checks(): readonly Check[] {
     const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
-    return doctorChecks(this.first, this.plan, play);
+    return doctorChecks({ kind: this.#kind, driver: this.#prepared.driver }, this.plan, play);
   }
 
   canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
-    const [{ kind }, all] = [this.first, [...steps, ...earlier.flatMap((each) => each.steps)]];
+    const kind = this.#kind;
+    const all = [...steps, ...earlier.flatMap((each) => each.steps)];
     return system === kind.name && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
   }
 
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
-    const nodes = sizeToOpen(scenario, this.first);
+    const nodes = sizeToOpen(scenario, this.#prepared.driver);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
     const needsFresh = options.purpose === 'confirm' || options.purpose === 'replay' || scenario.earlier !== undefined;
     const lane = this.#freeLane(
@@ -162,7 +201,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     lane.running = this.#playAll(lane, scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
       if (!(error instanceof DriverError)) throw error;
       if (isOver()) return unplayed(ENDED_FIRST);
-      this.#problem ??= error.message;
+      this.#problem ??= error;
       throw asTargetError(error);
     });
     const run = await lane.running.finally(() => {
@@ -171,6 +210,28 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     if (this.#brokenOff === undefined) return run;
     this.#recording.strays.push({ scenario, run });
     throw this.#brokenOff;
+  }
+
+  rerunMs(): number {
+    return this.#longestMs.start + this.#longestMs.failure;
+  }
+
+  /** Gives up the optional method that has ended the search, if it has never worked. The histories so far are removed. */
+  async planAgain(): Promise<boolean> {
+    const failure = this.#lastProblem;
+    if (!(failure instanceof MethodFailure) || this.#brokenOff !== undefined || this.#isClosed) return false;
+    const { method, message } = failure;
+    if (!this.#kind.dispensable?.includes(method) || this.#recording.working.has(method)) return false;
+    try {
+      const driver = withoutMethods(this.#kind, this.#prepared.driver, new Map([[method, message]]));
+      this.#prepared = prepared(this.#kind, driver, this.options);
+    } catch (error) {
+      // The user has asked by name for a fault or a scenario that needs the method.
+      if (error instanceof TargetError || error instanceof SelectionError) return false;
+      throw error;
+    }
+    this.#failedMethods.set(method, message);
+    return true;
   }
 
   takeStrayRuns(): Recording['strays'] {
@@ -187,14 +248,21 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
   async finish(): Promise<void> {
-    const known = this.#brokenOff?.message ?? this.#problem;
+    const known = (this.#brokenOff ?? this.#problem)?.message;
     const closing = this.#lanes.map(({ system }) => {
       const isHealthy = system?.instance.isReusable;
       return system?.close(
         (problem) => known ?? (isHealthy && problem ? new DriverError('close', problem).message : undefined),
       );
     });
-    const problem = (await Promise.all(closing)).find((each) => each !== undefined) ?? this.#recording.files.problem;
+    const stored = (await Promise.all(closing)).find((each) => each !== undefined);
+    if (known !== undefined && stored === undefined) {
+      const { driver, recording } = this.#prepared;
+      const header = headerOf(this.#kind, driver, { checked: recording.checked, settleMs: driver.settleMs });
+      recordProblem(recording, header, known);
+    }
+    const problem = stored ?? this.#recording.files.problem;
+    this.#lastProblem = this.#problem;
     this.#problem = undefined;
     for (const lane of this.#lanes) delete lane.system;
     if (problem !== undefined) throw new TargetError('unable', problem);
@@ -208,6 +276,10 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     });
     await Promise.all(closing);
     this.uncaught.release();
+  }
+
+  get #recording(): Recording {
+    return this.#prepared.recording;
   }
 
   get #brokenOff(): TargetError | undefined {
@@ -243,10 +315,16 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
       await lane.system?.close();
       if (isOver()) return unplayed(ENDED_FIRST);
       const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
-      lane.system = new RecordedSystem(await Instance.open(open, isOver), nodes, this.#recording);
+      lane.system = new RecordedSystem(await Instance.open(open, isOver, this.#failedMethods), nodes, this.#recording);
     }
     expectPlayable(scenario, lane.system.instance);
     if (isOver()) return unplayed(ENDED_FIRST);
-    return (await lane.system.play(scenario, wish)) ?? this.#play(lane, scenario, wish);
+    const { system } = lane;
+    const beganMs = performance.now();
+    const run = await system.play(scenario, wish);
+    const longest = this.#longestMs;
+    longest.start = Math.max(longest.start, system.instance.startMs);
+    if (run?.violations.length) longest.failure = Math.max(longest.failure, performance.now() - beganMs);
+    return run ?? this.#play(lane, scenario, wish);
   }
 }

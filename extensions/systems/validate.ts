@@ -1,7 +1,7 @@
 /** Checks what a driver's file has opened, which may have been written without types. */
 import { closest, didYouMean } from '../../model/util/closest.ts';
 import type { SystemDriver } from './driver.ts';
-import type { AnyKind, MemberType } from './kind.ts';
+import { type AnyKind, type MemberType, propertiesOf } from './kind.ts';
 import { kinds } from './kinds.ts';
 import { DriverError } from './run.ts';
 
@@ -11,6 +11,7 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   settleMs: 'count',
   notPromised: 'object?',
   unavailable: 'object?',
+  notes: 'texts?',
   serverVersion: 'string?',
   jobs: 'count?',
   close: 'function',
@@ -37,6 +38,7 @@ function misfit(type: MemberType, value: unknown): string | undefined {
     return Array.isArray(value) && value.every((each) => !misfit('count', each) && each < 100)
       ? undefined
       : 'a list of whole numbers from 1 to 99';
+  if (required === 'texts') return Array.isArray(value) && value.every(isName) ? undefined : 'a list of sentences';
   if (required !== 'names') return typeof value === required ? undefined : `a ${required}`;
   const areNames = Array.isArray(value) && value.length > 0 && value.every(isName);
   return areNames && new Set(value).size === value.length ? undefined : 'a list of distinct names';
@@ -64,7 +66,7 @@ function expectMembers(value: object, kind: AnyKind): asserts value is SystemDri
 
 function declarationProblems({ notPromised = {} }: SystemDriver, kind: AnyKind): readonly string[] {
   const ids = [
-    ...kind.properties.map(({ id }) => id),
+    ...propertiesOf(kind).map(({ id }) => id),
     ...(kind.faults ?? []).flatMap(({ name, title }) => (title ? name : [])),
   ];
   return Object.entries(notPromised).flatMap(([id, reason]) => {
@@ -91,7 +93,7 @@ export function nearMisses(kind: AnyKind, driver: object): readonly (readonly [g
 
 /** A misspelt method only leaves something untried, but a misspelt promise would get a sound system accused. */
 function misspeltPromises(driver: SystemDriver, kind: AnyKind): readonly string[] {
-  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'notPromised', 'keepAtMost'];
+  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'lazyRepair', 'notPromised', 'keepAtMost'];
   return nearMisses(kind, driver).flatMap(([given, meant]) =>
     promises.includes(meant) ? `the kit knows no ${given} (did you mean ${meant}?)` : [],
   );

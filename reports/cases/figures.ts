@@ -3,6 +3,7 @@ import type { CaseResult, Citation, Totals, UnprovenClaim } from '../../engine/s
 import { NOT_BROUGHT_ABOUT } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { counted } from '../text.ts';
+import { missedTargets } from './hits.ts';
 import type { CaseRecord } from './record.ts';
 
 /** Such as `12,345`. */
@@ -68,12 +69,13 @@ export function notTriedIn(
   const ms = totals?.longestOutageMs;
   return [
     ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
+    ...missedTargets(faults, totals?.hits),
     ...notTried,
-    ...(ms ? [`outages longer than the ${durationText(ms)} that were held`] : []),
+    ...(ms ? [`outages longer than the ${durationText(ms)} of the longest one`] : []),
   ];
 }
 
-/** A bug that is not ruled out, and why. */
+/** What a fixed scenario has not shown, and why. */
 export function unprovenText({ bug, missing, obstacle = NOT_BROUGHT_ABOUT }: UnprovenClaim): string {
   return `${bug}: no run has shown that ${missing.join(', or that ')}${obstacle === NOT_BROUGHT_ABOUT ? '' : `; ${obstacle}`}`;
 }

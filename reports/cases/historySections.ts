@@ -3,6 +3,7 @@ import type { Citation, Claim, RunSummary, Totals } from '../../engine/search/in
 import { sumOf } from '../../model/util/lists.ts';
 import { type Content, folded, html, table } from '../html/markup.ts';
 import { amount, citationText, durationText, figure } from './figures.ts';
+import { HIT_LEGEND, hitTable } from './hits.ts';
 import { latencyPlot } from './plot.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { LOST_FILE, proofTable, scenarioTable } from './text.ts';
@@ -52,7 +53,7 @@ export function proofSection(report: CaseReport, { scenario: { proof }, folder }
     <div class="proof">${table('Evidence', heads, stressed)}</div><p class="soft">Lines of ${linked(report, proof)}.${lost}</p>`;
 }
 
-/** Each claim opens to the situations that prove it. */
+/** The facts of each fixed scenario, which open to their events. */
 export function claimList(report: CaseReport): Content {
   const item = ({ bug, evidence }: Claim): Content => {
     const proofs = evidence.map(
@@ -62,7 +63,13 @@ export function claimList(report: CaseReport): Content {
       ? html`<p>${bug}</p>`
       : folded(html`${bug} <span class="soft">${citationText(evidence)}</span>`, html`<ul>${proofs}</ul>`);
   };
-  return report.claims.length > 0 && html`<h2>This run would have caught</h2>${report.claims.map(item)}`;
+  return report.claims.length > 0 && html`<h2>What the histories show</h2>${report.claims.map(item)}`;
+}
+
+/** What each fault has hit. */
+export function hitSection({ record }: CaseReport): Content {
+  const [heads, rows] = hitTable(record.faults, record.result.totals?.hits);
+  return rows.length > 0 && html`<h2>Faults</h2><p class="soft">${HIT_LEGEND}</p>${table('Faults', heads, rows)}`;
 }
 
 /** A row for each scenario, and their plots. */

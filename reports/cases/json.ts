@@ -24,7 +24,11 @@ export function caseJson(report: CaseReport): Report {
     unconfirmed: having('untried', 'unconfirmed').map(({ failure: { property, kind, message }, run, repetition }) => ({
       ...{ property, kind, message: clipped(message), foundRun: run, repetitions: repetition?.runs ?? 0 },
     })),
-    remarks: [extent, ...having('note').map(({ failure, folder }) => `${clipped(failure.message)} (${folder})`)],
+    remarks: [
+      extent,
+      ...(record.notes ?? []),
+      ...having('note').map(({ failure, folder }) => `${clipped(failure.message)} (${folder})`),
+    ],
     ...(caught.length > 0 && { wouldCatch: caught }),
     ...(unproven.length > 0 && { notRuledOut: unproven }),
     ...(notTried.length > 0 && { notTried }),

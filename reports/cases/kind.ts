@@ -27,6 +27,8 @@ export interface CaseKind<Case = unknown, Run = unknown, F extends CaseFailure =
 export interface TargetChoices {
   readonly suite?: readonly Suite[];
   readonly property?: readonly string[];
+  /** Parts of the names of fixed scenarios. */
+  readonly scenario?: readonly string[] | undefined;
   readonly length?: number;
   /** Names of faults, `all` or `none`. */
   readonly nemesis?: readonly string[] | undefined;
@@ -44,6 +46,8 @@ export interface OpenOptions<Case = unknown> extends TargetChoices {
   readonly signal: AbortSignal;
   /** When `--time` is over, as `performance.now()` counts. */
   readonly endMs?: number | undefined;
+  /** Called with each step of a case in words, as it begins. */
+  readonly onStep?: (text: string) => void;
   /** The folder of the report, in a search. */
   readonly out?: string;
   readonly bail?: boolean | undefined;
@@ -65,6 +69,14 @@ export interface UncheckedProperty extends ListedProperty {
   readonly isPromised?: true;
 }
 
+/** A fault as reports list it. */
+export interface ListedFault {
+  readonly name: string;
+  readonly title: string;
+  /** What it could hit, such as `the leader`. Reports name those that it did not. */
+  readonly targets?: readonly string[] | undefined;
+}
+
 /** A target that is ready to run cases. */
 export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure>
   extends CaseTarget<Case, Run, F> {
@@ -75,8 +87,10 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notSelected?: readonly ListedProperty[];
   /** What no case tries, each with its reason or remedy. */
   readonly notTried?: readonly string[];
+  /** What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are. */
+  readonly notes?: readonly string[] | undefined;
   /** The faults that its cases may have. Those that no history shows were not tried either. */
-  readonly faults?: readonly { readonly name: string; readonly title: string }[];
+  readonly faults?: readonly ListedFault[];
   /** The histories that it has stored in the report so far, by their paths there. */
   readonly histories?: readonly string[];
   /** How many cases are generated without `--runs`. */

@@ -10,6 +10,7 @@ import {
   claimList,
   errorSection,
   figureTiles,
+  hitSection,
   overviewPlot,
   proofSection,
   scenarioSection,
@@ -30,7 +31,7 @@ export function casePage(report: CaseReport): string {
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
     html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => !inTiles.includes(line) && html`<p>${line}</p>`)}</header>
-    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${gridSection(summaries)}${overviewPlot(summaries)}${lists}${claimList(report)}
+    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${gridSection(summaries)}${overviewPlot(summaries)}${hitSection(report)}${claimList(report)}${lists}
     ${listOverview('Subjects', subjectLines(report))}${propertySection(report)}${scenarioSection(report)}${totals && errorSection(totals)}</main>`,
   );
 }

@@ -24,7 +24,15 @@ import {
 } from '../../model/util/schema.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { version as kit } from '../version.ts';
-import type { CaseDescription, CaseKind, ListedProperty, OpenCaseTarget, ProgramLog, TimelineEntry } from './kind.ts';
+import type {
+  CaseDescription,
+  CaseKind,
+  ListedFault,
+  ListedProperty,
+  OpenCaseTarget,
+  ProgramLog,
+  TimelineEntry,
+} from './kind.ts';
 import { evidenceSchema, historyName, proofSchema, summarySchema, totalsSchema } from './summarySchema.ts';
 
 /** A case as reports need it. */
@@ -46,6 +54,7 @@ export interface CaseRecord {
   readonly notChecked: NonNullable<OpenCaseTarget['notChecked']>;
   readonly notSelected?: OpenCaseTarget['notSelected'];
   readonly notTried?: OpenCaseTarget['notTried'];
+  readonly notes?: OpenCaseTarget['notes'];
   readonly faults?: OpenCaseTarget['faults'];
   readonly histories?: OpenCaseTarget['histories'];
   /** The release of tabletproof. */
@@ -60,7 +69,7 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
   { findings, ...totals }: CaseResult<Case, F>,
   { target, baseline, seed }: Pick<CaseRecord, 'target' | 'baseline' | 'seed'>,
 ): CaseRecord {
-  const { properties, notChecked = [], notSelected, notTried, faults, histories, version, source } = opened;
+  const { properties, notChecked = [], notSelected, notTried, notes, faults, histories, version, source } = opened;
   const described = findings.map(({ scenario, failure, ...rest }) => {
     const found = { property: failure.property, kind: failure.kind };
     const fixture = kind.fixture.write(scenario, found);
@@ -71,7 +80,7 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  const scope = { properties, notChecked, notSelected, notTried, faults };
+  const scope = { properties, notChecked, notSelected, notTried, notes, faults };
   return { target, baseline, seed, version, source, ...scope, histories, kit, result };
 }
 
@@ -125,7 +134,8 @@ export const caseRecordSchema = open<CaseRecord>({
   ),
   notSelected: optional(listOf(open<ListedProperty>(property))),
   notTried: optional(texts),
-  faults: optional(listOf(record({ name: words, title: words }))),
+  notes: optional(texts),
+  faults: optional(listOf(open<ListedFault>({ name: words, title: words, targets: optional(texts) }))),
   histories: optional(listOf(historyName)),
   kit: optional(words),
   result: open<CaseRecord['result']>({
@@ -136,11 +146,12 @@ export const caseRecordSchema = open<CaseRecord>({
     goals: listOf(
       open<CaseGoalResult>({
         situation: words,
-        bug: words,
+        name: optional(words),
         decides: texts,
         obstacle: optional(words),
         proof: optional(texts),
         isOptional: optional(flag),
+        isPending: optional(exactly(true)),
         evidence: optional(evidenceSchema),
       }),
     ),

@@ -1,5 +1,6 @@
 import {
   type CaseFailure,
+  type CaseOptions,
   type CaseTarget,
   type Failure,
   type FindingStatus,
@@ -26,10 +27,10 @@ export async function replayCase<Case, Run, F extends CaseFailure>(
   kind: CaseKind<Case, Run, F>,
   target: OpenCaseTarget<Case, Run, F>,
   { scenario, found }: StoredCase<Case>,
-  signal?: AbortSignal,
+  following: Pick<CaseOptions<Case, Run, F>, 'signal' | 'onCase'> = {},
 ): Promise<ReplayedCase> {
   const runs: ObservedRun<Run>[] = [];
-  const options = { seed: 1, runs: 0, shrinkExecutions: 0, stored: [scenario], signal };
+  const options = { seed: 1, runs: 0, shrinkExecutions: 0, stored: [scenario], ...following };
   const { findings, interrupted, exercised } = await searchCases(forReplay(target, scenario, runs), options);
   const having = (...statuses: readonly FindingStatus[]): F[] =>
     findings.filter(({ status }) => statuses.includes(status)).map(({ failure }) => failure);
@@ -65,13 +66,18 @@ function forReplay<Case, Run, F extends CaseFailure>(
   scenario: Case,
   runs: ObservedRun<Run>[],
 ): CaseTarget<Case, Run, F> {
-  const { properties, arbitrary, batch, attempts = 1 } = target;
+  const { arbitrary, batch, attempts = 1 } = target;
   return {
-    ...{ properties, arbitrary, ...(batch && { batch }) },
+    get properties() {
+      return target.properties;
+    },
+    arbitrary,
+    ...(batch && { batch }),
     attempts: target.replayAttempts?.(scenario) ?? attempts,
     sizeOf: (each) => target.sizeOf(each),
     cut: (each, failure) => target.cut?.(each, failure) ?? each,
     run: (each, options) => target.run(each, options),
+    planAgain: async () => (await target.planAgain?.()) ?? false,
     takeStrayRuns: () => target.takeStrayRuns?.() ?? [],
     // The next case gets a fresh target. How the target closes says nothing of this one.
     finish: async () => void (await interruption(async () => target.finish?.())),

@@ -17,6 +17,7 @@ import { counted } from '../text.ts';
 import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
 import type { CaseKind } from './kind.ts';
+import { outOfTimeText } from './outOfTime.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
 
 /** Where a report goes, and whether its search has ended. */
@@ -87,6 +88,7 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
           ...writeLines(result.totals),
           faultLine(result.totals),
           ...gridFacts(result.summaries),
+          ...(record.notes ?? []),
         ]
       : [],
     notTried: notTriedIn(record, result),
@@ -105,14 +107,13 @@ function extentText({ result: { goals, runs, steps, summaries, totals }, seed }:
 }
 
 /** One cause often leaves several properties open, and the first of them may name only its consequence. */
-function causeOfUnknown(
-  properties: readonly CaseProperty[],
-  { interrupted, findings, goals }: CaseRecord['result'],
-): string {
+function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord['result']): string {
+  const { interrupted, findings, goals } = result;
   if (interrupted !== undefined) return interrupted.message;
   const open = properties.filter(isOpen);
   const missed = goals.filter(
-    ({ obstacle, isOptional, decides }) => obstacle && !isOptional && open.some(({ id }) => decides.includes(id)),
+    ({ obstacle, isOptional, isPending, decides }) =>
+      obstacle && (!isOptional || isPending) && open.some(({ id }) => decides.includes(id)),
   );
   const untried = findings.find(({ status }) => status === 'untried')?.failure;
   if (untried)
@@ -122,6 +123,8 @@ function causeOfUnknown(
   const late = findings.find(({ status, failure }) => status === 'unconfirmed' && blocks(failure));
   if (late)
     return `${late.failure.property} failed ${counted(late.times, 'time')}, though never on a fresh target: ${late.failure.message}`;
+  const outOfTime = outOfTimeText(result);
+  if (outOfTime !== undefined) return outOfTime;
   const cause = missed.find(({ obstacle }) => obstacle !== NOT_BROUGHT_ABOUT)?.obstacle;
   const ids = new Set(missed.flatMap(({ obstacle, decides }) => (obstacle === cause ? decides : [])));
   if (cause !== undefined) return `${cause}; no verdict on ${[...ids].join(', ')}`;
@@ -159,7 +162,8 @@ function subjectVerdicts(record: CaseRecord, properties: readonly CaseProperty[]
     const failed = checked.filter((each) => each.verdict === 'fail' && !each.tolerated).map(({ id }) => id);
     const unchecked = own.filter((each) => !checked.includes(each) && !waived.includes(each.id)).map(({ id }) => id);
     const left = (record.notSelected ?? []).filter(({ subjects }) => subjects?.includes(subject));
-    const counts = { properties: own.length + left.length, checked: checked.length, failed, unchecked };
+    const all = new Set([...own, ...left].map(({ id }) => id));
+    const counts = { properties: all.size, checked: checked.length, failed, unchecked };
     const verdict = subjectVerdict(unchecked.length > 0 ? own : checked, counts);
     return counts.properties === 0
       ? []

@@ -6,6 +6,7 @@ import {
   type Evidence,
   type FaultBand,
   type GridCell,
+  type Hit,
   purposes,
   type RunPlot,
   type RunSummary,
@@ -59,8 +60,18 @@ export const evidenceSchema = open<Evidence>({ situation: words, ...citation });
 
 /** See {@link Totals}. */
 export const totalsSchema = open<Totals>({
-  ...{ began: words, ended: words, scenarios: count, attempted: count, acknowledged: count, lost: count, reads: count },
-  ...{ longestOutageMs: number, faults: counted, errors: counted },
+  began: words,
+  ended: words,
+  scenarios: count,
+  attempted: count,
+  acknowledged: count,
+  lost: count,
+  reads: count,
+  longestOutageMs: number,
+  faults: counted,
+  errors: counted,
+  readBack: optional(count),
+  hits: optional(listOf(open<Hit>({ fault: words, target: words, isIdle: flag, times: count }))),
 });
 
 const listedRunMembers = { name: words, purpose: oneOf(purposes), outcome: oneOf(runOutcomes), ...citation };
@@ -72,6 +83,7 @@ export const summarySchema = open<RunSummary>({
   totals: totalsSchema,
   plot,
   cells: optional(listOf(cell)),
+  facts: optional(listOf(evidenceSchema)),
 });
 
 /** See {@link FailureProof}. */

@@ -7,6 +7,7 @@ import { listBlocks } from '../markdown.ts';
 import { subjectExtent } from '../subjects.ts';
 import { codeBlock, markdown, markdownTable, plain } from '../text.ts';
 import { citationText, durationText, figure, unprovenText } from './figures.ts';
+import { HIT_LEGEND, hitTable } from './hits.ts';
 import type { CaseDescription, FailureProof } from './kind.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
@@ -93,7 +94,7 @@ export function limitLists({ record, verdict, properties, unproven, notTried }: 
   return filled({
     'No verdict': isExplained ? [] : byReason(properties.filter(isOpen)),
     'Not checked': byReason(record.notChecked),
-    'Not ruled out': unproven.map(unprovenText),
+    'Not seen': unproven.map(unprovenText),
     'Not tried': notTried,
   });
 }
@@ -103,15 +104,22 @@ export function subjectLines({ subjects, record }: CaseReport): readonly string[
   return subjects.map((each) => subjectLine(each, record));
 }
 
-/** What the verdict covers, and what it does not. */
-export function scopeLists(report: CaseReport): readonly List[] {
+function firstOf(lines: readonly string[], most: number): readonly string[] {
+  return lines.length <= most ? lines : [...lines.slice(0, most), `and ${lines.length - most} more in the report`];
+}
+
+/**
+ * What the verdict covers, and what it does not.
+ * @param mostFacts by default about one for each fault, since the first scenarios have different faults.
+ */
+export function scopeLists(report: CaseReport, mostFacts = 8): readonly List[] {
   const errors = (report.record.result.totals?.errors ?? []).map(({ name, count }) => `${figure(count)} × ${name}`);
-  const rare = errors.splice(MOST_ERRORS);
+  const facts = report.claims.map(({ bug, evidence }) =>
+    evidence.length === 0 ? bug : `${bug} (${citationText(evidence)})`,
+  );
   return filled({
-    'Errors that the driver threw': rare.length === 0 ? errors : [...errors, `and ${rare.length} more in the report`],
-    'This run would have caught': report.claims.map(({ bug, evidence }) =>
-      evidence.length === 0 ? bug : `${bug} (${citationText(evidence)})`,
-    ),
+    'Errors that the driver threw': firstOf(errors, MOST_ERRORS),
+    'What the histories show': firstOf(facts, mostFacts),
     ...Object.fromEntries(limitLists(report)),
     Subjects: subjectLines(report),
   });
@@ -146,6 +154,7 @@ export function findingText(finding: ReportedFinding): string {
 
 /** `report.md`. Timelines and logs are long, so only the `trace.md` of each finding has them. */
 export function caseMarkdown(report: CaseReport): string {
+  const hits = hitTable(report.record.faults, report.record.result.totals?.hits);
   const blocks = [
     `# ${markdown(report.record.target)}: ${markdown(report.verdictLine)}`,
     ...[report.extent, ...report.facts].map(markdown),
@@ -153,7 +162,8 @@ export function caseMarkdown(report: CaseReport): string {
     ...report.findings.map((each) =>
       findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
     ),
-    ...scopeLists(report).flatMap((list) => listBlocks(...list)),
+    ...scopeLists(report, Number.POSITIVE_INFINITY).flatMap((list) => listBlocks(...list)),
+    ...(hits[1].length > 0 ? ['## Faults', HIT_LEGEND, tableMarkdown(hits)] : []),
     ...(report.record.result.summaries ? ['## Scenarios', tableMarkdown(scenarioTable(report))] : []),
   ];
   return `${blocks.join('\n\n')}\n`;

@@ -280,9 +280,9 @@ const report = described(
     properties: listOf(propertyResult, 10_000),
     counterexamples: listOf(counterexample, 10_000),
     goals: optional('What became of the goals of the fixed scenarios, which decide the main promises.', goals),
-    wouldCatch: optional('The bugs that this run would have caught, on a target with its own kind of case.', texts),
+    wouldCatch: optional('What happened in each fixed scenario, on a target with its own kind of case.', texts),
     notRuledOut: optional(
-      'Bugs that it may have missed, with the situations that it has not shown.',
+      'Fixed scenarios, under `bug`, with the situations that they were meant to show but did not.',
       listOf(unprovenSchema),
     ),
     notTried: optional('Faults and workloads that the verdict does not cover.', texts),

@@ -6,12 +6,10 @@ import { repeat } from '../repeat.ts';
 import { shrink, withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
 import type { CaseOracle } from './oracle.ts';
+import { replayAfterBailMs } from './reserves.ts';
 import { type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
 import type { CaseTrial } from './workload.ts';
-
-/** How long after a bail a violation may still be replayed. */
-const REPLAY_AFTER_BAIL_MS = 45_000;
 
 /** Runs cases on the target, and runs findings again on it and on its baseline. */
 export class CaseDriver<Case, Run, F extends CaseFailure>
@@ -100,7 +98,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     if (alone.status !== 'violation' || alone.replay !== 'not finished' || this.#replayed.has(key)) return alone;
     this.#replayed.add(key);
     budget.beginShrinking();
-    const how = this.#options('replay', budget.endAfterBail(REPLAY_AFTER_BAIL_MS));
+    const how = this.#options('replay', budget.endAfterBail(replayAfterBailMs(target)));
     const scenario = target.withEarlier?.(alone.scenario, alone.failure);
     const whole = scenario === undefined ? alone : { ...alone, scenario, foundSize: target.sizeOf(scenario) };
     this.#keep(whole, 'replay');

@@ -29,13 +29,33 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 }
 
 /** What became of a goal. It was reached unless it has an obstacle. */
-export type CaseGoalResult = Omit<Goal<never>, 'cases'> & { readonly evidence?: Evidence };
+export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family'> {
+  /** That of its first case. Released shards lack it. */
+  readonly name?: string | undefined;
+  readonly evidence?: Evidence;
+  /** None of its cases has run to its end yet. */
+  readonly isPending?: true;
+}
+
+/** A goal without its cases, as results keep it. */
+export function goalResult({ cases, family: _, ...goal }: Goal<unknown>): CaseGoalResult {
+  return { ...goal, name: cases[0]?.name };
+}
+
+/** The result of a goal before any of its cases has run. */
+export function pendingGoal(goal: Goal<unknown>, obstacle: string): CaseGoalResult {
+  return goal.obstacle === undefined ? { ...goalResult(goal), obstacle, isPending: true } : goalResult(goal);
+}
 
 /** The result of a goal if this run of one of its cases has shown its situation. */
-export function reachedGoal(goal: CaseGoalResult, checked: Checked<unknown>): CaseGoalResult | undefined {
+export function reachedGoal(goal: Goal<unknown>, checked: Checked<unknown>): CaseGoalResult | undefined {
+  if (!checked.situations?.includes(goal.situation)) return undefined;
   const evidence = checked.evidence?.find(({ situation }) => situation === goal.situation);
-  return checked.situations?.includes(goal.situation) ? { ...goal, ...(evidence && { evidence }) } : undefined;
+  return { ...goalResult(goal), ...(evidence && { evidence }) };
 }
+
+/** The obstacle of a goal for whose cases there was no time. */
+export const OUT_OF_TIME = 'the run ended first (see --time)';
 
 /** The obstacle of a goal whose cases have passed without showing its situation. */
 export const NOT_BROUGHT_ABOUT = 'its fixed cases did not bring that about';

@@ -104,43 +104,51 @@ test('bail ends the other lanes, which add no second finding of the property', a
   expect(findings).toMatchObject([{ scenario: [1] }]);
 });
 
-test('a bug is claimed only with the evidence of all its goals, and an optional goal decides nothing else', async () => {
+test('what was not seen is listed, and an optional goal decides nothing once its case has run', async () => {
   const evidenceOf = (each: number) => ({ situation: `saw ${each}`, file: 'history', lines: [each] });
   const check: Target['check'] = (numbers) => ({
-    ...{ failures: [], exercised: { 'P-1': 1 }, steps: 1 },
-    ...{ situations: numbers.map((each) => `saw ${each}`), evidence: numbers.map(evidenceOf) },
+    failures: [],
+    exercised: { 'P-1': 1 },
+    steps: 1,
+    situations: numbers.map((each) => `saw ${each}`),
+    evidence: numbers.map(evidenceOf),
   });
-  const goal = (bug: string, stored: number, more = {}) => ({
-    ...{ bug, situation: `saw ${stored}`, decides: ['P-1'], ...more },
+  const goal = (stored: number, more = {}) => ({
+    situation: `saw ${stored}`,
+    decides: ['P-1'],
     cases: [{ name: `store ${stored}`, scenario: [stored] }],
+    ...more,
   });
   const goals = [
-    goal('proven later', 1, { proof: ['saw 2'] }),
-    goal('unproven', 2, { proof: ['saw 8'] }),
-    goal('half proven', 1),
-    goal('half proven', 3, { situation: 'saw 9', isOptional: true }),
+    goal(1, { proof: ['saw 2'] }),
+    goal(2, { proof: ['saw 8'] }),
+    goal(1),
+    goal(3, { situation: 'saw 9', isOptional: true }),
   ];
   const places: string[] = [];
   const onCase = ({ number, total, name }: CasePlace) => places.push(`${number}/${total}: ${name}`);
   expect(await searched({ ...sound, check, goals, attempts: 3 }, { runs: 0, onCase })).toMatchObject({
     verdict: 'conforms',
-    claims: [{ bug: 'proven later', evidence: [1, 2].map(evidenceOf) }],
-    unproven: [{ missing: ['saw 8'] }, { missing: ['saw 9'] }],
+    claims: [1, 2].map((each) => ({ bug: `saw ${each}`, evidence: [evidenceOf(each)] })),
+    unproven: [
+      { bug: 'store 2', missing: ['saw 8'] },
+      { bug: 'store 3', missing: ['saw 9'] },
+    ],
   });
   expect(places).toEqual(['1/3: store 1', '2/3: store 2', '3/3: store 3']);
 });
 
 test('a property passes only if a fixed case shows the situation of its goal', async () => {
-  const goal = { situation: 'zero was stored', bug: 'zero is lost', decides: ['P-1'] };
+  const goal = { situation: 'zero was stored', decides: ['P-1'] };
   const withCases = (...all: number[][]) =>
     searched({ ...sound, goals: [{ ...goal, cases: all.map((scenario) => ({ name: `${scenario}`, scenario })) }] });
   expect(await withCases([1])).toMatchObject({ verdict: 'unknown', caught: [] });
-  expect(await withCases([1], [0])).toMatchObject({ verdict: 'conforms', caught: ['zero is lost'], runs: 40 });
+  expect(await withCases([1], [0])).toMatchObject({ verdict: 'conforms', caught: ['zero was stored'], runs: 40 });
 });
 
 test('the other cases of a goal do not run once its property has failed', async () => {
   const cases = [[70], [0]].map((scenario) => ({ name: `${scenario}`, scenario }));
-  const goals = [{ situation: 'zero was stored', bug: 'zero is lost', decides: ['P-1'], cases }];
+  const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases }];
   const names: string[] = [];
   await searched({ ...failingIf(hasLarge), goals }, { runs: 0, onCase: ({ name }) => names.push(name) });
   expect(names).toEqual(['70']);
@@ -148,7 +156,7 @@ test('the other cases of a goal do not run once its property has failed', async 
 
 test('a known bug excuses only the goals whose cases it has ended', async () => {
   const withCase = async (scenario: number[]) => {
-    const goals = [{ situation: 'zero was stored', bug: '', decides: ['P-1'], cases: [{ name: 'one', scenario }] }];
+    const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases: [{ name: 'one', scenario }] }];
     return (await searched({ ...failingIf(hasLarge, { known: 'large numbers are lost' }), goals })).verdict;
   };
   expect([await withCase([99]), await withCase([1])]).toEqual(['conforms', 'unknown']);
@@ -170,7 +178,7 @@ test('an old bug does not count, and does not hide a new one of its kind', async
 
 test('a build is no worse than itself if its bug ends the fixed case of another property', async () => {
   const withCase = (scenario: number[]) => {
-    const goals = [{ situation: 'zero was stored', bug: '', decides: ['P-2'], cases: [{ name: 'one', scenario }] }];
+    const goals = [{ situation: 'zero was stored', decides: ['P-2'], cases: [{ name: 'one', scenario }] }];
     const build = { ...failingIf(hasLarge), properties: [...sound.properties, { id: 'P-2', title: 'zero is kept' }] };
     return searched({ ...build, goals }, { baseline: build });
   };
@@ -219,10 +227,30 @@ describe('where each run takes ten seconds', () => {
 
   test('a known bug does not hide that a fixed case had no time', async () => {
     const { target } = slow(failingIf(hasLarge, { known: 'large numbers are lost' }));
-    const goals = [
-      { situation: 'zero was stored', bug: '', decides: ['P-1'], cases: [{ name: 'zero', scenario: [0] }] },
-    ];
+    const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases: [{ name: 'zero', scenario: [0] }] }];
     const within = (timeLimitMs: number) => searched({ ...target, goals }, { stored: [[99]], timeLimitMs });
+    expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
+  });
+
+  test('a target that knows its pace searches until the time is over, and keeps no time that a finding cannot use', async () => {
+    const limits = { runs: Number.POSITIVE_INFINITY, timeLimitMs: 1_000_000, shrinkExecutions: 0 };
+    for (const fails of [() => false, hasLarge]) {
+      const { clock, target } = slow(failingIf(fails));
+      await searched({ ...target, rerunMs: () => 10_000 }, limits);
+      expect(clock.seconds).toBeGreaterThanOrEqual(980);
+      vi.restoreAllMocks();
+    }
+  });
+
+  test('an optional case that had no time forbids a certificate', async () => {
+    const { target } = slow(sound);
+    const goal = (number: number) => ({
+      situation: 'zero was stored',
+      decides: ['P-1'],
+      isOptional: true,
+      cases: [{ name: `${number}`, scenario: [number] }],
+    });
+    const within = (timeLimitMs: number) => searched({ ...target, goals: [goal(0), goal(1)] }, { timeLimitMs });
     expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
   });
 

@@ -1,4 +1,5 @@
 /** What a target that records histories tells of its runs, as plain JSON. Sums stay small however long a search takes. */
+import { distinctBy } from '../../../model/util/lists.ts';
 import type { GridCell } from './grid.ts';
 
 /** Why a case is run. To `confirm` a failure that must recur, or to `replay` any other, it starts on a fresh target. */
@@ -25,6 +26,16 @@ export interface Counted {
   readonly count: number;
 }
 
+/** How often a fault has hit one sort of target on a single system. */
+export interface Hit {
+  readonly fault: string;
+  /** Such as `the leader` or `all nodes`. */
+  readonly target: string;
+  /** Whether no write was under way when the fault began. */
+  readonly isIdle: boolean;
+  readonly times: number;
+}
+
 /** The figures of one run, or of many. */
 export interface Totals {
   /** As ISO 8601 writes them. */
@@ -41,6 +52,10 @@ export interface Totals {
   readonly faults: readonly Counted[];
   /** What the driver has thrown. */
   readonly errors: readonly Counted[];
+  /** The acknowledged writes that were read after the faults of their scenario had ended. */
+  readonly readBack?: number;
+  /** Of the scenarios that have passed. Each has the highest count that any one system has reached. */
+  readonly hits?: readonly Hit[];
 }
 
 /** What became of a call, in the order in which a plot draws them. */
@@ -81,6 +96,8 @@ export interface RunSummary extends Citation {
   readonly plot: RunPlot;
   /** If it tries faults at single requests. */
   readonly cells?: readonly GridCell[];
+  /** What happened in a fixed case, as sentences with their events. */
+  readonly facts?: readonly Evidence[];
 }
 
 const MOST_NAMES = 50;
@@ -98,6 +115,13 @@ export function sumCounted(all: readonly Counted[]): readonly Counted[] {
   return count === 0 ? named : [...named, { name: OTHERS, count }];
 }
 
+/** A flaw that needs a fault several times needs it on one system, so the counts of two systems do not add up. */
+export function highestHits(hits: readonly Hit[]): readonly Hit[] {
+  const mostFirst = hits.toSorted((one, other) => other.times - one.times);
+  const keyOf = ({ fault, target, isIdle }: Hit): string => `${fault} ${target} ${isIdle}`;
+  return distinctBy(mostFirst, keyOf).sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
+}
+
 /** The figures of both. */
 export function sumTotals(one: Totals | undefined, other: Totals): Totals {
   if (one === undefined) return other;
@@ -112,6 +136,8 @@ export function sumTotals(one: Totals | undefined, other: Totals): Totals {
     longestOutageMs: Math.max(one.longestOutageMs, other.longestOutageMs),
     faults: sumCounted([...one.faults, ...other.faults]),
     errors: sumCounted([...one.errors, ...other.errors]),
+    ...((one.readBack ?? other.readBack) !== undefined && { readBack: (one.readBack ?? 0) + (other.readBack ?? 0) }),
+    ...((one.hits ?? other.hits) && { hits: highestHits([...(one.hits ?? []), ...(other.hits ?? [])]) }),
   };
 }
 

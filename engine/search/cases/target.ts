@@ -33,16 +33,17 @@ export interface Checked<F> {
   readonly counts?: Readonly<Record<string, number>>;
 }
 
-/** A situation in which some bug could not stay hidden. Its properties pass only if a fixed case has shown it. */
+/** A situation in which a promise is put to the test. Its properties pass only if a fixed case has shown it. */
 export interface Goal<Case> {
+  /** Completes "no run has shown that ...". */
   readonly situation: string;
-  /** Completes "this run would have caught". */
-  readonly bug: string;
   readonly decides: readonly string[];
-  /** Further situations, with evidence from any run that passes. Without them the properties pass, but the bug is not claimed. */
+  /** Further situations, from any run that passes. Without them the properties pass, and the report lists them as not seen. */
   readonly proof?: readonly string[];
-  /** Its cases are tried once, and decide only whether the bug is claimed. */
+  /** Its cases must run, but only once, and need not show the situation. */
   readonly isOptional?: boolean;
+  /** Goals of one family have alike alternatives. The alternative that has worked for one is tried first for the others. */
+  readonly family?: string;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */
   readonly cases: readonly { readonly name: string; readonly scenario: Case }[];
   /** Why this target cannot run them. */
@@ -77,6 +78,13 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly attempts?: number;
   /** How many calls of `run` may be under way at once; 1 when absent. */
   readonly lanes?: number;
+  /** How long a case has taken so far on a fresh target, its opening included. The time for findings follows from that. */
+  rerunMs?(): number;
+  /**
+   * Asked when the target has broken off. It says true if it has now given up the part that does not work, so that its
+   * properties and goals have changed, and the search may begin again.
+   */
+  planAgain?(): Promise<boolean>;
   /** How many steps a case has. */
   sizeOf(scenario: Case): number;
   /** @throws TargetError if the target breaks off, which ends the search as `unknown` */

@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
-import { type Claim, claimsOf, type UnprovenClaim } from './claims.ts';
+import { type Claim, factsOf, type UnprovenClaim, unseenIn } from './facts.ts';
 import { type CaseGoalResult, type CaseResult, type FindingStatus, failedFirst } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
@@ -19,10 +19,11 @@ export interface CaseProperty {
 export interface CaseVerdict {
   readonly verdict: 'conforms' | 'violates' | 'unknown';
   readonly properties: readonly CaseProperty[];
-  /** The bugs that this run would have caught. */
+  /** What happened in each fixed scenario that has passed. */
   readonly caught: readonly string[];
   /** The same, with their evidence. */
   readonly claims: readonly Claim[];
+  /** What fixed scenarios were meant to show, but did not. */
   readonly unproven: readonly UnprovenClaim[];
 }
 
@@ -32,12 +33,12 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
     ({ id, title }): CaseProperty => ({ id, title, exercised: result.exercised[id] ?? 0, ...verdictOf(id, result) }),
   );
   const passed = properties.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
-  const { claims, unproven } = claimsOf(result, passed);
+  const claims = factsOf(result);
   const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
   const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
   const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
   const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
-  return { verdict, properties, caught: claims.map(({ bug }) => bug), claims, unproven };
+  return { verdict, properties, caught: claims.map(({ bug }) => bug), claims, unproven: unseenIn(result, passed) };
 }
 
 function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict' | 'reason' | 'tolerated'> {
@@ -48,8 +49,8 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   // A tolerated failure excuses only the goals whose cases it has ended.
   const isExcused = (obstacle: string): boolean => excused !== undefined && obstacle === failedFirst(id);
   const unreached = result.goals.filter(
-    ({ decides, obstacle, isOptional }) =>
-      !isOptional && decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
+    ({ decides, obstacle, isOptional, isPending }) =>
+      (!isOptional || isPending) && decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
   );
   const missed = unreached.find((goal) => !isBlockedByOldBug(goal, result));
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
@@ -70,7 +71,9 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
 }
 
-function notShown({ situation, obstacle }: CaseGoalResult): Pick<CaseProperty, 'verdict' | 'reason'> {
+function notShown({ situation, obstacle, isPending }: CaseGoalResult): Pick<CaseProperty, 'verdict' | 'reason'> {
+  // Another scenario may well have shown the same situation.
+  if (isPending) return { verdict: 'unknown', reason: `not all of its scenarios have run: ${obstacle}` };
   return { verdict: 'unknown', reason: `no run has shown that ${situation}; ${obstacle}` };
 }
 

@@ -9,6 +9,7 @@ import {
   type CaseGoalResult,
   type FindingStatus,
   failedFirst,
+  goalResult,
   isSameKind,
   NOT_BROUGHT_ABOUT,
   reachedGoal,
@@ -96,8 +97,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #placeOf: Numbering;
   /** The runs of each case, by its name. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
-  /** For each bug, the place of the case that has last shown its situation. Its other goals begin there. */
-  readonly #proven = new Map<string, number>();
+  /** For each family of goals, the place of the alternative that has last shown its situation. */
+  readonly #proven = new Map<string | undefined, number>();
 
   constructor(context: CaseContext<Case, Run, F>, placeOf: Numbering) {
     this.#context = context;
@@ -129,8 +130,11 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     }
   }
 
-  *#pursue({ cases, ...goal }: Goal<Case>): Trials<Case, CaseGoalResult> {
-    const first = this.#proven.get(goal.bug) ?? 0;
+  *#pursue(goal: Goal<Case>): Trials<Case, CaseGoalResult> {
+    const { cases, family } = goal;
+    const needless = this.#reasonToSkip(goal);
+    if (needless !== undefined) return { ...goalResult(goal), obstacle: needless };
+    const first = this.#proven.get(family) ?? 0;
     const ordered = [...cases.slice(first), ...cases.slice(0, first)];
     let obstacle = NOT_BROUGHT_ABOUT;
     for (let attempt = 0; attempt < (goal.isOptional ? 1 : this.#attempts); attempt += 1)
@@ -138,16 +142,28 @@ class FixedCases<Case, Run, F extends CaseFailure> {
         const checked = yield* this.#run(this.#placeOf(each.name, cases[0]?.name), each.scenario, attempt);
         const reached = checked && reachedGoal(goal, checked);
         if (reached) {
-          this.#proven.set(goal.bug, cases.indexOf(each));
+          if (family !== undefined) this.#proven.set(family, cases.indexOf(each));
           return reached;
         }
         const [failure] = checked?.failures ?? [];
         obstacle = failure ? failedFirst(failure.property) : (checked?.obstacle ?? obstacle);
         // The other cases could only show a situation for a property that has failed.
         if (failure && goal.decides.includes(failure.property) && this.#hasStatus(failure, 'violation'))
-          return { ...goal, obstacle };
+          return { ...goalResult(goal), obstacle };
       }
-    return { ...goal, obstacle };
+    return { ...goalResult(goal), obstacle };
+  }
+
+  /** Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed. */
+  #reasonToSkip({ decides, isOptional, situation }: Goal<Case>): string | undefined {
+    const { findings, goals } = this.#context.result;
+    const violated = findings.flatMap(({ status, failure }) => (status === 'violation' ? failure.property : []));
+    const obstacles = decides.filter((id) => violated.includes(id)).map(failedFirst);
+    if (isOptional) return obstacles[0];
+    if (obstacles.length < decides.length) return undefined;
+    return obstacles.find((obstacle) =>
+      goals.some((each) => each.situation === situation && each.obstacle === obstacle),
+    );
   }
 
   #hasStatus(failure: CaseFailure, status: FindingStatus): boolean {

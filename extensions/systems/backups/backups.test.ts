@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { gridFacts } from '../../../reports/cases/grid.ts';
+import { propertiesOf } from '../kind.ts';
 import { type BackupFlaw, type BackupFreedom, memoryBackups } from '../testing/memoryBackups.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
 import { backups } from './kind.ts';
@@ -135,7 +136,7 @@ test('a repository that can no longer be read has failed, though only one ever d
 
 test('every property has a mutant', () => {
   expect(new Set([...mutants, ...subtleMutants].map(([, id]) => id))).toEqual(
-    new Set(backups.properties.map(({ id }) => id)),
+    new Set(propertiesOf(backups).map(({ id }) => id)),
   );
 });
 

@@ -1,4 +1,4 @@
-import type { Bug } from '../kind.ts';
+import type { FixedGoal } from '../checks.ts';
 import type { Backups } from './driver.ts';
 import { type BackupStep, describeStep, isOffered, nouns, type RequestFault, storeRequests } from './steps.ts';
 
@@ -24,7 +24,7 @@ export const situations = {
   swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,
 } as const;
 
-type BackupBug = Bug<Backups, BackupStep>;
+type BackupBug = FixedGoal<Backups, BackupStep> & { readonly title: string };
 
 const backup = { do: 'backup' } as const;
 const only = (name: string, ...steps: readonly BackupStep[]): BackupBug['scenarios'] => [{ name, steps }];

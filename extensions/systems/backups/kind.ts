@@ -1,3 +1,4 @@
+import type { Check } from '../checks.ts';
 import type { Kind } from '../kind.ts';
 import { bugsOf, daysToExpiry, isIntercepted } from './bugs.ts';
 import { coverage } from './checks/coverage.ts';
@@ -29,6 +30,36 @@ function notTried(driver: Backups): readonly string[] {
   ].flatMap((each) => each || []);
 }
 
+const promises: Check<Backups, BackupStep> = {
+  properties: [
+    {
+      id: 'SN-1',
+      title: 'while the store works, the job finishes new snapshots, also after it failed or was killed',
+      subjects,
+    },
+    { id: 'SN-2', title: 'a snapshot can be restored until newer ones replace it', subjects },
+    { id: 'SN-4', title: 'old snapshots are deleted once newer ones are finished', subjects },
+    { id: 'SN-5', title: 'what a failed upload or deletion leaves is cleaned up later', subjects },
+    { id: 'SP-3', title: 'every listed snapshot can be restored', subjects },
+    { id: 'SN-25', title: 'a run that reports success has made a snapshot that can be restored', subjects },
+    { id: 'SP-10', title: 'the job touches nothing that is not its own', subjects },
+  ],
+  checker: coverage,
+  goals: bugsOf,
+  exemption: (driver, id) =>
+    bugsOf(driver).some(({ properties }) => properties.includes(id))
+      ? undefined
+      : { status: 'not applicable', reason: 'no scenario fits this system' },
+};
+
+const checks = [
+  promises,
+  ...[safety, () => readability, () => success, () => ownership, () => progress, cleanUp].map((checker) => ({
+    properties: [],
+    checker,
+  })),
+];
+
 /** Backup jobs, checked by what their store holds. */
 export const backups: Kind<Backups, BackupStep> = {
   name: 'backups',
@@ -53,19 +84,8 @@ export const backups: Kind<Backups, BackupStep> = {
     keepDays: 'count?',
     without: 'object?',
   },
-  properties: [
-    {
-      id: 'SN-1',
-      title: 'while the store works, the job finishes new snapshots, also after it failed or was killed',
-      subjects,
-    },
-    { id: 'SN-2', title: 'a snapshot can be restored until newer ones replace it', subjects },
-    { id: 'SN-4', title: 'old snapshots are deleted once newer ones are finished', subjects },
-    { id: 'SN-5', title: 'what a failed upload or deletion leaves is cleaned up later', subjects },
-    { id: 'SP-3', title: 'every listed snapshot can be restored', subjects },
-    { id: 'SN-25', title: 'a run that reports success has made a snapshot that can be restored', subjects },
-    { id: 'SP-10', title: 'the job touches nothing that is not its own', subjects },
-  ],
+  checks,
+  mainSubject: 'retention',
   stepSchema,
   problems: ({ backup, intervalMs, keep, keepAtMost = keep }) => [
     ...((backup === undefined) === (intervalMs === undefined) ? ['it must have either backup() or intervalMs'] : []),
@@ -74,18 +94,8 @@ export const backups: Kind<Backups, BackupStep> = {
   lacking: lackingFor,
   runs: 3,
   maxSteps: 6,
-  bugs: bugsOf,
   steps: randomStep,
   describe: describeStep,
-  checkers: (promises) => [
-    coverage(promises),
-    safety(promises),
-    readability,
-    success,
-    ownership,
-    progress,
-    cleanUp(promises),
-  ],
   notTried,
   attach: (driver, run) => new BackupSession(driver, run),
 };

@@ -82,9 +82,9 @@ test('a finding is promoted to a test that is red until the system is fixed', { 
   expect(await replayOn(fixture, sound)).toEqual({ verdict: 'pass', failures: [] });
 });
 
-test('a certificate says what it would have caught', { tags: 'long' }, async () => {
+test('a certificate states what its history shows', { tags: 'long' }, async () => {
   expect(await certify(sound, '--property', 'DU-1')).toEqual(
-    saying(0, 'acknowledged writes are only in process memory'),
+    saying(0, 'all nodes crash under load: a was down after a crash'),
   );
 });
 
@@ -148,7 +148,7 @@ test('doctor says what to add', { tags: 'long' }, async () => {
 
 test('generate writes valid fixtures', async () => {
   const to = join(folder, 'generated');
-  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '6 fixtures'));
+  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '7 fixtures'));
   expect((await cli('validate', ...readdirSync(to).map((name) => join(to, name)))).code).toBe(0);
 });
 

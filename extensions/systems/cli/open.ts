@@ -27,11 +27,17 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
-  return SystemTarget.open(open, { ...options, suites: suite, properties, nemesis, source, isOver }).catch(
-    (error: unknown) => {
-      if (error instanceof SelectionError) throw new UsageError(error.message);
-      if (purpose === 'search' || purpose === 'replay') return unopened(error);
-      throw error;
-    },
-  );
+  return SystemTarget.open(open, {
+    ...options,
+    suites: suite,
+    properties,
+    scenarios: options.scenario,
+    nemesis,
+    source,
+    isOver,
+  }).catch((error: unknown) => {
+    if (error instanceof SelectionError) throw new UsageError(error.message);
+    if (purpose === 'search' || purpose === 'replay') return unopened(error);
+    throw error;
+  });
 }

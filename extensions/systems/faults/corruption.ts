@@ -1,46 +1,82 @@
+import * as fc from 'fast-check';
+import { between, oneOf, optional } from '../../../model/util/schema.ts';
 import { damage } from '../nemesis/damage.ts';
-import type { Cluster, Fault, FaultStep } from './fault.ts';
+import { canLoseDisk, cannotRefill } from '../replicated/quorum.ts';
+import { write, writers } from '../replicated/scenario.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+import { placesOf, stepsOf, survives } from './goals.ts';
 
 const name = 'corruption';
+const ways = ['flip', 'truncate'] as const;
+const LARGEST_PICK = 9999;
 
-/** The node may refuse to start, or answer anything. It gets its chance to lead, and the data is judged once it is replaced. */
-async function apply({ nodes: [node], how, pick = 0 }: FaultStep, cluster: Cluster): Promise<void> {
+interface Damage {
+  /** `flip` when absent. */
+  readonly how?: (typeof ways)[number];
+  /** Chooses the file and the place. */
+  readonly pick?: number;
+}
+
+/** The node may refuse to start, but the application must not read its damage. It gets its chance to lead, and is then replaced. */
+async function apply({ nodes: [node], how = 'flip', pick = 0 }: FaultStep & Damage, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const { run, driver } = nodes;
   await cluster.settle();
   if (node === undefined || !cluster.canLose(node)) return;
-  await nodes.stop([node]);
+  await cluster.retire(node);
   // The others thus have a quorum of all that this node may forget.
   await cluster.write();
-  const way = how === 'truncate' ? how : 'flip';
-  const proof = await run.call({ method: 'damageFile', node, args: [way, pick] }, () =>
-    driver.damageFile?.(node, way, pick),
-  );
+  const request = { method: 'damageFile', node, args: [how, pick] };
+  const proof = await run.call(request, () => driver.damageFile?.(node, how, pick));
   nodes.begins({ fault: name, nodes: [node], text: 'has a damaged file', effect: 'damaged' });
   nodes.proves(name, [node], proof);
-  nodes.ends('stopped', [node], 'started');
+  nodes.endsEffect('stopped', 'started', [node]);
   await run.attempt({ method: 'start', node }, () => driver.start(node));
   await cluster.failOver();
   await cluster.replace(node);
 }
 
+const action: Action<Damage> = {
+  name,
+  description:
+    'Ends all faults, restarts the first of the nodes with a damaged file, lets the leader fail, and replaces the node.',
+  weight: 1,
+  hits: 'one',
+  parameters: {
+    schema: { how: optional(oneOf(ways)), pick: optional(between(0, LARGEST_PICK)) },
+    arbitrary: fc.record({ how: fc.constantFrom(...ways), pick: fc.nat(LARGEST_PICK) }),
+  },
+  describe: (node, { how }) =>
+    `${how === 'truncate' ? 'truncate' : 'flip a bit in'} a file of ${node}, fail over, and replace it`,
+  apply,
+};
+
+const damaged = (parameters: Damage, node: string): FaultStep => stepsOf(name, parameters)(node);
+
 /** A file of one node is damaged. That must not cost the others' data. */
 export const corruption: Fault = {
   name,
   title: 'a damaged or truncated file',
-  needs: ['damageFile', 'replace', 'readNode'],
+  state: 'left with a damaged file',
+  reach: 'minority',
+  needs: ['damageFile', 'replace'],
   supply: {
     methods: (machine) => ({
       damageFile: (node, how, pick) => damage(machine.member(node).folder, machine.dataOf(node), how, pick),
     }),
   },
-  actions: [
-    {
-      ...{ name, weight: 1, hits: 'one', ways: ['flip', 'truncate'], picks: true, apply },
-      description:
-        'Ends all faults, restarts the first of the nodes with a damaged file, lets the leader fail, and replaces the node.',
-      describe: (node, how) =>
-        `${how === 'truncate' ? 'truncate' : 'flip a bit in'} a file of ${node}, fail over, and replace it`,
-    },
-  ],
+  actions: [action],
+  obstacle: cannotRefill,
+  canHit: (driver, role) => canLoseDisk(driver) && (role === 'follower' || driver.fixedLeader === undefined),
+  replicatedGoals(driver) {
+    if (!canLoseDisk(driver)) return [];
+    return [
+      survives(name, 'a bit flips in a file of one node', writers, damaged({ how: 'flip', pick: 5000 }, 'follower1')),
+      survives(name, 'a file of one node is truncated', write, damaged({ how: 'truncate', pick: 5000 }, 'follower1')),
+    ];
+  },
+  shardedGoals(driver) {
+    const last = damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? '');
+    return driver.replicas > 1 ? [survives(name, 'a bit flips in a file of one node', last)] : [];
+  },
 };

@@ -1,5 +1,7 @@
+import { heal, hold, rolesOf, write, writers } from '../replicated/scenario.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
+import { placesOf, stepsOf, survives, wasMet } from './goals.ts';
 
 const name = 'disk-full';
 
@@ -8,18 +10,18 @@ function fill({ run, driver }: Nodes, node: string, on: boolean): Promise<unknow
 }
 
 async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
-  for (const node of nodes.without(['stopped', 'impaired'], step.nodes)) {
+  for (const node of nodes.without(['stopped'], step.nodes)) {
     const proof = await fill(nodes, node, true);
-    nodes.begins({ fault: name, nodes: [node], text: 'its disk is full', effect: 'impaired' });
+    // A driver may be unable to write the files with which it starts a node.
+    nodes.begins({ fault: name, nodes: [node], text: 'its disk is full', effect: 'unreliable', cannotStart: true });
     nodes.proves(name, [node], proof);
   }
 }
 
 /** A server may exit on a full disk, or refuse writes until it is restarted. So each is left stopped, to be started again. */
 async function end(nodes: Nodes): Promise<void> {
-  const full = nodes.outages.all.flatMap(({ fault, node }) => (fault === name ? node : []));
-  await nodes.stop(full);
-  await Promise.all(nodes.ends('impaired', full, 'its disk has room').map((node) => fill(nodes, node, false)));
+  await nodes.stop(nodes.outages.under(name));
+  await Promise.all(nodes.ends(name, 'its disk has room').map((node) => fill(nodes, node, false)));
 }
 
 const supply: Supply = {
@@ -34,18 +36,38 @@ const supply: Supply = {
   }),
 };
 
+const full = stepsOf(name);
+const proof = [wasMet(name)];
+
 /** The disks of nodes have no room left. */
 export const diskFull: Fault = {
   name,
   title: 'a full disk',
+  state: 'out of disk space',
+  reach: 'all',
   needs: ['fillDisk'],
+  conflicts: [name],
   supply,
   actions: [
     {
-      ...{ name, weight: 2, hits: 'any', endedBy: 'heal', apply },
+      name,
       description: 'Fills the disks of nodes. Healing crashes the nodes, makes room, and starts them.',
+      weight: 2,
+      hits: 'any',
+      endedBy: 'heal',
       describe: (nodes) => `fill the disk of ${nodes}`,
+      apply,
     },
   ],
   end,
+  replicatedGoals(driver) {
+    // A server first uses up the files that it has allocated in advance.
+    const wait = hold(driver, 1000);
+    const steps = [writers, full('leader'), wait, heal, full(...rolesOf(driver)), wait];
+    return [{ ...survives(name, 'disks are full', ...steps), proof }];
+  },
+  shardedGoals(driver) {
+    const all = placesOf(driver);
+    return [{ ...survives(name, 'disks are full', full(...all.slice(0, 1)), write, full(...all), write), proof }];
+  },
 };

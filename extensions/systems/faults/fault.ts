@@ -1,22 +1,21 @@
 /** What a fault is. Each has one file in this folder, and a line in `index.ts`. */
-import type { MachineFaults, Store } from '../driver.ts';
+import type * as fc from 'fast-check';
+import type { AnyMembers, Members } from '../../../model/util/schema.ts';
+import type { FixedGoal } from '../checks.ts';
+import type { MachineFaults, Replicated, Store } from '../driver.ts';
 import type { Equipment, Machine } from '../nemesis/machine.ts';
+import type { ReplicatedStep } from '../replicated/step.ts';
+import type { Sharded } from '../sharded/driver.ts';
+import type { ShardStep } from '../sharded/step.ts';
 import type { Nodes } from '../store/nodes.ts';
+import type { FaultStep } from './step.ts';
 
-/** A step that begins or ends a fault. A scenario names nodes by their roles; an action gets their names. */
-export interface FaultStep {
-  readonly do: string;
-  readonly nodes: readonly string[];
-  /** One of the action's `ways`. */
-  readonly how?: string;
-  /** Decides what the action leaves to chance. */
-  readonly pick?: number;
-}
+export type { FaultStep };
 
 /** An open store, as each kind offers it to faults. */
 export interface Cluster {
   readonly nodes: Nodes;
-  /** Lets clients write, as far as the faults in force allow. */
+  /** Lets clients write and read, as far as the faults in force allow. */
   write(): Promise<void>;
   /** Ends all faults, waits until the cluster is at rest, and has its data checked. */
   settle(): Promise<void>;
@@ -24,12 +23,17 @@ export interface Cluster {
   failOver(): Promise<void>;
   /** Whether the design survives the loss of this node's disk in a cluster at rest. */
   canLose(node: string): boolean;
+  /** Stops a node of a cluster at rest, once the others have all that it holds. */
+  retire(node: string): Promise<void>;
   /** Stops a node, starts it with an empty disk, and settles. */
   replace(node: string): Promise<void>;
 }
 
-/** One sort of step. Shrinking drops steps, so it must do nothing where it does not apply. */
-export interface Action {
+/**
+ * One sort of step. Shrinking drops steps, so it must do nothing where it does not apply.
+ * @typeParam Parameters the further members of its steps. All are optional, so that a step needs only its nodes.
+ */
+export interface Action<Parameters extends object = object> {
   /** The step's `do`. */
   readonly name: string;
   /** For the schema of fixtures. */
@@ -40,12 +44,13 @@ export interface Action {
   readonly hits: 'one' | 'some' | 'any';
   /** The step that ends what it has begun: an action on the same nodes, or `heal`. Absent if it ends by itself. */
   readonly endedBy?: string;
-  /** Its variants. A step without `how` takes the first. */
-  readonly ways?: readonly string[];
-  /** Whether it reads the step's `pick`. */
-  readonly picks?: boolean;
-  describe(nodes: string, how: string | undefined): string;
-  apply(step: FaultStep, cluster: Cluster): Promise<void>;
+  /** How fixtures store its parameters, and how random scenarios draw them. */
+  readonly parameters?: {
+    readonly schema: Members<Parameters> & AnyMembers;
+    readonly arbitrary: fc.Arbitrary<Parameters>;
+  };
+  describe(nodes: string, parameters: Parameters): string;
+  apply(step: FaultStep & Parameters, cluster: Cluster): Promise<void>;
 }
 
 /** How the kit injects a fault itself, where the servers run under `Processes`. It may run in another process. */
@@ -62,10 +67,27 @@ export interface Fault {
   readonly name: string;
   /** Its name in a list of what was not tried. Without one, the fault is always on. */
   readonly title?: string;
+  /** Completes "b was ..." in a certificate. A fault of links uses the text of its events instead. */
+  readonly state?: string;
+  /**
+   * How many nodes it can hit at once. A replicated store gets it on each such target, under load and idle, by its first
+   * action, unless a fixed scenario does that already. Without a reach, it gets only the fault's own scenarios.
+   */
+  readonly reach?: 'minority' | 'all';
   /** The driver's methods that it calls. The first injects it, and returns the proof. */
   readonly needs: readonly (keyof Store)[];
+  /** It does not begin on a node that has one of these faults. */
+  readonly conflicts?: readonly string[];
   readonly supply?: Supply;
   readonly actions: readonly Action[];
   /** Ends it wherever it is in force. */
   end?(nodes: Nodes): Promise<void>;
+  /** Why this design cannot be given the fault, although its driver has the methods. */
+  obstacle?(driver: Store): string | undefined;
+  /** Whether a replicated store can be given the fault on a node in this role. True when absent. */
+  canHit?(driver: Replicated, role: 'leader' | 'follower'): boolean;
+  /** Its fixed scenarios for a replicated store. The first should be quick, since it runs before the other faults' second. */
+  replicatedGoals?(driver: Replicated): readonly FixedGoal<Replicated, ReplicatedStep>[];
+  /** Its fixed scenarios for a sharded store. They should be few, since such nodes tend to start slowly. */
+  shardedGoals?(driver: Sharded): readonly FixedGoal<Sharded, ShardStep>[];
 }

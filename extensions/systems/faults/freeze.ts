@@ -1,34 +1,46 @@
+import { freeze as freezeStep, rolesOf, scenario, write, writers } from '../replicated/scenario.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Fault } from './fault.ts';
+import { wasInForce } from './goals.ts';
+
+const name = 'freeze';
 
 async function suspend(nodes: Nodes, node: string): Promise<void> {
   await nodes.run.call({ method: 'freeze', node, args: [true] }, () => nodes.driver.freeze?.(node, true));
-  nodes.begins({ fault: freeze.name, nodes: [node], text: 'frozen', effect: 'frozen' });
+  nodes.begins({ fault: name, nodes: [node], text: 'frozen', effect: 'frozen' });
 }
 
 /** Nodes are suspended, and their connections stay open. */
 export const freeze: Fault = {
-  name: 'freeze',
+  name,
+  state: 'frozen',
+  reach: 'all',
   needs: ['freeze'],
   actions: [
     {
-      ...{
-        name: 'freeze',
-        description: 'Suspends those of the nodes that run.',
-        weight: 3,
-        hits: 'any',
-        endedBy: 'resume',
-      },
+      name,
+      description: 'Suspends those of the nodes that run.',
+      weight: 3,
+      hits: 'any',
+      endedBy: 'resume',
       describe: (nodes) => `freeze ${nodes}`,
       async apply(step, { nodes }) {
         await Promise.all(nodes.running(step.nodes).map((node) => suspend(nodes, node)));
       },
     },
     {
-      ...{ name: 'resume', description: 'Resumes those of the nodes that are frozen.', weight: 0, hits: 'any' },
+      name: 'resume',
+      description: 'Resumes those of the nodes that are frozen.',
+      weight: 0,
+      hits: 'any',
       describe: (nodes) => `resume ${nodes}`,
       apply: (step, { nodes }) => nodes.resume(step.nodes),
     },
   ],
   end: (nodes) => nodes.resume(nodes.outages.nodes('frozen')),
+  replicatedGoals(driver) {
+    const all = freezeStep(...rolesOf(driver));
+    const scenarios = scenario('all nodes freeze under load', writers, all, write);
+    return [{ properties: ['DU-1', 'WQ-3', 'WQ-6'], situation: wasInForce(name), isOptional: true, scenarios }];
+  },
 };

@@ -7,5 +7,8 @@ import { partition } from './partition.ts';
 import { power } from './power.ts';
 import { rollingRestart } from './rollingRestart.ts';
 
-/** Every fault, in the order in which they are ended. `crash` is last, since it starts what the others leave stopped. */
-export const faults: readonly Fault[] = [partition, power, diskFull, corruption, rollingRestart, freeze, crash];
+/**
+ * Every fault. Those that most often lose data come first, and are tried first. Faults are ended in the reverse order,
+ * so that `crash` starts the nodes which the others have left stopped.
+ */
+export const faults: readonly Fault[] = [crash, power, partition, freeze, diskFull, corruption, rollingRestart];

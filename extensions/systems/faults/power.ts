@@ -1,9 +1,23 @@
+import type { Replicated } from '../driver.ts';
+import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';
+import {
+  countCopies,
+  followersOf,
+  heal,
+  type ReplicatedGoal,
+  rolesOf,
+  start,
+  write,
+  writers,
+} from '../replicated/scenario.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
+import { placesOf, stepsOf, survives } from './goals.ts';
 
 const name = 'power';
+const cut = stepsOf(name);
 
 async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
-  const hit = nodes.without(['stopped', 'impaired'], step.nodes);
+  const hit = nodes.without(['stopped'], step.nodes);
   if (hit.length === 0) return;
   await nodes.resume(hit);
   const proof = await nodes.run.call({ method: 'cutPower', args: [hit] }, () => nodes.driver.cutPower?.(hit));
@@ -27,17 +41,53 @@ const supply: Supply = {
   }),
 };
 
+/** The leader's disk must not hide that the followers do not sync, so they are read before it returns. */
+function withoutTheLeader(driver: Replicated): readonly ReplicatedGoal[] {
+  if (toleratedOutages(driver) === 0 || driver.quorum === 1) return [];
+  const outage = [cut(...rolesOf(driver)), start(...followersOf(driver))];
+  if (driver.fixedLeader === undefined)
+    return isDynamic(driver)
+      ? []
+      : [survives(name, 'only the followers return from a power loss', writers, ...outage, write)];
+  const counted = survives(name, 'the followers are read after a power loss', write, ...outage, countCopies);
+  return driver.readNode ? [{ ...counted, properties: ['WQ-3'] }] : [];
+}
+
+function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  const roles = rolesOf(driver);
+  const all = cut(...roles);
+  const majority = cut(...roles.slice(-Math.floor(roles.length / 2) - 1));
+  return [
+    survives(name, 'all nodes lose power under load', writers, all, heal, all),
+    ...withoutTheLeader(driver),
+    survives(name, 'the leader loses power, and then a majority', writers, cut('leader'), write, heal, majority),
+  ];
+}
+
 /** Nodes die at one instant, and what they have not synced is gone. */
 export const power: Fault = {
   name,
   title: 'power loss, which alone shows a missing fsync',
+  state: 'down after a power loss',
+  reach: 'all',
   needs: ['cutPower'],
+  // Such a node could not be started again until its disk has room.
+  conflicts: ['disk-full'],
   supply,
   actions: [
     {
-      ...{ name, weight: 5, hits: 'any', endedBy: 'start', apply },
+      name,
       description: 'Cuts the power of nodes at one instant. They stay stopped.',
+      weight: 5,
+      hits: 'any',
+      endedBy: 'start',
       describe: (nodes) => `cut the power of ${nodes}`,
+      apply,
     },
   ],
+  replicatedGoals,
+  shardedGoals(driver) {
+    const all = placesOf(driver);
+    return [survives(name, 'one node loses power, and then all', cut(...all.slice(-1)), write, cut(...all))];
+  },
 };

@@ -1,22 +1,59 @@
-import type { Cluster, Fault, FaultStep } from './fault.ts';
+import * as fc from 'fast-check';
+import { flag, optional } from '../../../model/util/schema.ts';
+import type { Replicated } from '../driver.ts';
+import { type ReplicatedGoal, rolesOf, write, writers } from '../replicated/scenario.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+import { placesOf, stepsOf, survives } from './goals.ts';
 
 const name = 'rolling-restart';
+const IN_TURN = 'the nodes are shut down in turn';
 
-async function apply(step: FaultStep, cluster: Cluster): Promise<void> {
+interface Pace {
+  /** Whether each node stays down until the others have served without it. Otherwise it races with their election. */
+  readonly patient?: boolean;
+}
+
+async function apply(step: FaultStep & Pace, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   for (const node of step.nodes) {
     await cluster.settle();
     const proof = await nodes.run.call({ method: 'stopGracefully', node }, () => nodes.driver.stopGracefully?.(node));
     await nodes.stop([node], name, 'shut down');
     nodes.proves(name, [node], proof);
+    if (step.patient) await cluster.write();
     await nodes.start([node]);
   }
+}
+
+const action: Action<Pace> = {
+  name,
+  description: 'Shuts each node down and starts it, once all faults are over and the one before has caught up.',
+  weight: 1,
+  hits: 'any',
+  parameters: {
+    schema: { patient: optional('Writes and reads while each node is down.', flag) },
+    arbitrary: fc.record({ patient: fc.boolean() }),
+  },
+  describe: (nodes, { patient }) => `shut down${patient ? ', write,' : ''} and start in turn: ${nodes}`,
+  apply,
+};
+
+function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  const slowly = stepsOf<Pace>(name, { patient: true })(...rolesOf(driver).slice(-2));
+  const served = { properties: ['DU-1', 'WQ-12', 'RD-1'] };
+  return [
+    survives(name, IN_TURN, writers, stepsOf(name)(...rolesOf(driver))),
+    { ...survives(name, 'nodes are shut down for a while, idle', write, slowly), ...served },
+    { ...survives(name, 'nodes are shut down for a while, under load', writers, slowly), ...served },
+  ];
 }
 
 /** Nodes are asked to shut down, one after the other, as in an upgrade. */
 export const rollingRestart: Fault = {
   name,
   title: 'a rolling restart',
+  state: 'shut down',
+  reach: 'minority',
   needs: ['stopGracefully'],
   supply: {
     methods: (machine, { settleMs }) => ({
@@ -24,11 +61,7 @@ export const rollingRestart: Fault = {
         (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended after SIGTERM` : undefined,
     }),
   },
-  actions: [
-    {
-      ...{ name, weight: 1, hits: 'any', apply },
-      description: 'Shuts each node down and starts it, once all faults are over and the one before has caught up.',
-      describe: (nodes) => `shut down and start in turn: ${nodes}`,
-    },
-  ],
+  actions: [action],
+  replicatedGoals,
+  shardedGoals: (driver) => [survives(name, IN_TURN, stepsOf(name)(...placesOf(driver)))],
 };

@@ -1,6 +1,7 @@
 /** Which faults a run uses. */
 import { didYouMean } from '../../../model/util/closest.ts';
-import type { SystemDriver } from '../driver.ts';
+import { adviceFor } from '../advice.ts';
+import type { Store, SystemDriver } from '../driver.ts';
 import type { Fault } from './fault.ts';
 
 /** A fault that a run leaves out. */
@@ -31,9 +32,18 @@ export function lackingFor({ name, needs }: Fault, driver: SystemDriver): readon
   return needs.filter((method, nth) => Reflect.get(driver, method) === undefined || (isOff && nth === 0));
 }
 
+/** Only the kinds of stores have faults, and their drivers were validated. */
+function isStore(driver: SystemDriver): driver is Store {
+  return 'nodes' in driver;
+}
+
+function obstacleTo(fault: Fault, driver: SystemDriver): string | undefined {
+  return isStore(driver) ? fault.obstacle?.(driver) : undefined;
+}
+
 /** Those of the faults that a driver offers. */
 export function offeredBy(driver: SystemDriver, faults: readonly Fault[]): readonly Fault[] {
-  return faults.filter((fault) => lackingFor(fault, driver).length === 0);
+  return faults.filter((fault) => lackingFor(fault, driver).length === 0 && obstacleTo(fault, driver) === undefined);
 }
 
 function reasonAgainst(fault: Fault, driver: SystemDriver, names: readonly string[]): string | undefined {
@@ -43,11 +53,10 @@ function reasonAgainst(fault: Fault, driver: SystemDriver, names: readonly strin
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
   if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;
   const lacking = lackingFor(fault, driver);
-  if (lacking.length === 0) return undefined;
-  const isUnasked = names.length === 0 && lacking[0] === needs[0];
-  return (
-    driver.unavailable?.[name] ?? (isUnasked ? `see --nemesis ${name}` : `add ${lacking.join(' and ')} to the driver`)
-  );
+  if (lacking.length === 0) return obstacleTo(fault, driver);
+  const hasFailed = lacking.some((method) => driver.unavailable?.[method] !== undefined);
+  const isUnasked = names.length === 0 && lacking[0] === needs[0] && !hasFailed;
+  return driver.unavailable?.[name] ?? (isUnasked ? `see --nemesis ${name}` : adviceFor(lacking, driver));
 }
 
 /** Those of the optional faults that the driver lacks or does not promise, or that the user has left out. */

@@ -1,21 +1,19 @@
 /** What the kinds of stores derive from the list of faults. */
 import * as fc from 'fast-check';
-import { type AnyMembers, between, oneOf, optional, type SchemaOf } from '../../../model/util/schema.ts';
+import type { AnyMembers, SchemaOf } from '../../../model/util/schema.ts';
+import type { Step } from '../checks.ts';
 import type { Nodes } from '../store/nodes.ts';
-import type { Action, Fault, FaultStep } from './fault.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
-
-/** The largest `pick` of a step. */
-const LARGEST_PICK = 9999;
 
 /** The actions of these faults as cases of a schema. */
 export function faultCases(chosen: readonly Fault[], nodes: SchemaOf<readonly string[]>) {
   return chosen
     .flatMap(({ actions }) => actions)
-    .map(({ name, description, ways, picks }): [string, [string, AnyMembers]] => {
-      const how = ways && { how: optional(oneOf(ways)) };
-      return [name, [description, { nodes, ...how, ...(picks && { pick: optional(between(0, LARGEST_PICK)) }) }]];
-    });
+    .map(({ name, description, parameters }): [string, [string, AnyMembers]] => [
+      name,
+      [description, { nodes, ...parameters?.schema }],
+    ]);
 }
 
 /** @throws RangeError for a step that its schema would have refused. */
@@ -25,20 +23,32 @@ export function actionOf(step: FaultStep): Action & { readonly fault: Fault } {
   throw new RangeError(`no fault has the step ${step.do}`);
 }
 
+/** The fault that steps are about: the last in the list of all that they begin, since most scenarios also crash nodes. */
+export function faultIn(steps: readonly Step[]): Fault | undefined {
+  return faults.findLast(({ actions }) => actions.some(({ name }) => steps.some((step) => step.do === name)));
+}
+
+/** Takes a step whose nodes have their names. A fault leaves out the nodes on which it would conflict with another. */
+export function inject(step: FaultStep, cluster: Cluster): Promise<void> {
+  const { apply, weight, fault } = actionOf(step);
+  const conflicts = weight > 0 ? (fault.conflicts ?? []) : [];
+  const spared = conflicts.flatMap((name) => cluster.nodes.outages.under(name));
+  return apply({ ...step, nodes: step.nodes.filter((node) => !spared.includes(node)) }, cluster);
+}
+
 /** Random steps of an action, on a cluster of this size. */
 export function randomStep(
-  { name, hits, ways, picks }: Action,
+  { name, hits, parameters }: Action,
   aim: fc.Arbitrary<string[]>,
   size: number,
 ): fc.Arbitrary<FaultStep> {
   const most = { one: 1, some: Math.max(1, size - 1), any: size }[hits];
-  return fc.tuple(aim, fc.constantFrom(...(ways ?? [''])), fc.nat(LARGEST_PICK)).map(([nodes, how, pick]) => ({
-    ...{ do: name, nodes: nodes.slice(0, most) },
-    ...{ ...(ways && { how }), ...(picks && { pick }) },
-  }));
+  return fc
+    .tuple(aim, parameters?.arbitrary ?? fc.constant({}))
+    .map(([nodes, drawn]) => ({ do: name, nodes: nodes.slice(0, most), ...drawn }));
 }
 
-/** Ends every fault, and starts all nodes. */
-export async function endFaults(nodes: Nodes): Promise<void> {
-  for (const fault of faults) await fault.end?.(nodes);
+/** Ends these faults. With `crash` among them, that also starts all nodes. */
+export async function endFaults(nodes: Nodes, among = faults): Promise<void> {
+  for (const fault of among.toReversed()) await fault.end?.(nodes);
 }

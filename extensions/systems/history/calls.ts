@@ -5,7 +5,7 @@ import { clip } from '../../../reports/text.ts';
 import type { Call, HistoryEvent, Reply } from './events.ts';
 
 const writeMethods = new Set(['write', 'putKey', 'deleteKey']);
-const readMethods = new Set(['read', 'readNode', 'readKeys', 'list']);
+const readMethods = new Set(['read', 'readNode', 'readKeys', 'readValue', 'list']);
 /** Calls that are closer than this make one point of a plot. */
 const GRID = { columns: 300, rowsPerDecade: 8, leastMs: 0.1 };
 
@@ -40,6 +40,10 @@ export class Calls {
     this.#detail.push(
       event.type === 'call' ? argumentsOf(event) : event.type === 'answer' ? this.#resultOf(event) : '',
     );
+  }
+
+  methodAt(line: number): string {
+    return this.#method[line] ?? '';
   }
 
   timeOf(line: number): number {

@@ -1,5 +1,5 @@
 /** A checker is a fold over a history. It has no clock and calls no driver, so a stored history gives the same results. */
-import type { GridCell } from '../../../engine/search/index.ts';
+import type { GridCell, Hit } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** A broken promise. */
@@ -37,7 +37,10 @@ export interface CheckContext {
   isChecked(property: string): boolean;
   /** The one view of this class. Ask before the first event. It takes each event before those who have asked for it. */
   view<V extends View>(type: new (context: CheckContext) => V): V;
-  /** Violations of properties that are not checked are dropped. */
+  /**
+   * Violations of properties that the user has left out, or the driver does not promise, are dropped.
+   * @throws RangeError for a property that no check of the kind declares.
+   */
   fail(...violations: readonly Violation[]): void;
   /**
    * The same, but the session first ends all faults and checks the data. That may show what is really wrong: a late one
@@ -46,8 +49,14 @@ export interface CheckContext {
   suspect(...violations: readonly Violation[]): void;
   /** Counts one check of a property. */
   checked(property: string): void;
-  /** These events, and the current one, show the situation of a bug. */
+  /** These events, and the current one, show the situation of a goal. */
   saw(situation: string, ...lines: readonly number[]): void;
+  /** Puts a fact into the certificate, if this is a fixed scenario and it passes. Say only what these events show. */
+  state(fact: string, ...lines: readonly number[]): void;
+  /** Says how often a fault has hit a target on this system so far. It counts if the scenario passes. */
+  hit(hit: Hit): void;
+  /** Counts acknowledged writes that were read after the faults had ended. They count if the scenario passes. */
+  readBack(writes: number): void;
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
   /** Says what became of a fault at one request. */

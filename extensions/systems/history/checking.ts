@@ -1,5 +1,5 @@
 /** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
-import { addCell, type GridCell } from '../../../engine/search/index.ts';
+import { addCell, type GridCell, type Hit } from '../../../engine/search/index.ts';
 import type { CheckContext, Checker, Follower, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
@@ -25,11 +25,28 @@ export interface Observations {
   /** How often each property was checked. */
   readonly checks: Map<string, number>;
   readonly cells: Map<string, GridCell>;
+  /** The sentences for the certificate, each with its lines. */
+  readonly facts: Map<string, readonly number[]>;
+  readonly hits: Hit[];
+  readBack: number;
 }
 
 /** The results of a scenario that has not begun. */
 export function noObservations(): Observations {
-  return { events: [], violations: [], situations: new Map(), checks: new Map(), cells: new Map() };
+  return {
+    events: [],
+    violations: [],
+    situations: new Map(),
+    checks: new Map(),
+    cells: new Map(),
+    facts: new Map(),
+    hits: [],
+    readBack: 0,
+  };
+}
+
+function inOrder(lines: readonly number[]): readonly number[] {
+  return [...new Set(lines)].sort((one, other) => one - other);
 }
 
 /** The check of one history. */
@@ -46,8 +63,10 @@ export class Checking implements CheckContext {
   readonly #followers: readonly Follower[];
   readonly #pending = new Map<number, Call & HistoryEvent>();
 
+  /** @param declared the ids of all properties of the kind. */
   constructor(
     readonly header: Opened,
+    private readonly declared: readonly string[],
     checkers: readonly Checker[],
   ) {
     this.#followers = checkers.map((checker) => checker(this));
@@ -102,7 +121,7 @@ export class Checking implements CheckContext {
   fail(...violations: readonly Violation[]): void {
     for (const each of violations) {
       const isKnown = this.violations.some(({ property, kind }) => property === each.property && kind === each.kind);
-      if (isKnown || !this.isChecked(each.property)) continue;
+      if (!this.#counts(each) || isKnown) continue;
       this.note('check', `${each.property} fails: ${each.message}`);
       this.#seen.violations.push({ step: this.step, lines: [this.line], ...each });
     }
@@ -110,7 +129,7 @@ export class Checking implements CheckContext {
 
   suspect(...violations: readonly Violation[]): void {
     for (const each of violations)
-      if (this.isChecked(each.property)) this.#suspected.push({ step: this.step, lines: [this.line], ...each });
+      if (this.#counts(each)) this.#suspected.push({ step: this.step, lines: [this.line], ...each });
   }
 
   checked(property: string): void {
@@ -119,9 +138,19 @@ export class Checking implements CheckContext {
   }
 
   saw(situation: string, ...lines: readonly number[]): void {
-    if (this.#seen.situations.has(situation)) return;
-    const cited = [...new Set([...lines, this.line])].sort((one, other) => one - other);
-    this.#seen.situations.set(situation, cited);
+    if (!this.#seen.situations.has(situation)) this.#seen.situations.set(situation, inOrder([...lines, this.line]));
+  }
+
+  state(fact: string, ...lines: readonly number[]): void {
+    if (!this.#seen.facts.has(fact)) this.#seen.facts.set(fact, inOrder(lines.length > 0 ? lines : [this.line]));
+  }
+
+  hit(hit: Hit): void {
+    this.#seen.hits.push(hit);
+  }
+
+  readBack(writes: number): void {
+    this.#seen.readBack += writes;
   }
 
   note(lane: string, text: string, fault?: TimelineEvent['fault']): void {
@@ -131,6 +160,11 @@ export class Checking implements CheckContext {
 
   cell(cell: GridCell): void {
     addCell(this.#seen.cells, cell);
+  }
+
+  #counts({ property }: Violation): boolean {
+    if (this.declared.includes(property)) return this.isChecked(property);
+    throw new RangeError(`a checker reports a violation of ${property}, which no check declares`);
   }
 
   #track(event: HistoryEvent): void {

@@ -21,8 +21,11 @@ export interface Opened {
     readonly seed?: number | undefined;
     readonly suites?: readonly string[] | undefined;
     readonly properties?: readonly string[] | undefined;
+    readonly scenarios?: readonly string[] | undefined;
     readonly nemesis?: readonly string[] | undefined;
   };
+  /** The names of the fixed scenarios that the run has set out to play. The first released histories lack it. */
+  readonly planned?: readonly string[];
   /** The size of the cluster, if `open` was given one. */
   readonly nodes?: number;
 }
@@ -71,10 +74,13 @@ export interface Reply {
 export type Link = readonly [from: string, to: string];
 
 /**
- * What a fault does to its nodes. Those that are `stopped` or `frozen` store nothing. An `impaired` one may or may not work,
- * and neither starts nor loses power meanwhile. A `damaged` one may hold anything.
+ * What a fault does to its nodes. Those that are `stopped` or `frozen` store nothing. An `unreliable` one may or may not
+ * work, and a `damaged` one may hold anything. Only released histories have `impaired`: unreliable, and unable to start.
  */
-export const effects = ['stopped', 'frozen', 'impaired', 'damaged'] as const;
+export const effects = ['stopped', 'frozen', 'unreliable', 'damaged', 'impaired'] as const;
+
+/** What a fault does to links. Packets on a `delayed` link do arrive, but there is no telling when. */
+export const linkEffects = ['cut', 'delayed'] as const;
 
 /** One of {@link effects}. */
 export type Effect = (typeof effects)[number];
@@ -88,9 +94,14 @@ export interface FaultEvent {
   readonly nodes: readonly string[];
   /** What happens to each of them, such as `crashed`. */
   readonly text: string;
+  /** Absent if the nodes must go on working. */
   readonly effect?: Effect;
-  /** The links that are cut, each as two nodes. */
+  /** The nodes are not started while it lasts. */
+  readonly cannotStart?: boolean;
+  /** The directions that it affects, each as two nodes. */
   readonly links?: readonly (readonly string[])[];
+  /** `cut` when absent. */
+  readonly linkEffect?: (typeof linkEffects)[number];
 }
 
 /** Something that is no answer of one call, such as the proof that a fault took effect, or a request to a store. */

@@ -1,17 +1,24 @@
 /** The first event of a history has all that checkers may know of the driver. */
 import { version as kit } from '../../../reports/version.ts';
+import { membersIn } from '../adapted.ts';
 import type { SystemDriver } from '../driver.ts';
-import type { AnyKind } from '../kind.ts';
-import { membersOf, validated } from '../validate.ts';
+import { type AnyKind, propertiesOf } from '../kind.ts';
+import { redact } from '../support/secrets.ts';
+import { validated } from '../validate.ts';
 import { Checking } from './checking.ts';
 import type { Opened } from './events.ts';
 
 /** Only members that the kit knows are stored: others may be clients with their passwords. */
 export function headerOf(kind: AnyKind, driver: SystemDriver, run: Pick<Opened, 'checked' | 'settleMs'>): Opened {
-  const members = Object.keys(membersOf(kind)).map((name): [string, unknown] => [name, Reflect.get(driver, name)]);
+  const members = Object.entries(membersIn(kind, driver));
+  const values = Object.fromEntries(members.filter(([, value]) => typeof value !== 'function'));
   return {
-    ...{ type: 'opened', kind: 'tabletproof-history', version: 1, kit, date: new Date().toISOString() },
-    driver: Object.fromEntries(members.filter(([, value]) => value !== undefined && typeof value !== 'function')),
+    type: 'opened',
+    kind: 'tabletproof-history',
+    version: 1,
+    kit,
+    date: new Date().toISOString(),
+    driver: { ...values, ...(driver.notes && { notes: driver.notes.map(redact) }) },
     methods: members.flatMap(([name, value]) => (typeof value === 'function' ? name : [])),
     ...run,
   };
@@ -35,5 +42,9 @@ export function promisesIn({ driver, methods }: Opened): ReturnType<typeof valid
  */
 export function checkingFor(header: Opened): Checking {
   const { kind, driver } = promisesIn(header);
-  return new Checking(header, kind.checkers?.(driver) ?? []);
+  return new Checking(
+    header,
+    propertiesOf(kind).map(({ id }) => id),
+    kind.checks.map((check) => check.checker(driver)),
+  );
 }

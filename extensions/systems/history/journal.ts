@@ -1,6 +1,6 @@
 /** What reports tell of a history. It comes from the events alone, so a stored history gives the same report. */
 import type { RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
-import { sumCounted } from '../../../engine/search/index.ts';
+import { highestHits, sumCounted } from '../../../engine/search/index.ts';
 import { figure } from '../../../reports/cases/figures.ts';
 import type { FailureProof } from '../../../reports/cases/kind.ts';
 import { clip } from '../../../reports/text.ts';
@@ -24,6 +24,8 @@ type Entry = Exclude<HistoryEvent, Call | Reply> & { readonly line: number };
 
 /** Of the faults between the events that prove a violation, the last are shown. */
 const MOST_FAULTS = 8;
+/** A fixed scenario states a few facts. One from a file could state any number. */
+const MOST_FACTS = 50;
 
 function wordsFor(event: Entry): string {
   if (event.type === 'fault') return `${event.nodes.join(', ')}: ${event.text}`;
@@ -69,8 +71,8 @@ function spansOf(entries: readonly Entry[], endMs: number) {
   return spans.reverse();
 }
 
-const isOutage = ({ effect, links }: FaultEvent): boolean =>
-  effect === 'stopped' || effect === 'frozen' || Boolean(links?.length);
+const isOutage = ({ effect, links, linkEffect }: FaultEvent): boolean =>
+  effect === 'stopped' || effect === 'frozen' || (Boolean(links?.length) && linkEffect !== 'delayed');
 
 function outcomeOf(violations: readonly Violation[], last: Entry | undefined): RunSummary['outcome'] {
   if (violations.length > 0) return violations.every(({ isLate }) => isLate) ? 'late' : 'fail';
@@ -102,23 +104,40 @@ export class Journal {
     if (event.type !== 'call' && event.type !== 'answer') this.#entries.push({ ...event, line: this.line });
   }
 
+  /** The method that was called at a line. */
+  methodAt(line: number): string {
+    return this.#calls.methodAt(line);
+  }
+
   /** Tells the events that were not told yet. */
-  account({ violations, cells }: Observations): Account {
-    const [entries, first] = [this.#entries.slice(this.#told.entries), this.#told.line + 1];
+  account({ violations, cells, facts, hits, readBack }: Observations): Account {
+    const entries = this.#entries.slice(this.#told.entries);
+    const first = this.#told.line + 1;
     this.#told = { line: this.line, entries: this.#entries.length };
     const scenario = entries.find((each) => each.type === 'scenario');
     const lost = new Set(violations.flatMap((each) => each.lost ?? []));
     const began = scenario?.line ?? first;
-    const plot = this.#plotFrom(began, entries, lost);
-    const totals = { ...this.#totalsFrom(first, entries), scenarios: scenario ? 1 : 0, lost: lost.size };
+    const outcome = outcomeOf(violations, entries.at(-1));
+    const isFixed = scenario?.name !== undefined;
+    const hasPassed = outcome === 'pass';
+    const stated = [...facts].slice(0, MOST_FACTS).map(([situation, lines]) => ({ situation, file: this.file, lines }));
     const summary = {
-      ...{
-        name: nameOf(scenario, first === 1),
-        isFixed: scenario?.name !== undefined,
-        purpose: scenario?.purpose ?? 'search',
+      name: nameOf(scenario, first === 1),
+      isFixed,
+      purpose: scenario?.purpose ?? 'search',
+      outcome,
+      file: this.file,
+      lines: [first, this.line],
+      totals: {
+        ...this.#totalsFrom(first, entries),
+        scenarios: scenario ? 1 : 0,
+        lost: lost.size,
+        ...(hasPassed && readBack > 0 && { readBack }),
+        ...(hasPassed && hits.length > 0 && { hits: highestHits(hits) }),
       },
-      ...{ outcome: outcomeOf(violations, entries.at(-1)), file: this.file, lines: [first, this.line], totals, plot },
+      plot: this.#plotFrom(began, entries, lost),
       ...(cells.size > 0 && { cells: [...cells.values()] }),
+      ...(hasPassed && isFixed && stated.length > 0 && { facts: stated }),
     };
     const stepTexts = entries.flatMap((each) => (each.type === 'step' ? each.text : []));
     const proofs = violations.map((each) => this.#proofOf(each, began));

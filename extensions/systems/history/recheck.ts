@@ -8,17 +8,21 @@ import {
   emptyResult,
   type FindingStatus,
   findingKey,
+  goalResult,
   mergeResults,
+  NOT_BROUGHT_ABOUT,
+  pendingGoal,
   reachedGoal,
 } from '../../../engine/search/index.ts';
 import { lineError } from '../../../fixtures/lines.ts';
 import type { HistoryPlaces } from '../../../reports/cases/histories.ts';
 import { sizeOf, withEarlier } from '../earlier.ts';
 import type { SystemScenario } from '../kind.ts';
-import { ATTEMPTS, checkedRun, cutAt, leftOut, type SystemFailure, type SystemRun } from '../outcome.ts';
+import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from '../outcome.ts';
 import { planFor } from '../plan.ts';
 import type { Opened } from './events.ts';
 import { promisesIn } from './header.ts';
+import { wasPlanned } from './planned.ts';
 import { type OnRun, readHistory } from './read.ts';
 
 type Finding = CaseFinding<SystemScenario, SystemFailure>;
@@ -42,17 +46,22 @@ class Recheck {
   readonly #found: (readonly [Finding, string])[] = [];
   readonly #confirmations: Confirmation[] = [];
 
-  constructor(readonly header: Opened) {
+  /** @param played the names of the fixed scenarios in all histories. */
+  constructor(
+    readonly header: Opened,
+    played: ReadonlySet<string>,
+  ) {
     const { kind, driver } = promisesIn(header);
-    this.plan = planFor(kind, driver, header.selection ?? {});
+    const today = planFor(kind, driver, header.selection ?? {});
     // The checkers drop the violations of any other property, so it must not pass.
-    const properties = this.plan.properties.filter(({ id }) => header.checked.includes(id));
-    this.target = { properties, ...leftOut(kind, { ...this.plan, properties }), version: driver.serverVersion, sizeOf };
-    const goals = this.plan.goals.map(({ cases: _, ...goal }) => ({
-      ...goal,
-      obstacle: goal.obstacle ?? 'these histories lack a fixed scenario that passes',
-    }));
-    this.#result = { ...emptyResult(), goals };
+    const properties = today.properties.filter(({ id }) => header.checked.includes(id));
+    const goals = today.goals.filter(
+      ({ cases, obstacle }) => obstacle !== undefined || cases.some(({ name }) => wasPlanned(header, played, name)),
+    );
+    this.plan = { ...today, properties, goals };
+    this.target = { properties, ...scopeOf(kind, this.plan), version: driver.serverVersion, sizeOf };
+    const pending = goals.map((goal) => pendingGoal(goal, 'these histories lack a fixed scenario that passes'));
+    this.#result = { ...emptyResult(), goals: pending };
   }
 
   add(scenario: SystemScenario, run: SystemRun): void {
@@ -80,9 +89,11 @@ class Recheck {
   #addSearched({ name }: SystemScenario, checked: Checked<SystemFailure>, number: number): void {
     addChecked(this.#result, checked);
     this.#result.runs += Number(number > 0);
-    for (const [nth, { cases, ...goal }] of this.plan.goals.entries()) {
-      const reached = cases.some((each) => each.name === name) && reachedGoal(goal, checked);
-      if (reached && this.#result.goals[nth]?.obstacle !== undefined) this.#result.goals[nth] = reached;
+    const hasEnded = checked.summaries?.at(-1)?.outcome !== 'cut short';
+    for (const [nth, goal] of this.plan.goals.entries()) {
+      if (this.#result.goals[nth]?.obstacle === undefined || !goal.cases.some((each) => each.name === name)) continue;
+      const unreached = hasEnded ? { ...goalResult(goal), obstacle: NOT_BROUGHT_ABOUT } : undefined;
+      this.#result.goals[nth] = reachedGoal(goal, checked) ?? unreached ?? this.#result.goals[nth];
     }
   }
 
@@ -112,21 +123,22 @@ class Recheck {
  * @throws MissingInputError
  */
 export async function recheck(histories: HistoryPlaces) {
-  const checks: Recheck[] = [];
+  const headers: Opened[] = [];
   const runs: Parameters<OnRun>[] = [];
   let firstProblem: string | undefined;
   for (const [name, path] of histories) {
     const { problem, cutOff } = await readHistory(path, name, (header) => {
-      if (runOf(header) !== runOf(checks[0]?.header ?? header))
+      if (runOf(header) !== runOf(headers[0] ?? header))
         throw lineError(path, 1, 'its driver or options differ from those of the first', 'the histories of one run');
-      // The search has made its plan for the cluster of the usual size.
-      if (checks.every((each) => each.header.nodes !== undefined)) checks.unshift(new Recheck(header));
+      headers.push(header);
       return (...played) => runs.push(played);
     });
     firstProblem ??= cutOff?.message ?? problem;
   }
-  const [check] = checks;
-  if (check === undefined) throw new RangeError('there is no history to check');
+  // The search has made its plan for the cluster of the usual size.
+  const usual = headers.find(({ nodes }) => nodes === undefined) ?? headers[0];
+  if (usual === undefined) throw new RangeError('there is no history to check');
+  const check = new Recheck(usual, new Set(runs.flatMap(([{ name }]) => name ?? [])));
   check.interrupt(firstProblem);
   for (const played of runs) check.add(...played);
   const { target, plan, result, header } = check;

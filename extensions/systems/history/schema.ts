@@ -21,7 +21,7 @@ import {
   texts,
   words,
 } from '../../../model/util/schema.ts';
-import { effects, type HistoryEvent, type Opened } from './events.ts';
+import { effects, type HistoryEvent, linkEffects, type Opened } from './events.ts';
 
 const YEAR_MS = 366 * 86_400_000;
 const atMs = described('Since the first line.', refined(decimal(0), { maximum: YEAR_MS }));
@@ -30,6 +30,7 @@ const selection = open<NonNullable<Opened['selection']>>({
   seed: optional(integer()),
   suites: optional(texts),
   properties: optional(texts),
+  scenarios: optional(texts),
   nemesis: optional(texts),
 });
 
@@ -48,6 +49,7 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       checked: described('The properties that were selected and are promised.', texts),
       settleMs: described("The deadline of a wait: the driver's, or twice that to confirm a failure.", decimal(0)),
       selection: optional('What the user has asked for.', selection),
+      planned: optional('The fixed scenarios that the run has set out to play.', texts),
       nodes: optional('The size of the cluster, if `open` was given one.', between(1, 99)),
     },
   ],
@@ -87,7 +89,9 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       nodes: texts,
       text: words,
       effect: optional(oneOf(effects)),
-      links: optional('The directions that are cut, each as two nodes.', listOf(texts)),
+      cannotStart: optional('The nodes are not started while it lasts.', flag),
+      links: optional('The directions that it affects, each as two nodes.', listOf(texts)),
+      linkEffect: optional('`cut` when absent.', oneOf(linkEffects)),
     },
   ],
   observed: [

@@ -52,6 +52,18 @@ test.each<[string, OpenSystem, SystemOptions, string]>([
   ['a replicated store', () => memoryCluster(), { jobs: 2 }, 'conforms'],
   ['a sharded store', () => new MemoryShards(), {}, 'conforms'],
   ['a backup job', () => memoryBackups(), {}, 'conforms'],
+  [
+    'a second system that cannot be opened',
+    (size) => (size === undefined ? { ...sound(), clusterSizes: [3] } : Promise.reject(new Error('no port'))),
+    { ...durability, runs: 8 },
+    'unknown',
+  ],
+  [
+    'a driver whose readNode never works',
+    () => ({ ...sound(), readNode: () => Promise.reject(new Error('no table')) }),
+    durability,
+    'conforms',
+  ],
   ['a loss', lossy, durability, 'violates'],
   [
     'a deadline that is missed again',
@@ -118,6 +130,20 @@ test('a lost write is shown from its acknowledgement to the read, and its histor
   expect((await checkHistory(join(out, 'earlier', earlier, 'history.jsonl'))).verdict).toBe('violates');
 });
 
+test('a password in the names of nodes reaches no file, and the driver still gets its own names', async () => {
+  const url = 'redis://app:hunter2secret@127.0.0.1/a';
+  const asked = new Set<string>();
+  const { out, verdict } = await reported(() => {
+    const store = lossy();
+    const stop = (node: string) => store.stop(node).then(() => asked.add(node));
+    return { ...store, nodes: [url], fixedLeader: url, stop };
+  });
+  expect([verdict, [...asked]]).toEqual(['violates', [url]]);
+  const files = readdirSync(out, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
+  expect(files.filter((name) => textIn(out, name).includes('hunter2'))).toEqual([]);
+  expect(textIn(out, 'report.md')).toContain('127.0.0.1/a');
+});
+
 test('a subject that was not selected does not pass', async () => {
   const { subjects } = await reported(() => memoryCluster('counts connections'), { suites: ['clones'], runs: 0 });
   expect(subjects.map(({ subject, verdict }) => `${subject}: ${verdict}`)).toEqual([
@@ -144,7 +170,7 @@ test('a fault that the driver offers is not tried until a scenario has it', asyn
 test('the last line of an unknown run begins with its cause', async () => {
   expect((await reported(sound, {})).verdictLine).toMatch(/^unknown: add freeze to the driver; no verdict on WQ-3/);
   expect((await reported(sound, { ...durability, timeLimitMs: 10 })).verdictLine).toMatch(
-    /^unknown: the run ended first/,
+    /^unknown: out of time after 0 of 3 scenarios/,
   );
 });
 

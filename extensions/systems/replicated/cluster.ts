@@ -5,11 +5,11 @@ import type { Cluster } from '../faults/fault.ts';
 import { endFaults } from '../faults/steps.ts';
 import { type Run, Stopped } from '../run.ts';
 import { Client } from '../store/client.ts';
-import { Load } from '../store/load.ts';
+import { isWornOut, Load } from '../store/load.ts';
 import { Nodes } from '../store/nodes.ts';
 import { Liveness } from './liveness.ts';
 import { Probes } from './probes.ts';
-import { canReachQuorum, isDynamic, outlook, toleratedOutages } from './quorum.ts';
+import { canLoseDisk, canReachQuorum, canSeeRefill, isDynamic, isLazy, outlook } from './quorum.ts';
 import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
@@ -23,12 +23,19 @@ export class ReplicatedCluster implements Cluster {
   readonly liveness: Liveness;
   readonly #load: Load;
   readonly #probes: Probes;
+  /** The node that has got an empty disk since the cluster last came to rest. */
+  #emptied: string | undefined;
+  /** Where the kit cannot see when nodes have caught up: the time by which the driver's `settleMs` promises that. */
+  #levelAtMs = 0;
+  /** Whether a node may still be filling an empty disk, although the cluster is at rest. */
+  #mayBeRefilling = false;
 
   constructor(
     private readonly driver: Replicated,
     private readonly run: Run,
   ) {
-    [this.nodes, this.client] = [new Nodes(driver, run), new Client(driver, run)];
+    this.nodes = new Nodes(driver, run);
+    this.client = new Client(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
     this.liveness = new Liveness(driver, run, this.client, this.roles);
     this.#load = new Load(this.client, run);
@@ -40,6 +47,11 @@ export class ReplicatedCluster implements Cluster {
   /** Whether enough of the right nodes reach each other to take a write. */
   get hasQuorum(): boolean {
     return outlook(this.driver, this.nodes.outages) !== 'need not';
+  }
+
+  /** Whether the next scenario is quicker on a new system, because this one has much data or would first need a long wait. */
+  get isWornOut(): boolean {
+    return isWornOut(this.client) || this.#mayBeRefilling;
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -56,9 +68,9 @@ export class ReplicatedCluster implements Cluster {
       if (!(await liveness.write())) return;
       await this.#probes.expectCrashes();
       await this.#load.advance(WRITES.inAStep, liveness.patienceMs);
-      if (nodes.outages.cut) await client.read(liveness.patienceMs);
+      if (!nodes.outages.isFaultless) await liveness.read();
     } else {
-      await client.write(liveness.patienceMs);
+      await Promise.all([client.write(liveness.patienceMs), liveness.read()]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
   }
@@ -72,13 +84,26 @@ export class ReplicatedCluster implements Cluster {
   /** Ends all faults and then the load, and reads everything. */
   async heal(): Promise<void> {
     const { driver, run, liveness, nodes } = this;
+    const wasDisturbed = nodes.outages.disturbed.size > 0;
     await endFaults(nodes);
     await liveness.serve();
-    if (this.#load.isRunning) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
+    if (wasDisturbed) this.#levelAtMs = performance.now() + run.settleMs;
+    const needsRepair = driver.repair !== undefined && wasDisturbed && (!isLazy(driver) || this.#emptied !== undefined);
+    if (this.#load.isRunning && !needsRepair) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
+    const wasLoaded = await this.#load.stop(liveness.patienceMs);
     // One write after all others shows which nodes are up to date.
-    if (await this.#load.stop(liveness.patienceMs)) await liveness.serve();
-    if (!(await liveness.contents())) run.isReusable = false;
+    if (wasLoaded) await liveness.serve();
+    if (needsRepair) await nodes.repair();
+    const refilled = this.#emptied === undefined ? [] : [this.#emptied];
+    this.#emptied = undefined;
+    if (!(await liveness.contents(refilled))) run.isReusable = false;
     else if (!run.isFailing) await this.countFullCopies(driver.nodes);
+  }
+
+  /** No design survives a further fault before an empty disk is full again. */
+  async awaitRefill(): Promise<void> {
+    if (this.#mayBeRefilling) await this.#awaitLevel();
+    this.#mayBeRefilling = false;
   }
 
   async settle(): Promise<void> {
@@ -90,21 +115,34 @@ export class ReplicatedCluster implements Cluster {
     if (wasLoaded) await this.startLoad();
   }
 
-  /** The node that was started last first catches up, so that it can win. */
+  /** The leader fails while a damaged node is starting, which may then win. Afterwards that node gets its turn to be read. */
   async failOver(): Promise<void> {
-    const { driver, nodes, run } = this;
-    await this.liveness.catchUp(nodes.lastStarted, run.settleMs / 8);
-    if (driver.leader === undefined || isDynamic(driver) || nodes.outages.exited.size > 0) return;
-    const leader = await this.roles.leader(4 * this.liveness.patienceMs);
-    const healthy = nodes.without(['damaged']).filter((node) => node === leader);
-    await nodes.stop(healthy);
-    await this.write();
-    await nodes.start(healthy);
-    await this.liveness.catchUp(healthy, run.settleMs / 8);
+    const { driver, nodes, run, liveness } = this;
+    const damaged = nodes.outages.nodes('damaged');
+    if (driver.leader && !isDynamic(driver) && !isLazy(driver) && nodes.outages.exited.size === 0) {
+      const leader = await this.roles.leader(4 * liveness.patienceMs);
+      const healthy = nodes.without(['damaged']).filter((node) => node === leader);
+      await nodes.stop(healthy);
+      await this.write();
+      await nodes.start(healthy);
+      await liveness.catchUp(healthy, run.settleMs / 8);
+    }
+    await liveness.catchUp(damaged, run.settleMs / 8);
+    // A client that takes the nodes in turn thus asks each of them.
+    for (const _ of driver.nodes) await liveness.read();
   }
 
   canLose(node: string): boolean {
-    return node !== this.driver.fixedLeader && toleratedOutages(this.driver) > 0 && this.driver.quorum > 1;
+    return node !== this.driver.fixedLeader && canLoseDisk(this.driver);
+  }
+
+  async retire(node: string): Promise<void> {
+    // In a lazy design, a write that comes after the repair could again be on too few nodes.
+    const wasLoaded = isLazy(this.driver) && (await this.#load.stop(this.liveness.patienceMs));
+    if (isLazy(this.driver)) await this.nodes.repair();
+    else if (!canSeeRefill(this.driver)) await this.#awaitLevel();
+    await this.nodes.stop([node]);
+    if (wasLoaded) await this.startLoad();
   }
 
   async replace(node: string): Promise<void> {
@@ -112,7 +150,9 @@ export class ReplicatedCluster implements Cluster {
     // An empty node may vote for one that lacks what it had acknowledged, so the others first get a quorum without it.
     if (this.hasQuorum && this.driver.fixedLeader === undefined) await this.#writeWithout(node);
     await this.nodes.replace(node);
+    this.#emptied = node;
     await this.settle();
+    this.#mayBeRefilling = !canSeeRefill(this.driver);
     await this.nodes.syncDisks([node]);
   }
 
@@ -131,7 +171,11 @@ export class ReplicatedCluster implements Cluster {
   }
 
   async #writeWithout(node: string): Promise<void> {
-    this.nodes.ends('damaged', [node], 'its disk is removed');
+    this.nodes.endsEffect('damaged', 'its disk is removed', [node]);
     await this.liveness.write();
+  }
+
+  async #awaitLevel(): Promise<void> {
+    await this.run.sleep(Math.max(0, this.#levelAtMs - performance.now()));
   }
 }

@@ -1,15 +1,46 @@
 import type { Replicated } from '../driver.ts';
+import { targets } from '../faults/hits.ts';
 import { faults } from '../faults/index.ts';
+import { offeredBy } from '../faults/selection.ts';
+import { faultIn } from '../faults/steps.ts';
 import type { Kind } from '../kind.ts';
-import { notTriedOn, storeMembers } from '../store/kind.ts';
-import { bugsOf } from './bugs.ts';
-import { checkersOf } from './checkers/index.ts';
-import { isDynamic } from './quorum.ts';
+import { seconds } from '../run.ts';
+import { dispensableOnStores, notTriedOn, storeMembers } from '../store/kind.ts';
+import { checks } from './checks/index.ts';
+import { gridGoals, targetsOf } from './grid.ts';
+import { isDynamic, longestOutageMs } from './quorum.ts';
+import type { ReplicatedGoal } from './scenario.ts';
 import { ReplicatedSession } from './session.ts';
-import { describeStep, lacking, type ReplicatedStep, simplerSteps, stepSchema } from './steps.ts';
+import type { ReplicatedStep } from './step.ts';
+import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
 import { swarm } from './swarm.ts';
 
-/** Stores in which each node holds everything: write quorum and clones. */
+/** Each fault's first goal, then those of the checks, then the faults' others, and last what is left of the grid. */
+function goals(driver: Replicated, ofChecks: readonly ReplicatedGoal[]): readonly ReplicatedGoal[] {
+  const offered = offeredBy(driver, faults);
+  const ofFaults = offered.map((fault) => fault.replicatedGoals?.(driver) ?? []);
+  const written = [
+    ...ofFaults.flatMap((own) => own.slice(0, 1)),
+    ...ofChecks,
+    ...ofFaults.flatMap((own) => own.slice(1)),
+  ];
+  return [...written, ...gridGoals(offered, driver, written)];
+}
+
+function notTried(driver: Replicated): readonly string[] {
+  const hasFailover = driver.fixedLeader === undefined;
+  return [
+    `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
+    `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', a bridged or one-way partition, or a leader that is cut off' : ''}`,
+    ...(driver.compact ? [] : ['catching up after the log was discarded (add compact to the driver)']),
+    ...(driver.dynamicQuorum === undefined && isDynamic(driver)
+      ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
+      : []),
+    ...notTriedOn(driver),
+  ];
+}
+
+/** Stores in which each node holds everything, or its share of each item: write quorum and clones. */
 export const replicated: Kind<Replicated, ReplicatedStep> = {
   name: 'replicated',
   marker: 'quorum',
@@ -20,39 +51,27 @@ export const replicated: Kind<Replicated, ReplicatedStep> = {
     clusterSizes: 'counts?',
     fixedLeader: 'string?',
     staleReads: 'boolean?',
+    lazyRepair: 'boolean?',
     writeTimeoutMs: 'count?',
     leader: 'function?',
     restoreQuorum: 'function?',
     compact: 'function?',
     fullCopies: 'function?',
   },
-  properties: [
-    { id: 'WQ-3', subjects: ['quorum'], title: 'an acknowledged write is on a quorum of nodes' },
-    { id: 'WQ-6', subjects: ['quorum'], title: 'a read returns no failed write, and nothing that nobody wrote' },
-    { id: 'WQ-12', subjects: ['quorum'], title: 'writes succeed while a quorum of nodes runs' },
-    { id: 'WQ-13', subjects: ['quorum'], title: 'no write is acknowledged while fewer nodes than the quorum run' },
-    { id: 'DU-1', subjects: ['quorum', 'clones'], title: 'a read returns every write acknowledged before it' },
-    { id: 'CL-1', subjects: ['clones'], title: 'a short outage needs no full copy' },
-    { id: 'CL-4', subjects: ['clones'], title: 'once they have caught up, all nodes hold the same' },
-    { id: 'SC-11', subjects: ['clones'], title: 'a node with an empty disk gets a complete copy' },
-    { id: 'SC-24', subjects: ['clones'], title: 'once faults are over, every node catches up' },
-  ],
+  dispensable: [...dispensableOnStores, 'leader', 'compact', 'fullCopies'],
+  checks,
+  mainSubject: 'quorum',
   stepSchema,
   problems: ({ nodes, quorum, fixedLeader, leader }) => [
     ...(quorum > nodes.length ? [`quorum is ${quorum}, but there are only ${nodes.length} nodes`] : []),
     ...(fixedLeader === undefined || nodes.includes(fixedLeader) ? [] : ['fixedLeader must be one of the nodes']),
     ...(fixedLeader !== undefined && leader !== undefined ? ['give fixedLeader or leader(), not both'] : []),
   ],
-  bugs: bugsOf,
+  goals,
   faults,
-  checkers: checkersOf,
-  notTried: (driver) => [
-    ...(driver.compact ? [] : ['catching up after the log was discarded (add compact to the driver)']),
-    ...(driver.dynamicQuorum === undefined && isDynamic(driver)
-      ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
-      : []),
-    ...notTriedOn(driver),
-  ],
+  faultOf: (steps) => (steps.some((step) => step.do === 'replace') ? 'empty disk' : (faultIn(steps)?.name ?? '')),
+  targetsOf: (fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),
+  notTried,
   swarm,
   maxSteps: 10,
   simpler: simplerSteps,

@@ -5,7 +5,7 @@ import type { Client } from '../store/client.ts';
 import type { Copy, Dataset } from '../store/dataset.ts';
 import { lostIn } from '../store/durability.ts';
 import { Waits } from '../store/waits.ts';
-import { outlook, toleratedOutages } from './quorum.ts';
+import { cutOff, isLazy, outlook, toleratedOutages } from './quorum.ts';
 import type { Roles } from './roles.ts';
 
 /** The waits on one open system. */
@@ -24,16 +24,34 @@ export class Liveness extends Waits<Replicated> {
     const [{ driver, run }, outages, writes] = [this, this.outages, this.writing()];
     if (outages.isFaultless) return this.serve().then(() => true);
     if (outlook(driver, outages) === 'may' || driver.notPromised?.['WQ-12'] !== undefined) {
-      const isImpaired = outages.nodes('impaired', 'damaged').length > 0;
       const tries = async (ms: number) => (await writes(ms)) || this.#isBeyondHope;
-      return (await run.until(this.patient(tries), run.settleMs / (isImpaired ? 4 : 2))) && !this.#isBeyondHope;
+      return (await run.until(this.patient(tries), run.settleMs / (outages.isInDoubt ? 4 : 2))) && !this.#isBeyondHope;
     }
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
-      if (spentMs > run.settleMs / 2 && outages.nodes('frozen').length > 0)
-        await this.roles.leader(4 * this.patienceMs);
+      await this.#askForLeaderIfStuck(spentMs);
       return writes(ms);
     };
     return run.waitFor('write', this.patient(tries), this.deadlineMs);
+  }
+
+  /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
+  async read(): Promise<void> {
+    const { client, run } = this;
+    const since = run.line;
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      await this.#askForLeaderIfStuck(spentMs);
+      return client.data.ids.copy().called > since || client.read(ms);
+    };
+    if (outlook(this.driver, this.outages) === 'must' && run.isChecked('RD-1'))
+      await run.waitFor('read', this.patient(tries), this.deadlineMs);
+    else await client.read(this.patienceMs);
+    if (client.values.isOffered) await client.values.sample(this.patienceMs);
+  }
+
+  /** A driver that cannot name a reachable leader may be stuck on a node that hangs, which the checks must know. */
+  async #askForLeaderIfStuck(spentMs: number): Promise<void> {
+    const unreachable = [...this.outages.nodes('frozen'), ...cutOff(this.driver, this.outages)];
+    if (spentMs > this.run.settleMs / 2 && unreachable.length > 0) await this.roles.leader(4 * this.patienceMs);
   }
 
   /**
@@ -60,39 +78,48 @@ export class Liveness extends Waits<Replicated> {
   /** Gives nodes some time to get the ids that are acknowledged now, beside the load. Nothing is demanded. */
   async catchUp(nodes: readonly string[], ms: number): Promise<void> {
     const [{ client }, { newest, ids }] = [this, this.client.data];
-    if (this.driver.readNode === undefined || newest === undefined) return;
+    if (this.driver.readNode === undefined || isLazy(this.driver) || newest === undefined) return;
     const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
     const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
     await this.run.until(this.patient(tries), ms);
   }
 
-  /** Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is. */
-  async contents(): Promise<boolean> {
+  /**
+   * Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is.
+   * @param refilled the nodes that must be complete even in a design that repairs lazily.
+   */
+  async contents(refilled: readonly string[]): Promise<boolean> {
     const { driver, run, client } = this;
-    const [since, { sets }] = [run.line, client.data];
+    const since = run.line;
+    const { sets } = client.data;
+    const nodes = driver.readNode === undefined ? [] : isLazy(driver) ? refilled : driver.nodes;
+    const verifyValues = this.verifyingValues();
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
+    let areValuesIntact = false;
     await this.waitFor('contents', async (ms, spentMs) => {
       await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
       await client.readAll(this.ownCopies(), ms);
-      return sets.every((set) => this.#isLevel(set, since, canSeeLoss && spentMs > driver.settleMs / 10));
+      areValuesIntact = await verifyValues(ms);
+      const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
+      return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
     });
-    return (
-      sets.every((set) => this.#isLevel(set, since, false)) && this.alive(driver.nodes).length === driver.nodes.length
-    );
+    const areAllAlive = this.alive(driver.nodes).length === driver.nodes.length;
+    return areValuesIntact && areAllAlive && sets.every((set) => this.#isLevel(set, nodes, since, false));
   }
 
-  #isLevel(set: Dataset, since: number, excusesLoss: boolean): boolean {
-    const { nodes, readNode } = this.driver;
-    const [alive, { newest }] = [readNode ? this.alive(nodes) : [], this.client.data];
-    const lost = new Set(excusesLoss ? lostIn(set, since, nodes.length).filter((write) => write !== newest) : []);
+  #isLevel(set: Dataset, nodes: readonly string[], since: number, excusesLoss: boolean): boolean {
+    const all = this.driver.nodes;
+    const alive = this.alive(nodes);
+    const { newest } = this.client.data;
+    const lost = new Set(excusesLoss ? lostIn(set, since, all.length).filter((write) => write !== newest) : []);
     const isComplete = (copy: Copy): boolean =>
       copy.called > since &&
       (excusesLoss || copy.invented.size === 0) &&
       copy.lacks(since).every((write) => lost.has(write));
-    const mustAgree = this.run.isChecked('CL-4') && alive.length === nodes.length;
-    return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(nodes));
+    const mustAgree = this.run.isChecked('CL-4') && alive.length === all.length;
+    return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(all));
   }
 
   /** Nobody starts a server that has ended by itself. */

@@ -23,7 +23,7 @@ export class Probes {
     const absent = (): readonly string[] =>
       driver.fixedLeader === undefined
         ? outages.downSince(called).map(({ node }) => node)
-        : driver.nodes.filter((node) => !possibleHolders(driver, outages, called).includes(node));
+        : outages.members.filter((node) => !possibleHolders(driver, outages, called).includes(node));
     await Promise.all(absent().map((node) => this.#expectAbsent(node, called, () => absent().includes(node))));
   }
 

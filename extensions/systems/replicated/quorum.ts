@@ -1,6 +1,6 @@
 /** What a quorum can do under the faults in force. It follows from which nodes run, and who reaches whom. */
 import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
-import type { Replicated } from '../driver.ts';
+import type { Replicated, Store } from '../driver.ts';
 import type { Outages } from '../store/outages.ts';
 
 /** Whether any node takes writes. */
@@ -14,16 +14,38 @@ export function isDynamic(driver: Replicated): boolean {
 }
 
 /** How many nodes may be down while writes must succeed. An election needs a majority, whatever the write quorum is. */
-export function toleratedOutages({ nodes, quorum, fixedLeader }: Replicated): number {
-  const voters = fixedLeader === undefined ? referenceWriteRules.quorumSize(nodes.length, 'MAJORITY') : 1;
-  return nodes.length - Math.max(quorum, voters);
+export function toleratedOutages({ nodes, quorum, fixedLeader }: Replicated, size = nodes.length): number {
+  const voters = fixedLeader === undefined ? referenceWriteRules.quorumSize(size, 'MAJORITY') : 1;
+  return size - Math.max(quorum, voters);
+}
+
+/** Whether a node may stay behind. That is also so for a design that needs an operator's repair, if the repair does not work. */
+export function isLazy({ lazyRepair, unavailable }: Pick<Replicated, 'lazyRepair' | 'unavailable'>): boolean {
+  return lazyRepair === true || unavailable?.repair !== undefined;
+}
+
+/** Why no disk may be lost: in a lazy design it may hold the only copies of a write that a quorum of reads needs. */
+export function cannotRefill(driver: Store): string | undefined {
+  return isLazy(driver) && driver.repair === undefined
+    ? 'the design repairs lazily; add repair to the driver'
+    : undefined;
+}
+
+/** Whether the kit learns when all nodes hold all data. Otherwise it can only wait for `settleMs`. */
+export function canSeeRefill(driver: Replicated): boolean {
+  return driver.repair !== undefined || (driver.readNode !== undefined && !isLazy(driver));
+}
+
+/** Whether the design keeps its data and goes on serving when one disk of a cluster at rest is damaged. */
+export function canLoseDisk(driver: Replicated): boolean {
+  return toleratedOutages(driver) > 0 && driver.quorum > 1 && cannotRefill(driver) === undefined;
 }
 
 /** The most nodes that can have stored a write sent at a line. Without a leader, the client may send it to each itself. */
 export function possibleHolders(driver: Replicated, outages: Outages, since?: number): readonly string[] {
   const down = outages.downSince(since);
-  const able = driver.nodes.filter((node) => !down.some((each) => each.node === node));
-  if (outages.cut === undefined || isLeaderless(driver)) return able;
+  const able = outages.members.filter((node) => !down.some((each) => each.node === node));
+  if (outages.cuts.length === 0 || isLeaderless(driver)) return able;
   const entries = able.filter((node) => node === driver.fixedLeader);
   const groups = (entries.length > 0 ? entries : able).map((node) => outages.reachedFrom(node, able, since));
   return groups.sort((one, other) => other.length - one.length)[0] ?? [];
@@ -38,24 +60,47 @@ export function canReachQuorum(driver: Replicated, outages: Outages, since?: num
 
 /** Whether the last membership may have lost its majority, so that the nodes wait for each other or for an operator. */
 export function mayHaveLostMembership(driver: Replicated, outages: Outages): boolean {
-  return isDynamic(driver) && outages.disturbed.size > toleratedOutages(driver);
+  return isDynamic(driver) && outages.disturbed.size > toleratedOutages(driver, outages.members.length);
 }
 
-/**
- * Whether writes must succeed now. They only may where the client can be talking to a node that is cut off or impaired,
- * since the kit does not know where a driver with failover sends them.
- */
-export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 'need not' {
-  const { nodes, fixedLeader } = driver;
-  if (outages.isFaultless) return 'must';
-  const running = nodes.filter((node) => !outages.nodes('stopped', 'frozen').includes(node));
-  const canLead = (leader: string): boolean => {
+function runningIn(outages: Outages): readonly string[] {
+  const down = outages.nodes('stopped', 'frozen');
+  return outages.members.filter((node) => !down.includes(node));
+}
+
+/** The running nodes that may lead, since they talk with enough others. */
+function ableToLead(driver: Replicated, outages: Outages): readonly string[] {
+  const running = runningIn(outages);
+  const size = outages.members.length;
+  return running.filter((leader) => {
     const peers = running.filter((node) => !outages.isCut(leader, node) && !outages.isCut(node, leader));
-    return (fixedLeader ?? leader) === leader && nodes.length - peers.length <= toleratedOutages(driver);
-  };
-  if (!running.some(canLead)) return 'need not';
-  const isDoubtful = outages.nodes('impaired', 'damaged').length > 0 || (outages.cut && fixedLeader === undefined);
-  return isDoubtful || mayHaveLostMembership(driver, outages) ? 'may' : 'must';
+    return (driver.fixedLeader ?? leader) === leader && size - peers.length <= toleratedOutages(driver, size);
+  });
+}
+
+/** The running nodes that a partition has left without a quorum. Where the leader is fixed, no client depends on them. */
+export function cutOff(driver: Replicated, outages: Outages): readonly string[] {
+  const able = ableToLead(driver, outages);
+  return driver.fixedLeader === undefined ? runningIn(outages).filter((node) => !able.includes(node)) : [];
+}
+
+/** Whether the majority is connected, and hears nothing of the others. A bridge or a one-way link can keep elections going for ever. */
+function isCleanSplit(majority: readonly string[], outages: Outages): boolean {
+  return majority.every((one) =>
+    runningIn(outages).every((other) => {
+      const shouldBeCut = !majority.includes(other);
+      return outages.isCut(one, other) === shouldBeCut && outages.isCut(other, one) === shouldBeCut;
+    }),
+  );
+}
+
+/** Whether writes must succeed now. They only may where a node or a link is in doubt, or where elections may not end. */
+export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 'need not' {
+  if (outages.isFaultless) return 'must';
+  const able = ableToLead(driver, outages);
+  if (able.length === 0) return 'need not';
+  const canElect = driver.fixedLeader !== undefined || isCleanSplit(able, outages);
+  return canElect && !outages.isInDoubt && !mayHaveLostMembership(driver, outages) ? 'must' : 'may';
 }
 
 /** How long writes are watched without a quorum. Systems that give up on their replicas commonly do so within ten seconds. */

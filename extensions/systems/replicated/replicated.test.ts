@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isWhole } from '../../../adapters/testing/effort.ts';
 import { checkSystem, type SystemOptions, type SystemResult } from '../check.ts';
 import type { OpenSystem, Replicated } from '../driver.ts';
+import { propertiesOf } from '../kind.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { type Flaw, type Freedom, memoryCluster, never, pause } from '../testing/memoryCluster.ts';
 import { replicated } from './kind.ts';
@@ -30,6 +31,7 @@ const mutants: readonly [Flaw, property: string, ...Freedom[]][] = [
   ['hangs without all nodes', 'WQ-12'],
   ['waits for frozen nodes', 'WQ-12'],
   ['no failover', 'WQ-12'],
+  ['reads need all nodes', 'RD-1'],
   ['reads any node', 'DU-1', 'fixed leader'],
   ['reads any node', 'DU-1', 'silent until joined'],
   ['reads the last node', 'DU-1', 'slow start'],
@@ -50,7 +52,7 @@ describe('the fixed scenarios', () => {
   });
 
   test('have a mutant for each property', () => {
-    expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(replicated.properties.map(({ id }) => id)));
+    expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(propertiesOf(replicated).map(({ id }) => id)));
   });
 });
 
@@ -66,7 +68,8 @@ test.each<Freedom[]>([
 ])('a sound cluster conforms: %s', { tags: 'long' }, async (...freedoms) => {
   const result = await check(() => memoryCluster(...freedoms), { runs: isWhole ? 5 : 1 });
   expect(result.properties.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-  expect(result).toMatchObject({ verdict: 'conforms', findings: [], omitted: [] });
+  expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+  expect(result.omitted.map(({ id }) => id)).toEqual(freedoms[0] === 'quorum of all' ? ['RD-1'] : []);
 });
 
 test('a sound cluster conforms whose quorum is that of its last members, like Galera', { tags: 'long' }, async () => {
@@ -166,15 +169,22 @@ test('the finding of a fixed scenario ends its timeline with the failure', async
 test('random scenarios find and shrink what the fixed ones miss', { tags: 'long' }, async () => {
   const open = (): Replicated => {
     const sound = memoryCluster('fixed leader');
-    let wasLeaderFrozen = false;
+    // No fixed scenario of a fixed leader crashes one node while another is frozen.
+    const frozen = new Set<string>();
+    let wasHit = false;
     const freeze = async (node: string, on: boolean) => {
-      wasLeaderFrozen ||= node === 'a';
+      if (on) frozen.add(node);
+      else frozen.delete(node);
       await sound.freeze?.(node, on);
     };
-    return { ...sound, freeze, read: async () => (await sound.read()).slice(Number(wasLeaderFrozen)) };
+    const stop = (node: string) => {
+      wasHit ||= frozen.size > 0;
+      return sound.stop(node);
+    };
+    return { ...sound, freeze, stop, read: async () => (await sound.read()).slice(Number(wasHit)) };
   };
-  const [finding] = violations(await check(open, { runs: 10, properties: ['DU-1'] }));
-  expect(finding?.scenario.steps).toEqual([{ do: 'freeze', nodes: ['leader'] }]);
+  const [finding] = violations(await check(open, { runs: 15, properties: ['DU-1'] }));
+  expect(finding?.scenario.steps).toMatchObject([{ do: 'freeze' }, { do: expect.stringMatching(/stop|restart/) }]);
 });
 
 describe('what a driver declares', () => {
@@ -190,11 +200,26 @@ describe('what a driver declares', () => {
     expect(failed(await check(changed({ staleReads: true }, 'memory only'), options))).toEqual(['DU-1']);
   });
 
-  test.each(['freeze', 'readNode'])('without %s nothing is certified', async (method) => {
-    const { verdict, properties } = await check(changed({ [method]: undefined }));
-    expect(verdict).toBe('unknown');
-    expect(properties.find((each) => each.verdict === 'unknown')?.reason).toContain(`add ${method} to the driver`);
+  test('without freeze nothing is certified', async () => {
+    const { verdict, properties } = await check(changed({ freeze: undefined }), { properties: ['WQ-3'] });
+    expect([verdict, properties[0]?.reason]).toEqual(['unknown', expect.stringContaining('add freeze to the driver')]);
   });
+
+  test('without readNode the store conforms, and the certificate says what it could not see', {
+    tags: 'long',
+  }, async () => {
+    const { verdict, omitted, notTried } = await check(changed({ readNode: undefined }));
+    expect([verdict, omitted.map(({ id }) => id)]).toEqual(['conforms', ['SC-24', 'CL-4', 'SC-11', 'CL-1']]);
+    expect(notTried).toContainEqual(expect.stringContaining('only what the application reads was judged'));
+  });
+
+  test.each<Flaw>(['reads any node', 'elects a stale node', 'empty node stays empty'])(
+    'without readNode, "%s" shows when the other nodes are taken away',
+    { tags: 'long' },
+    async (flaw) => {
+      expect((await check(changed({ readNode: undefined }, flaw), { bail: true })).verdict).toBe('violates');
+    },
+  );
 
   test('without replace, clones are not certified', { tags: 'long' }, async () => {
     const open = changed({ replace: undefined });
@@ -217,24 +242,11 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     throw new Error('oops');
   };
   const expectBlamed = async (method: string, open: OpenSystem): Promise<void> => {
-    const first = { replace: 'SC-11', compact: 'SC-24', close: 'CL-1', freeze: 'WQ-3' }[method];
-    const result = await check(open, first ? { properties: [first] } : {});
+    const result = await check(open, method === 'close' ? { properties: ['CL-1'] } : {});
     expect(result).toMatchObject({ verdict: 'unknown', findings: [] });
     expect(result.interrupted?.message).toContain(`the driver's ${method}()`);
   };
-  const methods = [
-    'write',
-    'read',
-    'readNode',
-    'stop',
-    'start',
-    'freeze',
-    'leader',
-    'replace',
-    'compact',
-    'fullCopies',
-    'close',
-  ];
+  const methods = ['write', 'read', 'stop', 'start', 'close'];
 
   test.each(methods)('%s throws', (method) => expectBlamed(method, changed({ [method]: throwing })));
 
@@ -253,7 +265,7 @@ describe('a faulty driver gives unknown, and its method is named', () => {
 
   test('readNode asks the leader, which would hide a node that never catches up', () =>
     expectBlamed('readNode', () => {
-      const sound = memoryCluster('empty node stays empty');
+      const sound = memoryCluster();
       return { ...sound, readNode: sound.read };
     }));
 
@@ -263,5 +275,43 @@ describe('a faulty driver gives unknown, and its method is named', () => {
     const refused = () => Promise.reject(new Error('fetch failed', { cause: new Error('ECONNREFUSED') }));
     const { interrupted } = await check(() => Promise.any([refused(), refused()]));
     expect(interrupted?.message).toMatch(/rejected: fetch failed: ECONNREFUSED$/);
+  });
+});
+
+describe('an optional method that never works', () => {
+  const throwing = () => Promise.reject(new Error('oops'));
+  const scenarios = ['followers crash', 'a disk is lost', 'the log is discarded', 'a short outage'];
+
+  test.each([
+    ['readNode', throwing],
+    ['readNode', never],
+    ['leader', throwing],
+    ['replace', throwing],
+    ['replace', never],
+    ['fullCopies', throwing],
+  ])('%s is left out, and the certificate says so (case %#)', async (method, broken) => {
+    const result = await check(changed({ [method]: broken }), { scenarios });
+    expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+    expect(result.notTried).toContainEqual(expect.stringContaining(`does not work: the driver's ${method}()`));
+  });
+
+  test('does not hide a loss that the application can see', async () => {
+    const result = await check(changed({ readNode: throwing }, 'memory only'), { bail: true });
+    expect(failed(result)).toEqual(['DU-1']);
+  });
+
+  test('is told from one that has worked before, which gives unknown', async () => {
+    let calls = 0;
+    const open = (): Replicated => {
+      const sound = memoryCluster();
+      return { ...sound, freeze: async (node, on) => (++calls > 6 ? throwing() : sound.freeze?.(node, on)) };
+    };
+    const { verdict, interrupted } = await check(open, { properties: ['WQ-3'] });
+    expect([verdict, interrupted?.message]).toEqual(['unknown', "the driver's freeze() threw: oops"]);
+  });
+
+  test('gives unknown if the user has named its fault', async () => {
+    const result = await check(changed({ cutPower: throwing }), { nemesis: 'power', properties: ['DU-1'] });
+    expect([result.verdict, result.interrupted?.message]).toEqual(['unknown', "the driver's cutPower() threw: oops"]);
   });
 });

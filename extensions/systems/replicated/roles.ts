@@ -1,10 +1,12 @@
 /** Turns the roles in a step into the names of nodes. */
 import { wrongAnswer } from '../answers.ts';
 import type { Replicated } from '../driver.ts';
-import { DriverError, type Run } from '../run.ts';
+import { MethodFailure, type Run } from '../run.ts';
 import type { Nodes } from '../store/nodes.ts';
 import { isLeaderless } from './quorum.ts';
-import { type NodeRef, rolesOf, wordsFor } from './steps.ts';
+import { rolesOf } from './scenario.ts';
+import type { NodeRef } from './step.ts';
+import { wordsFor } from './steps.ts';
 
 /** The roles on one open system. */
 export class Roles {
@@ -21,7 +23,7 @@ export class Roles {
     const { driver, run } = this;
     const leader = await this.#runningLeader(run.settleMs);
     if (leader === undefined && driver.leader)
-      throw new DriverError('leader', run.problemWith('leader') ?? 'names no node, though all run');
+      throw new MethodFailure('leader', run.problemWith('leader') ?? 'names no node, though all run');
     const ranked = driver.nodes.toSorted((one, other) => Number(one === leader) - Number(other === leader));
     const places = driver.nodes.map((node, nth) => [`node${nth + 1}`, node] as const);
     this.#names = new Map([...places, ...ranked.map((node, rank) => [rolesOf(driver)[rank] ?? '', node] as const)]);

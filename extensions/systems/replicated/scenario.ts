@@ -1,33 +1,63 @@
 /** The words in which fixed scenarios are written. Each scenario ends by healing and reading. */
+
+import type { Check, FixedGoal } from '../checks.ts';
 import type { Replicated } from '../driver.ts';
-import type { FaultStep } from '../faults/fault.ts';
-import type { Bug } from '../kind.ts';
-import type { NodeRef, ReplicatedStep } from './steps.ts';
+import { stepsOf } from '../faults/goals.ts';
+import type { FaultStep } from '../faults/step.ts';
+import { toleratedOutages } from './quorum.ts';
+import type { NodeRef, ReplicatedStep } from './step.ts';
 
-/** A bug of a replicated store. */
-export type ReplicatedBug = Bug<Replicated, ReplicatedStep>;
+/** A goal of a replicated store. */
+export type ReplicatedGoal = FixedGoal<Replicated, ReplicatedStep>;
 
-/** The steps without nodes. */
-export const plain = {
-  writers: { do: 'startWriters' },
-  write: { do: 'write' },
-  patientWrite: { do: 'write', patient: true },
-  read: { do: 'read' },
-  patientRead: { do: 'read', patient: true },
-  heal: { do: 'heal' },
-} as const;
+/** A check of a replicated store. */
+export type ReplicatedCheck = Check<Replicated, ReplicatedStep>;
 
-/** Makes the steps of an action. */
-export function action(name: string, more: Pick<FaultStep, 'how' | 'pick'> = {}) {
-  return (...nodes: NodeRef[]): ReplicatedStep => ({ do: name, nodes, ...more });
+// The schema in `steps.ts` says what each of these steps does.
+export const writers = { do: 'startWriters' } as const;
+export const write = { do: 'write' } as const;
+export const patientWrite = { do: 'write', patient: true } as const;
+export const patientRead = { do: 'read', patient: true } as const;
+export const heal = { do: 'heal' } as const;
+export const countCopies = { do: 'countCopies' } as const;
+export const stop = stepsOf('stop');
+export const start = stepsOf('start');
+export const restart = stepsOf('restart');
+export const freeze = stepsOf('freeze');
+export const resume = stepsOf('resume');
+
+/** Lets time pass: `mostMs`, or less on a system that settles quickly. */
+export function hold({ settleMs }: Replicated, mostMs: number): ReplicatedStep {
+  return { do: 'wait', ms: Math.ceil(Math.min(mostMs, settleMs / 15)) };
 }
 
 /** A list of one scenario. */
-export function scenario(name: string, ...steps: ReplicatedStep[]): ReplicatedBug['scenarios'] {
+export function scenario(name: string, ...steps: readonly ReplicatedStep[]): ReplicatedGoal['scenarios'] {
   return [{ name, steps }];
 }
 
-/** The bugs, or none. */
-export function onlyIf(applies: unknown, ...bugs: ReplicatedBug[]): readonly ReplicatedBug[] {
-  return applies ? bugs : [];
+/** The followers, then the leader. */
+export function rolesOf({ nodes }: { readonly nodes: { readonly length: number } }): readonly NodeRef[] {
+  return [...Array.from({ length: nodes.length - 1 }, (_, nth) => `follower${nth + 1}`), 'leader'];
+}
+
+/** All roles but the leader. */
+export function followersOf(driver: Replicated): readonly NodeRef[] {
+  return rolesOf(driver).slice(0, -1);
+}
+
+/** The first followers and the last ones, each as many as the design can spare, but at least one. */
+export function followerGroups(driver: Replicated): readonly [first: readonly NodeRef[], last: readonly NodeRef[]] {
+  const followers = followersOf(driver);
+  const size = Math.max(1, toleratedOutages(driver));
+  return [followers.slice(0, size), followers.slice(-size)];
+}
+
+/** Writes under a fault of the first followers, and then under the same fault of the last. A client may be stuck on one, but not on both. */
+export function inTurn(
+  driver: Replicated,
+  fault: (...nodes: readonly NodeRef[]) => FaultStep,
+): readonly ReplicatedStep[] {
+  const [first, last] = followerGroups(driver);
+  return [fault(...first), write, heal, fault(...last), write];
 }

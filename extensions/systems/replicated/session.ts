@@ -1,14 +1,14 @@
 /** Plays steps on a replicated store. */
 import type { Replicated } from '../driver.ts';
 import type { FaultStep } from '../faults/fault.ts';
-import { actionOf } from '../faults/steps.ts';
+import { inject } from '../faults/steps.ts';
 import type { Session } from '../kind.ts';
 import type { Run } from '../run.ts';
-import { isWornOut } from '../store/load.ts';
-import { missingCopies } from './checkers/acknowledgements.ts';
+import { missingCopies } from './checks/acknowledgements.ts';
 import { ReplicatedCluster } from './cluster.ts';
-import { longestOutageMs, outlook } from './quorum.ts';
-import { describeStep, type ReplicatedStep } from './steps.ts';
+import { cannotRefill, longestOutageMs, outlook } from './quorum.ts';
+import type { ReplicatedStep } from './step.ts';
+import { describeStep } from './steps.ts';
 
 /** How many further writes are spread over an outage of the quorum. */
 const LATER_WRITES = 4;
@@ -61,14 +61,15 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     if (isNew) await cluster.liveness.ready();
     await cluster.heal();
     if (isNew) await cluster.nodes.syncDisks(this.driver.nodes);
-    if (isWornOut(cluster.client.data)) this.run.isReusable = false;
+    if (cluster.isWornOut) this.run.isReusable = false;
   }
 
   async #inject(step: FaultStep): Promise<void> {
     const cluster = this.#cluster;
     const nodes = await cluster.roles.named(step.nodes, cluster.hasQuorum ? this.run.settleMs / 2 : 1);
     if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
-    await actionOf(step).apply({ ...step, nodes }, cluster);
+    await cluster.awaitRefill();
+    await inject({ ...step, nodes }, cluster);
   }
 
   /** A system may lower its quorum when a write times out, or once it has noticed the fault. The first write shows one, the last the other. */
@@ -94,18 +95,26 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const [{ patienceMs }, returned] = [cluster.liveness, cluster.nodes.running([...cluster.nodes.outages.disturbed])];
     const ms = driver.freeze ? Math.max(run.settleMs / 8, 2 * patienceMs) : run.settleMs;
     const endMs = performance.now() + ms;
-    await run.waitFor('stale node', () => cluster.readNodes(returned, Math.max(1, endMs - performance.now())), ms);
+    const haveAnswered = async (): Promise<boolean> =>
+      driver.readNode === undefined || cluster.readNodes(returned, Math.max(1, endMs - performance.now()));
+    await run.waitFor('stale node', haveAnswered, ms);
     // A client may turn to the stale node only once it has given up on the others.
     await this.#read(4 * patienceMs, longestOutageMs(driver));
+    if (cluster.client.values.isOffered) await cluster.client.values.sample(patienceMs);
   }
 
   /** No design survives the loss of a disk beside any other fault, so the cluster is healthy before and after. */
   async #replace(ref: string): Promise<void> {
     const cluster = this.#cluster;
-    if (!this.run.isChecked('SC-11')) return;
+    const { driver, run } = this;
+    const isPromised = driver.readNode ? run.isChecked('SC-11') : driver.notPromised?.['SC-11'] === undefined;
+    if (!isPromised || cannotRefill(driver) !== undefined) return;
     await cluster.settle();
+    await cluster.awaitRefill();
     const [node] = await cluster.roles.named([ref], 1);
-    if (node !== undefined && node !== (await cluster.roles.leader())) await cluster.replace(node);
+    if (node === undefined || node === (await cluster.roles.leader())) return;
+    await cluster.retire(node);
+    await cluster.replace(node);
   }
 
   async #countCopies(): Promise<void> {
@@ -119,7 +128,7 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
   async #compact(): Promise<void> {
     const { outages } = this.#cluster.nodes;
     const isAllowed =
-      outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && !outages.cut;
+      outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && outages.links.length === 0;
     if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
     await this.#cluster.write();
     if (!this.run.isFailing) await this.run.retry('compact', () => this.driver.compact?.());

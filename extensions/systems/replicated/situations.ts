@@ -1,4 +1,4 @@
-/** What the history of a replicated store can show. Each completes "it was not seen that ...". */
+/** What the history of a replicated store can show. Each completes "no run has shown that ...". */
 export const situations = {
   crashedAfterWrite: 'all nodes crashed after an acknowledged write',
   leaderCrashed: 'the leader crashed after an acknowledged write',
@@ -6,6 +6,7 @@ export const situations = {
   gaveUp: 'a write without a quorum got an answer',
   refused: 'a write was answered as failed',
   writtenInOutage: 'a write was acknowledged while a node was down or cut off',
+  readInOutage: 'a read was answered while a node was down or cut off',
   deletedInOutage: 'a node missed the deletion of one key that it had, and the overwriting of another',
   failedOver: 'a write was acknowledged while the former leader was down or cut off',
   writtenAlone: 'a node held a write that no quorum could have',
@@ -20,7 +21,7 @@ export const situations = {
 /** Stands for the node that led when the scenario began. */
 export const FORMER_LEADER = 'the former leader';
 
-/** A refused read shows nothing about stale reads, so a claim about them needs this situation. */
+/** A refused read shows nothing about stale reads, so the report says if this situation was not seen. */
 export function answeredBeside(node: string): string {
   return `a read was answered while ${node} ran and lacked an acknowledged write`;
 }

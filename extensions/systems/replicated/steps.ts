@@ -10,25 +10,12 @@ import {
   unionOf,
 } from '../../../model/util/schema.ts';
 import type { Replicated } from '../driver.ts';
-import type { FaultStep } from '../faults/fault.ts';
+import { placesOf } from '../faults/goals.ts';
 import { faults } from '../faults/index.ts';
 import { lackingFor } from '../faults/selection.ts';
 import { actionOf, faultCases } from '../faults/steps.ts';
-
-/**
- * A node by its role when the scenario began (`leader`, `follower1`), by its place in the driver's list (`node1`), or by
- * its role at the step (`newLeader`, `lastStarted`). So a scenario means the same after an election, and on another system.
- */
-export type NodeRef = string;
-
-type OwnStep =
-  | { readonly do: 'write' | 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' | 'heal' | 'countCopies' | 'compact' }
-  | { readonly do: 'wait'; readonly ms: number }
-  | { readonly do: 'replace'; readonly node: NodeRef };
-
-/** `stepSchema` says what each does. */
-export type ReplicatedStep = OwnStep | FaultStep;
+import { rolesOf } from './scenario.ts';
+import type { NodeRef, OwnStep, ReplicatedStep } from './step.ts';
 
 const movingRoles = new Map([
   ['newLeader', 'the node that leads next'],
@@ -38,7 +25,7 @@ const node = matching(`^(leader|(follower|node)[1-9][0-9]?|${[...movingRoles.key
 
 const ownCases: Cases<OwnStep, 'do'> = {
   write: [
-    'Writes until one write is acknowledged. Without a quorum it tries once.',
+    'Writes until one write is acknowledged, and under a fault then reads. Without a quorum it tries each once.',
     { patient: optional('Without a quorum, keeps writing and waits for the answers.', flag) },
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
@@ -46,7 +33,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   wait: ['Lets time pass.', { ms: between(0, 600_000) }],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
-  countCopies: ['Looks for the last acknowledged write but one on the running nodes.', {}],
+  countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
 };
 
@@ -56,16 +43,6 @@ export const stepSchema: SchemaOf<ReplicatedStep> = unionOf('do', [
   ...faultCases(faults, listOf(node, 100, 1)),
 ]);
 
-/** The followers, then the leader. */
-export function rolesOf({ nodes }: { readonly nodes: { readonly length: number } }): readonly NodeRef[] {
-  return [...Array.from({ length: nodes.length - 1 }, (_, nth) => `follower${nth + 1}`), 'leader'];
-}
-
-/** The nodes by their places. */
-export function placesOf({ nodes }: Replicated): readonly NodeRef[] {
-  return nodes.map((_, nth) => `node${nth + 1}`);
-}
-
 /** A role in words. */
 export function wordsFor(ref: NodeRef): string {
   return movingRoles.get(ref) ?? ref;
@@ -73,7 +50,7 @@ export function wordsFor(ref: NodeRef): string {
 
 /** The step in words. */
 export function describeStep(step: ReplicatedStep, nameOf = wordsFor): string {
-  if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step.how);
+  if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step);
   switch (step.do) {
     case 'write':
       return step.patient ? 'write, and wait for the answer' : 'write';
@@ -88,7 +65,7 @@ export function describeStep(step: ReplicatedStep, nameOf = wordsFor): string {
     case 'replace':
       return `give ${nameOf(step.node)} an empty disk`;
     case 'countCopies':
-      return 'count the copies of the last write but one';
+      return 'count the copies of the acknowledged writes';
     case 'compact':
       return 'discard the old log';
   }

@@ -9,8 +9,9 @@ import { faults } from '../faults/index.ts';
 import { offeredBy } from '../faults/selection.ts';
 import { actionOf, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
-import { isDynamic } from './quorum.ts';
-import { type NodeRef, type ReplicatedStep, rolesOf } from './steps.ts';
+import { canSeeRefill, isDynamic } from './quorum.ts';
+import { heal, rolesOf } from './scenario.ts';
+import type { NodeRef, ReplicatedStep } from './step.ts';
 
 /** A fault, what happens under it, and whether it ends before the next one begins. */
 interface Episode {
@@ -19,8 +20,6 @@ interface Episode {
   readonly overlaps: boolean;
   readonly afterwards: readonly ReplicatedStep[];
 }
-
-const heal: ReplicatedStep = { do: 'heal' };
 
 function weighted<T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> {
   return fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })));
@@ -40,7 +39,7 @@ function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitra
     .nat(Math.ceil(Math.min(1000, driver.settleMs / 20)))
     .map((ms): ReplicatedStep[] => [{ do: 'wait', ms }]);
   const write = only({ do: 'write' });
-  const canReplace = driver.replace && driver.readNode && driver.nodes.length > 1;
+  const canReplace = driver.replace && canSeeRefill(driver) && driver.nodes.length > 1;
   return fc.record({
     fault,
     meanwhile: weighted(

@@ -1,10 +1,11 @@
 /** What steps and faults do with a sharded store. */
 import type { Cluster } from '../faults/fault.ts';
+import { endFaults } from '../faults/steps.ts';
 import { DriverError, type Run, Stopped } from '../run.ts';
 import { Client } from '../store/client.ts';
 import { isWornOut, Load } from '../store/load.ts';
 import { Nodes } from '../store/nodes.ts';
-import { isBalanced } from './checkers/recovery.ts';
+import { isBalanced } from './checks/recovery.ts';
 import type { Sharded } from './driver.ts';
 import { type Layout, LOSS } from './layout.ts';
 import { Liveness } from './liveness.ts';
@@ -41,7 +42,9 @@ export class ShardedCluster implements Cluster {
   /** Whether the next scenario is quicker on a new system. A store may copy far more slowly than it writes. */
   get isWornOut(): boolean {
     const { data } = this.client;
-    return isWornOut(data) || (this.#copyingMs > this.run.settleMs / 3 && data.acknowledged > 10 * WRITES_IN_A_STEP);
+    return (
+      isWornOut(this.client) || (this.#copyingMs > this.run.settleMs / 3 && data.acknowledged > 10 * WRITES_IN_A_STEP)
+    );
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -58,7 +61,8 @@ export class ShardedCluster implements Cluster {
     const mayRefuse = this.layout.isUnreliable || nodes.outages.isFaultless;
     const ms = mayRefuse ? settleMs / (nodes.outages.all.length > 1 ? 12 : 3) : settleMs;
     if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, settleMs / 30);
-    if (!this.load.isRunning) await this.client.read(settleMs / 4);
+    // Beside the load, the reader of a store with values takes only samples.
+    if (!this.load.isRunning || this.client.values.isOffered) await this.client.read(settleMs / 4);
   }
 
   async throttle(on: boolean): Promise<void> {
@@ -78,7 +82,7 @@ export class ShardedCluster implements Cluster {
   /** Ends all faults, and starts the nodes that are down. */
   async start(): Promise<void> {
     const { nodes, lost, layout } = this;
-    for (const fault of machineFaults) await fault.end?.(nodes);
+    await endFaults(nodes, machineFaults);
     if (!layout.isUnreliable && !nodes.outages.isFaultless) await this.liveness.poll();
     if (lost !== undefined) await nodes.replace(lost);
     await nodes.start(nodes.outages.nodes('stopped')).catch(async (error: unknown) => {
@@ -98,6 +102,7 @@ export class ShardedCluster implements Cluster {
     await this.start();
     if (!(await this.liveness.serve())) throw new Stopped('no write is acknowledged although all nodes were started');
     await this.throttle(false);
+    if (this.nodes.outages.disturbed.size > 0) await this.nodes.repair();
     const { empty } = this.layout;
     if (!(await this.rest()) || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
     if (empty !== undefined) await this.nodes.syncDisks([empty.node]);
@@ -136,6 +141,10 @@ export class ShardedCluster implements Cluster {
 
   canLose(node: string): boolean {
     return this.layout.placement.canSpare(node);
+  }
+
+  retire(node: string): Promise<void> {
+    return this.nodes.stop([node]);
   }
 
   async replace(node: string): Promise<void> {

@@ -1,7 +1,7 @@
 import { flag, listOf, number, open, optional, words } from '../../../model/util/schema.ts';
 import { answerOf } from '../answers.ts';
 import type { CheckContext, Follower, View } from '../history/checker.ts';
-import type { FaultEvent, HistoryEvent } from '../history/events.ts';
+import type { HistoryEvent } from '../history/events.ts';
 import { DriverError } from '../run.ts';
 import { Outages } from '../store/outages.ts';
 import type { Copy, Replica } from './driver.ts';
@@ -33,7 +33,7 @@ export function isSettled(event: HistoryEvent): boolean {
 
 /** Where the replicas are and which are being copied, by the latest listings. An answer without a value repeats the last. */
 export class Layout implements View {
-  readonly nodes: string[];
+  readonly nodes: readonly string[];
   /** The replicas as the driver has listed them. */
   listed: readonly Replica[] = [];
   /** The same without the stopped nodes. */
@@ -52,13 +52,14 @@ export class Layout implements View {
   /** A listing is gathered from several nodes, and a cancelled copy lingers. So a briefer overlap proves nothing. */
   readonly overlapMs: number;
   #copies: readonly SeenCopy[] = [];
+  #steps: readonly object[] = [];
   readonly #seen = new Map<string, SeenCopy>();
   readonly #promised: ConstructorParameters<typeof Placement>[0];
   readonly #outages: Outages;
 
   constructor(private readonly context: CheckContext) {
-    const { nodes, replicas, spread = 1, settleMs } = context.header.driver;
-    this.nodes = [nodes].flat().map(String);
+    const { replicas, spread = 1, settleMs } = context.header.driver;
+    this.nodes = context.view(Outages).members;
     this.#promised = { replicas: Number(replicas), spread: Number(spread) };
     this.placement = new Placement(this.#promised, [], [], []);
     this.overlapMs = Number(settleMs) / 60;
@@ -66,7 +67,8 @@ export class Layout implements View {
   }
 
   readonly follow: Follower = (event, line, call) => {
-    if (event.type === 'fault') this.#takeFault(event);
+    if (event.type === 'scenario') this.#steps = event.steps;
+    else if (event.type === 'fault') this.isUnreliable ||= this.#isInStepOfMachines;
     else if (event.type === 'exited') this.isUnreliable = true;
     else if (event.type === 'call' && event.method === 'replace') this.empty = { node: event.node ?? '', line };
     else if (isSettled(event)) [this.ended, this.empty, this.isUnreliable] = [[], undefined, false];
@@ -86,12 +88,12 @@ export class Layout implements View {
     return this.placement.nodes.filter((node) => this.placement.shardsOn(node).length > 0);
   }
 
-  #takeFault({ fault }: FaultEvent): void {
-    this.isUnreliable ||= fault !== 'crash' && fault !== LOSS;
+  /** The kind's own steps name one node, and wait until the system has noticed its loss. The steps of other faults do not. */
+  get #isInStepOfMachines(): boolean {
+    return 'nodes' in (this.#steps[this.context.step] ?? {});
   }
 
   #add(node: string, line: number): void {
-    this.nodes.push(node);
     this.empty = { node, line };
     this.context.note(node, 'joins with an empty disk');
   }

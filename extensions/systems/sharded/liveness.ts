@@ -1,7 +1,7 @@
 /** Waits for what a sharded store must do: take writes, complete and balance its replicas, and hold its data. Checkers judge the waits. */
 import type { Copy, Dataset } from '../store/dataset.ts';
 import { Waits } from '../store/waits.ts';
-import { shortfallIn } from './checkers/contents.ts';
+import { shortfallIn } from './checks/contents.ts';
 import type { Sharded } from './driver.ts';
 import { asAnswer, Layout } from './layout.ts';
 
@@ -80,7 +80,10 @@ export class Liveness extends Waits<Sharded> {
   async contents(): Promise<boolean> {
     const [{ driver, run, client, layout }, since] = [this, this.run.line];
     const isRead = (copy: Copy): boolean => copy.called > since;
+    const verifyValues = this.verifyingValues();
+    let areValuesIntact = false;
     const isWhole = (): boolean =>
+      areValuesIntact &&
       [...this.ownCopies(), ...this.nodeCopies()].every(
         (copy) => isRead(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
       ) &&
@@ -90,8 +93,10 @@ export class Liveness extends Waits<Sharded> {
       await this.poll();
       await client.readAll(this.nodeCopies(), ms);
       await client.readAll(this.ownCopies(), ms);
+      areValuesIntact = await verifyValues(ms);
       // Once a read has lacked a write, the wait only tells whether that is lost.
-      const isDecided = client.data.gap !== undefined && layout.isAtRest && spentMs > driver.settleMs / 10;
+      const isDecided =
+        areValuesIntact && client.data.gap !== undefined && layout.isAtRest && spentMs > driver.settleMs / 10;
       return isWhole() || (isDecided && [...this.ownCopies(), ...this.nodeCopies()].every(isRead));
     };
     await (this.outages.isFaultless

@@ -1,12 +1,13 @@
 import type { FaultStep } from '../faults/fault.ts';
-import { actionOf } from '../faults/steps.ts';
+import { inject } from '../faults/steps.ts';
 import type { Session } from '../kind.ts';
 import { type Run, Stopped } from '../run.ts';
-import { rebuildsElsewhere } from './bugs.ts';
 import { ShardedCluster } from './cluster.ts';
 import type { Sharded } from './driver.ts';
 import { asAnswer } from './layout.ts';
-import { describeStep, faultsOf, nodesOf, type ShardStep } from './steps.ts';
+import { rebuildsElsewhere } from './scenarios.ts';
+import type { ShardStep } from './step.ts';
+import { describeStep, faultsOf, nodesOf } from './steps.ts';
 
 /** Plays steps on a sharded store. No step takes the disk with the last complete replica of a shard, so no loss is excused. */
 export class ShardSession implements Session<ShardStep> {
@@ -74,7 +75,7 @@ export class ShardSession implements Session<ShardStep> {
     const cluster = this.#cluster;
     if (cluster.lost !== undefined || cluster.layout.empty !== undefined) await cluster.settle();
     await cluster.startLoad();
-    await actionOf(step).apply({ ...step, nodes: nodesOf(step, this.driver.nodes) }, cluster);
+    await inject({ ...step, nodes: nodesOf(step, this.driver.nodes) }, cluster);
   }
 
   async #stop(node: string | undefined, losesDisk: boolean): Promise<void> {

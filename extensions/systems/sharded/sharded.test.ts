@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { propertiesOf } from '../kind.ts';
 import { never } from '../testing/memoryCluster.ts';
 import { MemoryShards, type ShardFlaw, type ShardFreedom } from '../testing/memoryShards.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
@@ -87,7 +88,8 @@ test.for<ShardFreedom[]>([[], ['slow start', 'slow failover']])(
   async (traits) => {
     const result = await check(() => new MemoryShards(...traits).withMachines(), { runs: 4 });
     expect(complaints(result)).toEqual([]);
-    expect(result.caught).toEqual(sharded.bugs(new MemoryShards().withMachines()).map(({ title }) => title));
+    expect(result.unproven).toEqual([]);
+    expect(result.caught.join()).toContain('slow repairs ran on a node that had more to repair than its limit');
   },
 );
 
@@ -97,10 +99,10 @@ test('copies may outlast the deadline while they make progress', { tags: 'long' 
   );
 });
 
-test('without a failed write, nothing is claimed about one', async () => {
+test('without a failed write, the certificate says that it has seen none', async () => {
   const result = await check(changed({ readNode: undefined }), { properties: ['DU-1', 'WQ-6'] });
   expect(result.verdict).toBe('conforms');
-  expect(result.caught).toEqual([expect.stringContaining('always lost'), expect.stringContaining('nobody wrote')]);
+  expect(result.unproven).toMatchObject([{ missing: ['a write was answered as failed'] }]);
 });
 
 test('a client that keeps trying a dead node gets its certificate', { tags: 'long' }, async () => {
@@ -124,7 +126,7 @@ test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
 });
 
 test('every property has a mutant', () => {
-  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(sharded.properties.map(({ id }) => id)));
+  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(propertiesOf(sharded).map(({ id }) => id)));
 });
 
 test.for(freedoms)('a sound cluster conforms (%#)', { tags: 'long' }, async (traits) => {
@@ -149,7 +151,7 @@ test('a node that is once taken for dead is no move that removes first', { tags:
 
 test('copies that are too quick to see decide nothing', { tags: 'long' }, async () => {
   const result = await check(changed({ throttle: async () => {} }));
-  expect(withVerdict('unknown', result)).toEqual(['SL-1', 'SL-4', 'LB-8', 'LB-14']);
+  expect(withVerdict('unknown', result)).toEqual(['SL-4', 'SL-1', 'LB-8', 'LB-14']);
 });
 
 test('a limit that is never needed decides nothing', { tags: 'long' }, async () => {
@@ -158,11 +160,11 @@ test('a limit that is never needed decides nothing', { tags: 'long' }, async () 
 
 test('without throttling, the rest is checked', async () => {
   expect(withVerdict('pass', await check(changed({ throttle: undefined })))).toEqual([
-    'DU-1',
     'WQ-6',
-    'CL-1',
-    'SC-11',
+    'DU-1',
     'SC-24',
+    'SC-11',
+    'CL-1',
     'LB-10',
   ]);
 });

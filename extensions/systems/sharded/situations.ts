@@ -1,4 +1,12 @@
-/** What the history of a sharded store can show. Each completes "it was not seen that ...". */
+import type { CheckContext } from '../history/checker.ts';
+
+/** Notes a situation that says more than the faults and calls of its scenario do, and so also belongs in the certificate. */
+export function shown(context: CheckContext, situation: string, ...lines: readonly number[]): void {
+  context.saw(situation, ...lines);
+  context.state(situation, ...lines);
+}
+
+/** What the history of a sharded store can show. Each completes "no run has shown that ...". */
 export const situations = {
   read: 'a read was answered',
   readAfterCrash: 'a node crashed after an acknowledged write, and a later read was answered',

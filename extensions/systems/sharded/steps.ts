@@ -1,18 +1,13 @@
 import * as fc from 'fast-check';
 import { between, type Cases, listOf, matching, type SchemaOf, unionOf } from '../../../model/util/schema.ts';
-import type { Action, Fault, FaultStep } from '../faults/fault.ts';
+import type { Action, Fault } from '../faults/fault.ts';
+import { placesOf } from '../faults/goals.ts';
 import { faults } from '../faults/index.ts';
 import { lackingFor, offeredBy } from '../faults/selection.ts';
 import { actionOf, faultCases, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
 import type { Sharded } from './driver.ts';
-
-type OwnStep =
-  | { readonly do: 'crash' | 'lose'; readonly node: number }
-  | { readonly do: 'write' | 'startWriters' | 'start' | 'addNode' | 'throttle' | 'watch' | 'interrupt' | 'settle' };
-
-/** A step of a scenario for a sharded store. Nodes are numbered from 1; a fault of the machines calls them `node1`. */
-export type ShardStep = OwnStep | FaultStep;
+import type { OwnStep, ShardStep } from './step.ts';
 
 /** Those that `--nemesis` selects. Without them, a driver may rely on at most one node being down. */
 export const machineFaults = faults.filter(({ title }) => title !== undefined);
@@ -36,11 +31,6 @@ export const stepSchema: SchemaOf<ShardStep> = unionOf('do', [
   ...Object.entries(ownCases),
   ...faultCases(machineFaults, listOf(matching('^node[1-9][0-9]{0,2}$'), 1000, 1)),
 ]);
-
-/** The nodes as a fault's step names them. */
-export function placesOf({ nodes }: Sharded): readonly string[] {
-  return nodes.map((_, nth) => `node${nth + 1}`);
-}
 
 /** The faults of the machines that a driver has. */
 export function faultsOf(driver: Sharded): readonly Fault[] {
@@ -67,7 +57,7 @@ const words = {
 /** The step in words. */
 export function describeStep(step: ShardStep, names: readonly string[] = []): string {
   const nodes = nodesOf(step, names).join(', ');
-  if ('nodes' in step) return actionOf(step).describe(nodes, step.how);
+  if ('nodes' in step) return actionOf(step).describe(nodes, step);
   if (!('node' in step)) return words[step.do];
   return step.do === 'crash' ? `crash ${nodes}` : `lose ${nodes} with its disk`;
 }

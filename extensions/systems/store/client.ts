@@ -6,12 +6,14 @@ import type { Run } from '../run.ts';
 import type { NextWrite } from '../workloads/workload.ts';
 import { answers, Data } from './data.ts';
 import type { Copy, Dataset } from './dataset.ts';
+import { ValueReader } from './valueReader.ts';
 
 const keptAnswer = (value: Answer) => ({ value });
 
 /** The client of one open store. */
 export class Client {
   readonly data: Data;
+  readonly values: ValueReader;
   /** Runs before an acknowledgement is recorded. It gets the line of the call. */
   beforeAcknowledgement: ((called: number) => Promise<void> | undefined) | undefined;
   readonly #writes = new Map<Dataset, () => NextWrite>();
@@ -22,6 +24,7 @@ export class Client {
     private readonly run: Run,
   ) {
     this.data = run.view(Data);
+    this.values = new ValueReader(store, run, this.data);
   }
 
   /** Makes the next write. Gives undefined if the driver throws or takes longer than `ms`. */

@@ -4,7 +4,7 @@ import type { Call, HistoryEvent, Reply } from '../history/events.ts';
 import { ids } from '../workloads/ids.ts';
 import { workloads } from '../workloads/index.ts';
 import { type Copy, Dataset, type Write } from './dataset.ts';
-import { Outages } from './outages.ts';
+import { type Fetch, Fetches } from './fetches.ts';
 
 /** All that a write may answer. */
 export const answers: readonly Answer[] = ['ok', 'failed', 'unknown'];
@@ -21,6 +21,7 @@ export interface Gap {
 export class Data implements View {
   readonly ids = new Dataset(ids);
   readonly sets: readonly Dataset[];
+  readonly fetches = new Fetches(this.ids);
   acknowledged = 0;
   /** The acknowledged write of an id that was sent last. */
   newest: Write | undefined;
@@ -28,6 +29,8 @@ export class Data implements View {
   written: Write | undefined;
   /** The read that the current event answers, with the writes that are new in it. */
   read: { readonly copy: Copy; readonly added: readonly Write[] } | undefined;
+  /** The value that the current event answers. */
+  fetched: Fetch | undefined;
   /** The first one, where DU-1 is checked. */
   gap: Gap | undefined;
   /** What each method has thrown since it last answered. */
@@ -35,24 +38,24 @@ export class Data implements View {
   /** The methods that have acknowledged a write. */
   readonly working = new Set<string>();
   readonly #pending = new Map<number, readonly [Dataset, Write]>();
-  readonly #outages: Outages;
 
   constructor(private readonly context: CheckContext) {
     const offered = workloads.filter(({ needs }) => needs.every((name) => context.header.methods.includes(name)));
     this.sets = offered.map((workload) => (workload === ids ? this.ids : new Dataset(workload)));
-    this.#outages = context.view(Outages);
   }
 
   readonly follow: Follower = (event, line, call) => {
     this.written = undefined;
     this.read = undefined;
+    this.fetched = undefined;
     if (event.type === 'call') this.#send(event, line);
     if (event.type !== 'answer' || call === undefined) return;
     const caller = call.node === undefined ? call.method : `${call.method} ${call.node}`;
     if (event.error === undefined) this.errors.delete(caller);
     else this.errors.set(caller, event.error);
     if (event.value === 'ok') this.working.add(call.method);
-    if (!this.#answerWrite(event, line) && event.error === undefined) this.#answerRead(event, line, call);
+    if (call.method === 'readValue') this.#answerFetch(this.fetches.answer(call, event, line));
+    else if (!this.#answerWrite(event, line) && event.error === undefined) this.#answerRead(event, line, call);
   };
 
   /** Whether an id that was sent after a line is acknowledged. */
@@ -67,6 +70,7 @@ export class Data implements View {
   }
 
   #send(call: Call, line: number): void {
+    if (call.method === 'readValue') this.fetches.ask(call, line);
     for (const set of this.sets) {
       const change = set.workload.changeOf(call);
       if (change !== undefined) this.#pending.set(line, [set, set.send(change, line)]);
@@ -94,13 +98,24 @@ export class Data implements View {
     const [copy, added] = [set.copy(node), set.read(node, reply, line)];
     copy.atMs = reply.atMs;
     this.read = { copy, added };
-    if (node !== undefined || this.#outages.wasDamagedSince(reply.call)) return;
+    if (node !== undefined) return;
     const { header, step } = this.context;
     if (header.driver.monotonicReads === true)
       for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line);
-    if (this.gap !== undefined || header.driver.staleReads === true || !this.context.isChecked('DU-1')) return;
+    if (!this.#looksForGap) return;
     const writes = copy.lacks();
     if (writes.length > 0) this.gap = { copy, writes, line, step };
+  }
+
+  #answerFetch(fetch: Fetch): void {
+    const { write, state, called, answered } = fetch;
+    this.fetched = fetch;
+    if (this.#looksForGap && state === 'absent' && write.due < called)
+      this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };
+  }
+
+  get #looksForGap(): boolean {
+    return this.gap === undefined && this.context.header.driver.staleReads !== true && this.context.isChecked('DU-1');
   }
 }
 

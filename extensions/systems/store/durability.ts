@@ -4,7 +4,8 @@ import type { Checker, Violation } from '../history/checker.ts';
 import type { Waited } from '../history/events.ts';
 import { seconds } from '../run.ts';
 import { Data, type Gap } from './data.ts';
-import { type Dataset, nameOf, someOf, type Write } from './dataset.ts';
+import { type Copy, type Dataset, nameOf, someOf, type Write } from './dataset.ts';
+import type { Fetch } from './fetches.ts';
 import { Outages } from './outages.ts';
 
 const property = 'DU-1';
@@ -48,7 +49,13 @@ function gapAs(kind: string, { writes, line, step }: Gap, outcome: string): Viol
   return { property, kind, message, step, lines: [...linesOf(writes), line] };
 }
 
-/** The loss that the reads since a line show, if there is one. */
+/** A read that stops at a round number of items may be the first page of several. */
+function pagingHint({ held }: Copy): string {
+  const isRound = held.size >= 100 && (held.size % 100 === 0 || Number.isInteger(Math.log2(held.size)));
+  return isRound ? `; the read has exactly ${held.size} items, so check that the driver reads all pages` : '';
+}
+
+/** The loss that the lists since a line show, if there is one. */
 function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number): Violation | undefined {
   const losses = sets
     .map((set) => ({ set, writes: lostIn(set, since, nodes) }))
@@ -57,11 +64,31 @@ function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number)
   if (first === undefined) return undefined;
   const last = [first.set.copy(), ...first.set.nodeCopies(since)].find(({ called }) => called > since);
   const read = gap?.writes.some((each) => each === first.writes[0]) ? gap.line : (last?.answered ?? since);
-  return lossOf(
-    losses.flatMap(({ writes }) => writes),
-    read,
-    gap?.step ?? step,
-  );
+  const all = losses.flatMap(({ writes }) => writes);
+  const loss = lossOf(all, read, gap?.step ?? step);
+  return { ...loss, message: loss.message + pagingHint(first.set.copy()) };
+}
+
+/** Adds the writes that are still listed, but whose values are unreadable or wrong. */
+function withLostValues(loss: Violation | undefined, fetches: readonly Fetch[], data: Data, step: number) {
+  const [first] = fetches;
+  if (first === undefined) return loss;
+  const writes = fetches.map(({ write }) => write);
+  const ofValues = lossOf(writes, first.answered, step);
+  const how = first.state === 'unreadable' ? `cannot be read${data.thrownBy('readValue')}` : `is ${first.state}`;
+  const message = `${ofValues.message}; ${first.write.key} is listed, but its value ${how}`;
+  if (loss === undefined) return { ...ofValues, message };
+  return {
+    ...loss,
+    message: `${loss.message}; besides, ${message}`,
+    lost: [...(loss.lost ?? []), ...(ofValues.lost ?? [])],
+  };
+}
+
+function unansweredValues({ fetches }: Data, { since, ms }: Waited): readonly Violation[] {
+  const writes = fetches.unanswered(since);
+  const message = `all faults are over, but readValue() has not answered for ${someOf(writes.map(nameOf))} in ${seconds(ms)}`;
+  return writes.length === 0 ? [] : [{ property, kind: 'value does not come', message, isLate: true }];
 }
 
 /**
@@ -76,7 +103,7 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
   }
   const writes = copy.lacks(since);
   if (data.gap !== undefined) {
-    const outcome = writes.length > 0 ? 'a node still has that' : 'a later read has that';
+    const outcome = writes.length > 0 ? `a node still has that${pagingHint(copy)}` : 'a later read has that';
     return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome)] : [];
   }
   if (writes.length === 0) return [];
@@ -95,13 +122,21 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
 
 /**
  * Judges the application's reads: each at once, and finally at each wait for `contents`, or for `service` in vain.
+ * @param witnesses how many nodes together prove a loss while the application gets no answer.
  * @param mayNeedOperator whether a system that does not serve may be waiting for one, so that this must recur.
  */
-export function durability(nodes: number, mayNeedOperator?: (outages: Outages) => boolean): Checker {
+export function durability(witnesses: number, mayNeedOperator?: (outages: Outages) => boolean): Checker {
   return (context) => {
-    const [data, outages] = [context.view(Data), context.view(Outages)];
+    const data = context.view(Data);
+    const outages = context.view(Outages);
+    /** The line at which the last wait for `contents` became overdue. A value is lost if it still fails after that. */
+    let overdue = 0;
+    const lossAfter = ({ since }: Waited): Violation | undefined => {
+      const values = overdue > since ? data.fetches.failing(since, overdue) : [];
+      return withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
+    };
     const judge = (wait: Waited, isOver: boolean, isFinal: boolean): void => {
-      const loss = isOver ? lossIn(data, wait.since, nodes, context.step) : undefined;
+      const loss = isOver ? lossAfter(wait) : undefined;
       const found = loss ? [loss] : data.sets.flatMap((set) => unserved(data, set, wait, isFinal));
       context.fail(...found.filter(({ isLate }) => !isLate));
       context.suspect(...found.filter(({ isLate }) => isLate));
@@ -112,9 +147,13 @@ export function durability(nodes: number, mayNeedOperator?: (outages: Outages) =
       if (gap?.line === line)
         context.suspect(gapAs('acknowledged write not read', gap, 'no later read tells whether that is lost'));
       if (event.type !== 'waited') return;
-      if (event.for === 'contents overdue') judge(event, false, false);
-      else if (event.for === 'contents') judge(event, true, true);
-      else if (event.for === 'service' && !data.hasWrittenSince(event.since))
+      if (event.for === 'contents overdue') {
+        overdue = line;
+        judge(event, false, false);
+      } else if (event.for === 'contents') {
+        judge(event, true, true);
+        if (event.isLate) context.suspect(...unansweredValues(data, event));
+      } else if (event.for === 'service' && !data.hasWrittenSince(event.since))
         judge(event, true, !mayNeedOperator?.(outages));
     };
   };

@@ -1,14 +1,51 @@
 /** What the replicated and the sharded kind have in common. */
+
+import type { Check } from '../checks.ts';
 import type { Store } from '../driver.ts';
+import { hits } from '../faults/hits.ts';
+import { faults } from '../faults/index.ts';
+import { proofs } from '../faults/proofs.ts';
 import type { MemberTypes } from '../kind.ts';
 import { workloads } from '../workloads/index.ts';
+import { facts } from './facts.ts';
+import { narration } from './narration.ts';
 
 /** The members of every store's driver. */
 export const storeMembers: MemberTypes<Store> = {
-  ...{ nodes: 'names', write: 'function', read: 'function', stop: 'function', start: 'function' },
-  ...{ readNode: 'function?', freeze: 'function?', replace: 'function?', monotonicReads: 'boolean?' },
-  ...{ putKey: 'function?', deleteKey: 'function?', readKeys: 'function?', syncDisks: 'function?' },
+  nodes: 'names',
+  write: 'function',
+  read: 'function',
+  stop: 'function',
+  start: 'function',
+  readValue: 'function?',
+  valueBytes: 'count?',
+  readNode: 'function?',
+  freeze: 'function?',
+  replace: 'function?',
+  repair: 'function?',
+  monotonicReads: 'boolean?',
+  putKey: 'function?',
+  deleteKey: 'function?',
+  readKeys: 'function?',
+  syncDisks: 'function?',
 };
+
+/** The methods without which a run on any store can go on. */
+export const dispensableOnStores: readonly (keyof Store)[] = [
+  ...new Set<keyof Store>([
+    'readValue',
+    'readNode',
+    'replace',
+    'repair',
+    ...[...workloads, ...faults].flatMap(({ needs }) => needs),
+  ]),
+];
+
+/** The checks that judge nothing, and tell reports and goals what has happened. */
+export const observers: readonly Check<Store, never>[] = [narration, proofs, hits, facts].map((checker) => ({
+  properties: [],
+  checker: () => checker,
+}));
 
 /** What no scenario tries on this store, beside the faults that it lacks. */
 export function notTriedOn(driver: Store): readonly string[] {
@@ -16,5 +53,12 @@ export function notTriedOn(driver: Store): readonly string[] {
     const lacking = needs.filter((name) => driver[name] === undefined);
     return lacking.length === 0 ? [] : `${title} (add ${lacking.join(', ')} to the driver)`;
   });
-  return [...unused, 'clock faults, transactions, and changes of membership during a fault'];
+  return [
+    ...(driver.readNode ? [] : ['looking at the copy of a single node: only what the application reads was judged']),
+    ...unused,
+    driver.readValue
+      ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'
+      : 'values, since only ids are stored (add readValue to the driver)',
+    'clock faults, transactions, and changes of membership during a fault',
+  ];
 }

@@ -1,19 +1,20 @@
 /** Writers and readers that go on beside the steps of a scenario. */
 import type { Run } from '../run.ts';
 import type { Client } from './client.ts';
-import type { Data } from './data.ts';
 import type { Dataset } from './dataset.ts';
 
-/** Every read returns all data. So a system with more writes serves no further scenario, and with far more it gets few. */
-const WRITES = { perSystem: 30_000, atFullSpeed: 300_000 };
+/** The check at rest reads all data. So a system with more writes serves no further scenario, and with far more it gets few. */
+const WRITES = { perSystem: 30_000, perSystemWithValues: 5000, atFullSpeed: 300_000 };
 /** A reader rests a millisecond for so many items, so that whole reads leave the machine to the writers. */
 const ITEMS_PER_MS = 25;
-/** Rests after a call that has failed, and after one that a driver in this process has answered at once. */
-const REST_MS = { failed: 50, instant: 100 };
+/** A read that takes longer is followed by a rest of the time that it has taken beyond this. */
+const QUICK_READ_MS = 100;
+/** Rests after a call that has failed, after one that a driver in this process has answered at once, and after one value. */
+const REST_MS = { failed: 50, instant: 100, sample: 5 };
 
 /** Whether a system has so much data that the next scenario is quicker on a new one. */
-export function isWornOut({ acknowledged }: Data): boolean {
-  return acknowledged > WRITES.perSystem;
+export function isWornOut({ data, values }: Client): boolean {
+  return data.acknowledged > (values.isOffered ? WRITES.perSystemWithValues : WRITES.perSystem);
 }
 
 /** The load on one open store. */
@@ -84,9 +85,16 @@ export class Load {
     return answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed ? 0 : this.#restMs;
   }
 
+  /** The reader rests in proportion to its work, so its share of the machine does not grow with the data. */
   async #read(set: Dataset, ms: number): Promise<number> {
-    const hasAnswered = await this.client.read(Math.max(ms, this.run.settleMs / 4), set.copy());
-    return hasAnswered ? set.copy().held.size / ITEMS_PER_MS : this.#restMs;
+    const { client } = this;
+    const allowedMs = Math.max(ms, this.run.settleMs / 4);
+    if (set === client.data.ids && client.values.isOffered)
+      return (await client.values.sample(allowedMs)) ? REST_MS.sample : this.#restMs;
+    const beganMs = performance.now();
+    if (!(await client.read(allowedMs, set.copy()))) return this.#restMs;
+    const tookMs = performance.now() - beganMs;
+    return Math.max(set.copy().held.size / ITEMS_PER_MS, Math.min(tookMs - QUICK_READ_MS, ms));
   }
 
   get #restMs(): number {

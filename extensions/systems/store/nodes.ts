@@ -2,7 +2,7 @@
 import type { Store } from '../driver.ts';
 import type { Effect, FaultEvent } from '../history/events.ts';
 import type { Run } from '../run.ts';
-import { Outages } from './outages.ts';
+import { type Outage, Outages } from './outages.ts';
 
 /** What faults are built from. Each method leaves alone the nodes to which it does not apply. */
 export class Nodes {
@@ -32,12 +32,14 @@ export class Nodes {
     this.run.record({ type: 'fault', edge: 'begins', ...fault });
   }
 
-  /** Records the end of an effect, and gives those of the nodes that had it. Call it before the fault ends. */
-  ends(effect: Effect, among: readonly string[], text: string): readonly string[] {
-    const ending = this.outages.all.filter((each) => each.effect === effect && among.includes(each.node));
-    for (const { fault, node } of ending)
-      this.run.record({ type: 'fault', edge: 'ends', fault, nodes: [node], text, effect });
-    return ending.map(({ node }) => node);
+  /** Records the end of a fault on those of the nodes that have it, and gives them. Call it before the fault ends. */
+  ends(fault: string, text: string, among = this.driver.nodes): readonly string[] {
+    return this.#end((each) => each.fault === fault && among.includes(each.node), text);
+  }
+
+  /** The same for an effect, whichever fault has caused it. */
+  endsEffect(effect: Effect, text: string, among: readonly string[]): readonly string[] {
+    return this.#end((each) => each.effect === effect && among.includes(each.node), text);
   }
 
   /** Records what a driver's method has returned as proof that a fault took effect, if that is a sentence. */
@@ -55,9 +57,14 @@ export class Nodes {
     await Promise.all(this.running(nodes).map(stopOne));
   }
 
-  /** An impaired node stays down, since its driver may be unable to write its files. */
+  /** A node stays down while another fault does not let it start. */
   async start(nodes: readonly string[]): Promise<void> {
-    const starting = this.ends('stopped', this.without(['impaired'], nodes), 'started');
+    const held = this.outages.all.flatMap(({ node, cannotStart }) => (cannotStart ? node : []));
+    const starting = this.endsEffect(
+      'stopped',
+      'started',
+      nodes.filter((node) => !held.includes(node)),
+    );
     if (starting.length > 0) this.lastStarted = starting;
     await Promise.all(starting.map((node) => this.run.call({ method: 'start', node }, () => this.driver.start(node))));
   }
@@ -65,19 +72,31 @@ export class Nodes {
   async resume(nodes: readonly string[]): Promise<void> {
     const resumeOne = (node: string) =>
       this.run.call({ method: 'freeze', node, args: [false] }, () => this.driver.freeze?.(node, false));
-    await Promise.all(this.ends('frozen', nodes, 'resumed').map(resumeOne));
+    await Promise.all(this.endsEffect('frozen', 'resumed', nodes).map(resumeOne));
   }
 
   /** Starts a stopped node with an empty disk. That may change the membership twice and copy the data, so it gets more time. */
   async replace(node: string): Promise<void> {
-    this.ends('damaged', [node], 'its disk is removed');
-    this.lastStarted = this.ends('stopped', [node], 'started with an empty disk');
+    this.endsEffect('damaged', 'its disk is removed', [node]);
+    this.lastStarted = this.endsEffect('stopped', 'started with an empty disk', [node]);
     await this.run.call({ method: 'replace', node }, () => this.driver.replace?.(node), 5 * this.run.settleMs);
+  }
+
+  /** Has the driver do an operator's repair, if it can. Like a replacement, that may copy all data. */
+  async repair(): Promise<void> {
+    if (this.driver.repair) await this.run.retry('repair', () => this.driver.repair?.(), 5 * this.run.settleMs);
   }
 
   /** A real machine has long written what its installation left, which neither drivers nor servers sync. */
   async syncDisks(nodes: readonly string[]): Promise<void> {
     if (this.driver.syncDisks)
       await this.run.call({ method: 'syncDisks', args: [nodes] }, () => this.driver.syncDisks?.(nodes));
+  }
+
+  #end(isEnding: (outage: Outage) => boolean, text: string): readonly string[] {
+    const ending = this.outages.all.filter(isEnding);
+    for (const { fault, node, effect } of ending)
+      this.run.record({ type: 'fault', edge: 'ends', fault, nodes: [node], text, ...(effect && { effect }) });
+    return [...new Set(ending.map(({ node }) => node))];
   }
 }

@@ -1,48 +1,85 @@
-import type { Follower, View } from '../history/checker.ts';
+/** The faults that are in force. Each is kept under its own name, so one fault cannot end or erase another. */
+import type { CheckContext, Follower, View } from '../history/checker.ts';
 import type { Effect, FaultEvent, HistoryEvent } from '../history/events.ts';
+import { Membership } from './membership.ts';
 
-/** A fault of one node that is in force. */
+/** One fault on one node. */
 export interface Outage {
   readonly node: string;
   readonly fault: string;
-  readonly effect: Effect;
+  /** Undefined if the node must go on working. */
+  readonly effect: Effect | undefined;
+  readonly cannotStart: boolean;
   readonly line: number;
 }
 
-/** The faults that are in force, by their effects. Checkers need not know the faults themselves. */
+/** One fault on some links. */
+export type LinkFault = FaultEvent & HistoryEvent & { readonly line: number };
+
+function outageOf({ fault, effect, cannotStart = false }: FaultEvent, node: string, line: number): Outage {
+  if (effect === 'impaired') return { node, fault, effect: 'unreliable', cannotStart: true, line };
+  return { node, fault, effect, cannotStart, line };
+}
+
+/** Tells checkers what faults do, so that they need not know the faults themselves. */
 export class Outages implements View {
   all: readonly Outage[] = [];
-  /** The fault that cuts links, if one does. */
-  cut: (FaultEvent & HistoryEvent & { readonly line: number }) | undefined;
+  links: readonly LinkFault[] = [];
   /** The servers that have ended by themselves, each with its last words. */
   readonly exited = new Map<string, string>();
   /** The nodes that have had a fault since the cluster last came to rest. */
   readonly disturbed = new Set<string>();
-  /** For how long links were cut since then. */
+  /** For how long links had a fault since then. */
   cutMs = 0;
-  #repairedAt = 0;
+  /** The nodes of the cluster. */
+  readonly members: readonly string[];
+
+  constructor(context: CheckContext) {
+    this.members = context.view(Membership).nodes;
+  }
 
   readonly follow: Follower = (event, line) => {
     if (event.type === 'exited') this.exited.set(event.node, event.text);
     else if (event.type === 'waited' && event.for === 'contents' && this.isFaultless) {
       this.disturbed.clear();
       this.cutMs = 0;
-    } else if (event.type === 'fault') this.#take(event, line);
+    } else if (event.type === 'fault') {
+      for (const node of event.nodes) this.disturbed.add(node);
+      if (event.links === undefined) this.#takeNodeFault(event, line);
+      else this.#takeLinkFault({ ...event, line });
+    }
   };
 
   get isFaultless(): boolean {
-    return this.all.length === 0 && this.cut === undefined;
+    return this.all.length === 0 && this.links.length === 0;
+  }
+
+  /** The faults that cut links. */
+  get cuts(): readonly LinkFault[] {
+    return this.links.filter(({ linkEffect = 'cut' }) => linkEffect === 'cut');
+  }
+
+  /** Whether a node or a link may or may not work, so that there is no telling what the cluster can do. */
+  get isInDoubt(): boolean {
+    return this.nodes('unreliable', 'damaged').length > 0 || this.cuts.length < this.links.length;
   }
 
   /** The faults in words. */
   condition(verb: 'is' | 'was'): string {
-    const cut = this.cut?.nodes.map((node) => `${node} ${verb} ${this.cut?.text}`) ?? [];
-    return [...this.all.map(({ node, effect }) => `${node} ${verb} ${effect}`), ...cut].join(' and ');
+    const ofNodes = this.all.flatMap(({ node, effect }) => (effect ? `${node} ${verb} ${effect}` : []));
+    const ofLinks = this.links.flatMap(({ nodes, text }) => nodes.map((node) => `${node} ${verb} ${text}`));
+    return [...ofNodes, ...ofLinks].join(' and ');
   }
 
   /** The nodes with one of these effects. */
   nodes(...effects: readonly Effect[]): readonly string[] {
-    return [...new Set(this.all.flatMap(({ node, effect }) => (effects.includes(effect) ? node : [])))];
+    return [...new Set(this.all.flatMap(({ node, effect }) => (effect && effects.includes(effect) ? node : [])))];
+  }
+
+  /** The nodes that a fault is in force on. */
+  under(fault: string): readonly string[] {
+    const ofLinks = this.links.flatMap((each) => (each.fault === fault ? each.nodes : []));
+    return [...this.all.flatMap((each) => (each.fault === fault ? each.node : [])), ...ofLinks];
   }
 
   /** The outages of the nodes that have stored nothing since a line. */
@@ -52,8 +89,9 @@ export class Outages implements View {
 
   /** Whether nothing has passed in this direction since a line. */
   isCut(from: string, to: string, since = Number.POSITIVE_INFINITY): boolean {
-    const { line = since, links = [] } = this.cut ?? {};
-    return line < since && links.some((link) => link[0] === from && link[1] === to);
+    return this.cuts.some(
+      ({ line, links = [] }) => line < since && links.some((link) => link[0] === from && link[1] === to),
+    );
   }
 
   /** The nodes among `able` to which data can have spread from one of them since a line, also by way of others. */
@@ -63,20 +101,17 @@ export class Outages implements View {
     return [...reached];
   }
 
-  /** Whether a node with a damaged file may have answered a call. */
-  wasDamagedSince(line: number): boolean {
-    return this.#repairedAt > line || this.all.some(({ effect }) => effect === 'damaged');
+  #takeNodeFault(event: FaultEvent, line: number): void {
+    const { fault, nodes, effect, edge } = event;
+    const others = this.all.filter((each) => each.fault !== fault || !nodes.includes(each.node));
+    this.all = edge === 'ends' ? others : [...others, ...nodes.map((node) => outageOf(event, node, line))];
+    if (effect === 'stopped') for (const node of nodes) this.exited.delete(node);
   }
 
-  #take(event: FaultEvent & HistoryEvent, line: number): void {
-    const { fault, nodes, effect, edge, links } = event;
-    for (const node of nodes) this.disturbed.add(node);
-    if (links !== undefined && this.cut) this.cutMs += event.atMs - this.cut.atMs;
-    if (links !== undefined) this.cut = edge === 'begins' ? { ...event, line } : undefined;
-    if (effect === undefined) return;
-    const others = this.all.filter((each) => each.effect !== effect || !nodes.includes(each.node));
-    this.all = edge === 'ends' ? others : [...others, ...nodes.map((node) => ({ node, fault, effect, line }))];
-    if (effect === 'stopped') for (const node of nodes) this.exited.delete(node);
-    if (effect === 'damaged') this.#repairedAt = line;
+  #takeLinkFault(event: LinkFault): void {
+    const former = this.links.find(({ fault }) => fault === event.fault);
+    const others = this.links.filter((each) => each !== former);
+    if (former !== undefined) this.cutMs += event.atMs - former.atMs;
+    this.links = event.edge === 'ends' ? others : [...others, event];
   }
 }

@@ -1,5 +1,5 @@
 import type { Store } from '../driver.ts';
-import { DriverError, type Run, seconds } from '../run.ts';
+import { DriverError, MethodFailure, type Run, seconds } from '../run.ts';
 import type { Client } from './client.ts';
 import type { Copy } from './dataset.ts';
 import { Outages } from './outages.ts';
@@ -38,8 +38,9 @@ export abstract class Waits<Driver extends Store> {
       for (const method of set.workload.writeMethods)
         await this.expect(method, (ms) => client.write(ms, set).then(() => client.data.working.has(method)));
     }
-    for (const copy of [...this.nodeCopies(), ...this.ownCopies()])
+    for (const copy of [...this.ownCopies(), ...this.nodeCopies()])
       await this.expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
+    if (client.values.isOffered) await this.expect('readValue', (ms) => client.values.sample(ms));
     const timeWrite = async (beganMs = performance.now()) =>
       client.write(run.settleMs).then(() => performance.now() - beganMs);
     this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
@@ -66,6 +67,15 @@ export abstract class Waits<Driver extends Store> {
     return this.client.data.sets.map((set) => set.copy());
   }
 
+  /** Gives the tries of one wait to find the values of all listed ids intact. */
+  protected verifyingValues(): (ms: number) => Promise<boolean> {
+    let tries = 0;
+    return (ms) => {
+      tries += 1;
+      return this.run.isChecked('DU-1') ? this.client.values.verify(ms, tries === 1) : Promise.resolve(true);
+    };
+  }
+
   /** One try to have a write acknowledged that is sent from now on. */
   protected writing(): (ms: number) => Promise<boolean> {
     const [{ client }, since] = [this, this.run.line];
@@ -80,7 +90,7 @@ export abstract class Waits<Driver extends Store> {
       throw new DriverError('open', 'started a server that has ended, before any fault');
     };
     if (!(await run.until(this.patient(tries), ms)))
-      throw new DriverError(
+      throw new MethodFailure(
         method,
         `${run.problemWith(method) ?? `never answered 'ok' within ${seconds(ms)}`}, before any fault`,
       );

@@ -1,10 +1,12 @@
 /** A history whose reads and answers a test can change. No line is added or removed, so events still cite each other. */
+
 import * as fc from 'fast-check';
 import { sample } from '../../../properties/fastCheck.ts';
 import type { Call, HistoryEvent } from '../history/events.ts';
 import { checkingFor } from '../history/header.ts';
 import { Instance } from '../instance.ts';
-import type { ReplicatedStep } from '../replicated/steps.ts';
+import { propertiesOf } from '../kind.ts';
+import type { ReplicatedStep } from '../replicated/step.ts';
 import { swarm } from '../replicated/swarm.ts';
 import { inFakeTime } from './fakeTime.ts';
 import { memoryCluster } from './memoryCluster.ts';
@@ -136,7 +138,7 @@ export function soundHistory(seed: number): Promise<EditedHistory> {
       () => driver,
       () => false,
     );
-    const checked = system.kind.properties.flatMap(({ id }) => (id === 'SC-11' ? [] : id));
+    const checked = propertiesOf(system.kind).flatMap(({ id }) => (id === 'SC-11' ? [] : id));
     await system.play(
       { system: system.kind.name, steps: [...(drawn?.steps ?? []), ...outage] },
       { checked, slack: 1, isOver: () => false, onEvent: (event) => events.push(event) },

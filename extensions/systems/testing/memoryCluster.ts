@@ -14,6 +14,7 @@ export type Flaw =
   | 'needs all nodes'
   | 'hangs without all nodes'
   | 'waits for frozen nodes'
+  | 'reads need all nodes'
   | 'reads any node'
   | 'reads the last node'
   | 'former leader reads'
@@ -148,6 +149,7 @@ class MemoryCluster {
       return each === leader && (this.canLead(each) || this.has('fixed leader'));
     });
     if (source === undefined) throw new Error('no leader');
+    if (this.has('reads need all nodes') && this.that('stopped').length > 0) throw new Error('a node is down');
     return this.readNode(source);
   }
 

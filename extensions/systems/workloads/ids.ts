@@ -1,4 +1,5 @@
 import { wrongAnswer } from '../answers.ts';
+import { valueFor } from './values.ts';
 import type { Workload } from './workload.ts';
 
 const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
@@ -13,7 +14,8 @@ export const ids: Workload = {
     let count = 0;
     return () => {
       const id = `w${++count}`;
-      return { method: 'write', args: [id], send: () => store.write(id) };
+      const send = () => (store.readValue ? store.write(id, valueFor(id, store)) : store.write(id));
+      return { method: 'write', args: [id], send };
     };
   },
   readMethod,

@@ -1,4 +1,5 @@
 /** The file that describes a backup job by its commands. */
+
 import { refined } from '../../../../adapters/documents/document.ts';
 import { parseYaml } from '../../../../adapters/documents/yaml.ts';
 import type { FileForm } from '../../../../fixtures/fileForm.ts';
@@ -17,6 +18,7 @@ import {
   optional,
   text,
 } from '../../../../model/util/schema.ts';
+import { propertiesOf } from '../../kind.ts';
 import { sourceFaults } from '../driver.ts';
 import { backups } from '../kind.ts';
 import { requestFaults } from '../steps.ts';
@@ -92,7 +94,7 @@ const checkForm = checkOfWritten<JobFile>(jobSchema.json);
 const reserved = /^(SOURCE|SNAPSHOT|DESTINATION|BUCKET|HOME|NOW|RUN|AWS_ENDPOINT_URL(_S3)?)$/;
 
 function flawsIn({ keep, keepAtMost, keepDays, env = {}, notPromised = {} }: JobFile): readonly Flaw[] {
-  const known = [...backups.properties.map(({ id }) => id), ...faultNames];
+  const known = [...propertiesOf(backups).map(({ id }) => id), ...faultNames];
   return [
     !keep && !keepDays && { pointer: '', found: 'nothing says which backups stay', expected: 'keep or keepDays' },
     keep &&

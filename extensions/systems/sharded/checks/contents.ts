@@ -7,8 +7,11 @@ import { seconds } from '../../run.ts';
 import { Data } from '../../store/data.ts';
 import { type Dataset, nameOf, type Write } from '../../store/dataset.ts';
 import { linesOf } from '../../store/durability.ts';
+import { keys } from '../../workloads/keys.ts';
 import type { Sharded } from '../driver.ts';
 import { isSettled, Layout } from '../layout.ts';
+import { outage, type ShardCheck, type ShardGoal } from '../scenarios.ts';
+import { situations } from '../situations.ts';
 
 const property = 'SC-24';
 
@@ -42,15 +45,15 @@ function shortfallOf(write: Write, set: Dataset, { holders }: Layout): Violation
 }
 
 /** Judges the copies of the nodes at each wait for `contents`, and with a node lost for `rebuilt contents`. */
-export function contents(driver: Sharded): Checker {
+function replicaContents(driver: Sharded): Checker {
   return (context) => {
     const [data, layout] = [context.view(Data), context.view(Layout)];
     /** The line before the whole batch of writes that has followed the last fault. */
     let batch = 0;
     const judge = (set: Dataset, wait: Waited & HistoryEvent): void => {
-      const copies = (driver.readNode ? layout.holders : []).map((node) => set.copy(node));
+      const held = (driver.readNode ? layout.holders : []).map((node) => set.copy(node));
       const waited = `(waited ${seconds(wait.ms)})`;
-      const silent = [...copies, ...(wait.for === 'rebuilt contents' ? [set.copy()] : [])].find(
+      const silent = [...held, ...(wait.for === 'rebuilt contents' ? [set.copy()] : [])].find(
         ({ called }) => called <= wait.since,
       );
       if (silent !== undefined) {
@@ -69,7 +72,7 @@ export function contents(driver: Sharded): Checker {
       const found = shortfallOf(short[0], set, layout);
       const message = `all replicas are listed as complete, but ${found.message} ${waited}`;
       // Replicas that have the whole last batch but lack an older write are not catching up: they have lost it.
-      const isFresh = copies.every(({ atMs }) => wait.atMs - atMs < context.header.settleMs / 2);
+      const isFresh = held.every(({ atMs }) => wait.atMs - atMs < context.header.settleMs / 2);
       const isLost =
         isSettled(wait) && wait.isLate && isFresh && layout.isAtRest && short.every(({ called }) => called < batch);
       if (isLost) context.fail({ ...found, message });
@@ -86,7 +89,7 @@ export function contents(driver: Sharded): Checker {
 }
 
 /** Judges each wait for `service`, and for a whole `batch` on a store that has taken one before. */
-export const service: Checker = (context) => {
+const service: Checker = (context) => {
   const data = context.view(Data);
   let batch = 0;
   return (event, line) => {
@@ -104,4 +107,28 @@ export const service: Checker = (context) => {
     if (event.for === 'service overdue') context.suspect(late);
     else if (event.for === 'service') context.fail({ ...late, kind: 'never serves again', isLate: false });
   };
+};
+
+function goals(driver: Sharded): readonly ShardGoal[] {
+  const ofKeys = keys.needs.every((name) => driver[name]) ? [situations.gotDeletion, situations.gotOverwrite] : [];
+  const proof = [situations.gotWrite, ...ofKeys];
+  return [{ properties: [property], situation: situations.caughtUp, proof, needs: ['readNode'], scenarios: [outage] }];
+}
+
+/** Once faults are over, the store takes writes, and its replicas have all of them. */
+export const contents: ShardCheck = {
+  properties: [
+    {
+      id: property,
+      title: 'once faults are over, every shard has all its replicas with all writes',
+      subjects: ['clones'],
+    },
+  ],
+  checker: (driver) => (context) => {
+    const followers = [service(context), replicaContents(driver)(context)];
+    return (event, line, call) => {
+      for (const follow of followers) follow(event, line, call);
+    };
+  },
+  goals,
 };

@@ -1,11 +1,13 @@
 /** CL-1: a short outage needs no full copy. */
 import type { Checker } from '../../history/checker.ts';
+import { Membership } from '../../store/membership.ts';
+import { type ReplicatedCheck, scenario, stop, write } from '../scenario.ts';
 import { situations } from '../situations.ts';
-import { Leadership } from './leadership.ts';
+import { catchUpExemption } from './convergence.ts';
 
 /** Judges the counter of a follower after a scenario that has only crashed it and written. */
-export const fullCopies: Checker = (context) => {
-  const leadership = context.view(Leadership);
+const checker: Checker = (context) => {
+  const membership = context.view(Membership);
   const counts = new Map<string, { readonly count: number; readonly line: number }>();
   let [isShort, compactedAt] = [false, 0];
   let crashed: readonly string[] = [];
@@ -16,8 +18,10 @@ export const fullCopies: Checker = (context) => {
     const isFull = count > before.count;
     if (isFull) context.saw(situations.counterRose, before.line);
     if (isFull && compactedAt > before.line && crashed.includes(node)) context.saw(situations.outranLog, compactedAt);
-    if (!isShort || crashed.length !== 1 || crashed[0] !== node || node === leadership.leader) return;
+    if (!isShort || crashed.length !== 1 || crashed[0] !== node || node === membership.leader) return;
     context.note(node, isFull ? 'caught up by a full copy' : 'caught up without a full copy');
+    if (!isFull)
+      context.state(`the count of full copies that ${node} has received stayed at ${count}`, before.line, line);
     context.checked('CL-1');
     context.saw(situations.copiesCounted, before.line);
     const message = `${node} kept its disk through a short outage, but received a full copy`;
@@ -34,4 +38,20 @@ export const fullCopies: Checker = (context) => {
     if (call?.method === 'compact') compactedAt = line;
     if (call?.method === 'fullCopies' && call.node !== undefined) take(call.node, Number(event.value), line);
   };
+};
+
+/** A follower that has kept its disk gets only what it has missed. */
+export const fullCopies: ReplicatedCheck = {
+  properties: [{ id: 'CL-1', subjects: ['clones'], title: 'a short outage needs no full copy' }],
+  checker: () => checker,
+  goals: () => [
+    {
+      properties: ['CL-1'],
+      situation: situations.copiesCounted,
+      proof: [situations.counterRose],
+      needs: ['readNode', 'fullCopies'],
+      scenarios: scenario('a short outage', stop('follower1'), write),
+    },
+  ],
+  exemption: catchUpExemption,
 };

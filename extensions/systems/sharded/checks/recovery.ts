@@ -6,7 +6,18 @@ import { Data } from '../../store/data.ts';
 import { Outages } from '../../store/outages.ts';
 import type { Sharded } from '../driver.ts';
 import { isSettled, Layout } from '../layout.ts';
-import { situations } from '../situations.ts';
+import {
+  brokenRepair,
+  fitted,
+  interrupted,
+  joining,
+  rebuildsElsewhere,
+  refill,
+  type ShardCheck,
+  type ShardGoal,
+  watchedMove,
+} from '../scenarios.ts';
+import { shown, situations } from '../situations.ts';
 
 /** Whether no repair or move is due or under way. */
 export function isBalanced({ notPromised }: Sharded, { isAtRest, placement }: Layout): boolean {
@@ -23,7 +34,7 @@ const uneven = { property: 'LB-10', kind: 'no convergence', message: 'the replic
 const stuck = { property: 'SL-4', kind: 'copies do not resume' };
 
 /** Judges each wait for `replicas` and for `balance`. */
-export function recovery(driver: Sharded): Checker {
+function checker(driver: Sharded): Checker {
   return (context) => {
     const [layout, outages, data] = [context.view(Layout), context.view(Outages), context.view(Data)];
     /** The situations of the copies that were interrupted since the cluster last settled, with their lines. */
@@ -61,7 +72,7 @@ export function recovery(driver: Sharded): Checker {
       const message = `the replicas of the lost node ${lost?.node} are not rebuilt on other nodes`;
       judge(wait, lost ? { property: 'SC-11', kind, message } : missing, !lost && broken.size > 0);
       if (lost && hadReplicas && layout.placement.isComplete)
-        context.saw(situations.rebuilt, lost.line, layout.lines.placement);
+        shown(context, situations.rebuilt, lost.line, layout.lines.placement);
     };
     const judgeMoves = (wait: Waited): void => {
       const { empty, lines } = layout;
@@ -72,9 +83,9 @@ export function recovery(driver: Sharded): Checker {
       }
       // Only a cluster that was seen to move replicas can be blamed for not resuming.
       judge(wait, layout.placement.isComplete ? uneven : missing, broken.has(situations.brokenMove));
-      for (const [situation, cited] of broken) context.saw(situation, ...cited, lines.placement);
+      for (const [situation, cited] of broken) shown(context, situation, ...cited, lines.placement);
       if (empty && isBalanced(driver, layout) && layout.holders.includes(empty.node))
-        context.saw(situations.evened, empty.line, lines.placement);
+        shown(context, situations.evened, empty.line, lines.placement);
     };
     return (event, line) => {
       if (isSettled(event) || layout.isUnreliable) broken.clear();
@@ -85,3 +96,48 @@ export function recovery(driver: Sharded): Checker {
     };
   };
 }
+
+function goals(driver: Sharded): readonly ShardGoal[] {
+  const { scenario, method } = joining(driver);
+  const rebuilt: ShardGoal = {
+    properties: ['SC-11'],
+    situation: situations.rebuilt,
+    needs: ['replace'],
+    scenarios: [fitted(refill, driver)],
+  };
+  const brokenMove = {
+    ...watchedMove(driver, 'SL-4'),
+    situation: situations.brokenMove,
+    scenarios: [interrupted('a move is interrupted', scenario)],
+  };
+  return [
+    ...(rebuildsElsewhere(driver, driver.nodes.length) ? [rebuilt] : []),
+    { properties: ['LB-10'], situation: situations.evened, needs: [method], scenarios: [fitted(scenario, driver)] },
+    ...(driver.notPromised?.['LB-10'] === undefined ? [brokenMove] : []),
+    {
+      properties: ['SL-4'],
+      situation: situations.brokenRepair,
+      needs: ['copies', 'throttle', 'replace'],
+      scenarios: [brokenRepair],
+    },
+  ];
+}
+
+/** Repairs and moves come to their end. Where a shard stays short although all nodes run, it reports SC-24 of `contents.ts`. */
+export const recovery: ShardCheck = {
+  properties: [
+    {
+      id: 'SC-11',
+      title: 'the replicas of a lost node are rebuilt on nodes that lack the shard',
+      subjects: ['clones'],
+    },
+    { id: 'SL-4', title: 'copies resume after a crash has interrupted them', subjects: ['slots'] },
+    { id: 'LB-10', title: 'replicas move until they are evenly spread', subjects: ['balancing'] },
+  ],
+  checker,
+  goals,
+  exemption: (driver, property) =>
+    property === 'SC-11' && !rebuildsElsewhere(driver, driver.nodes.length)
+      ? { status: 'not applicable', reason: 'every node has every shard' }
+      : undefined,
+};

@@ -1,12 +1,13 @@
-/** Finds the situations in which a bug could not have stayed hidden. */
+/** Finds the situations that the goals of the other checks ask for. */
 import type { Replicated } from '../../driver.ts';
-import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import type { CheckContext, Follower } from '../../history/checker.ts';
 import { Data } from '../../store/data.ts';
 import { type Copy, nameOf, someOf, type Write } from '../../store/dataset.ts';
+import { Membership } from '../../store/membership.ts';
 import { Outages } from '../../store/outages.ts';
 import { canReachQuorum, possibleHolders } from '../quorum.ts';
+import type { ReplicatedCheck } from '../scenario.ts';
 import { answeredBeside, FORMER_LEADER, situations } from '../situations.ts';
-import { Leadership } from './leadership.ts';
 
 /** What one scenario has done so far. Each number is a line. */
 function fresh(began: number) {
@@ -28,17 +29,15 @@ class Coverage {
   #now = fresh(0);
   readonly #data: Data;
   readonly #outages: Outages;
-  readonly #leadership: Leadership;
+  readonly #membership: Membership;
 
   constructor(
     private readonly driver: Replicated,
     private readonly context: CheckContext,
   ) {
-    [this.#data, this.#outages, this.#leadership] = [
-      context.view(Data),
-      context.view(Outages),
-      context.view(Leadership),
-    ];
+    this.#data = context.view(Data);
+    this.#outages = context.view(Outages);
+    this.#membership = context.view(Membership);
   }
 
   readonly follow: Follower = (event, line, call) => {
@@ -63,8 +62,8 @@ class Coverage {
   #crashed(): void {
     const [stopped, { newest }] = [this.#outages.nodes('stopped'), this.#data];
     if (newest === undefined || newest.called < this.#now.began) return;
-    if (stopped.length === this.driver.nodes.length) this.context.saw(situations.crashedAfterWrite, newest.due);
-    if (stopped.some((node) => node === this.#leadership.leader))
+    if (stopped.length === this.#membership.nodes.length) this.context.saw(situations.crashedAfterWrite, newest.due);
+    if (stopped.some((node) => node === this.#membership.leader))
       this.context.saw(situations.leaderCrashed, newest.due);
   }
 
@@ -75,17 +74,17 @@ class Coverage {
     if (!canReachQuorum(driver, outages, write.called)) context.saw(situations.gaveUp, write.called);
     if (write.answer !== 'ok') return;
     const holders = possibleHolders(driver, outages, write.called);
-    for (const node of driver.nodes) if (!holders.includes(node)) this.#missed(node, write);
+    for (const node of outages.members) if (!holders.includes(node)) this.#missed(node, write);
   }
 
   #missed(node: string, write: Write): void {
     const [{ context }, { leftBehind, stale, missed }] = [this, this.#now];
     const down = this.#outages.downSince().find((each) => each.node === node);
-    const fault = (down ?? this.#outages.cut)?.line ?? write.called;
+    const fault = (down ?? this.#outages.cuts[0])?.line ?? write.called;
     leftBehind.set(node, down?.effect ?? 'cut off');
     if (down === undefined && !stale.has(node) && write === this.#data.newest) stale.set(node, write.due);
     context.saw(situations.writtenInOutage, fault, write.called);
-    if (node === this.#leadership.leader) context.saw(situations.failedOver, fault, write.called);
+    if (node === this.#membership.leader) context.saw(situations.failedOver, fault, write.called);
     if (write.previous?.item !== undefined && write.previous.due < fault)
       missed.set(write.item ? 'overwrite' : 'deletion', write.due);
     if (missed.size === 2) context.saw(situations.deletedInOutage, fault, ...missed.values());
@@ -99,7 +98,7 @@ class Coverage {
     for (const [node, line] of copy.node === undefined ? this.#now.stale : []) {
       if (line > copy.called || outages.nodes('stopped', 'frozen').includes(node)) continue;
       context.saw(answeredBeside(node), line);
-      if (node === this.#leadership.leader) context.saw(answeredBeside(FORMER_LEADER), line);
+      if (node === this.#membership.leader) context.saw(answeredBeside(FORMER_LEADER), line);
     }
   }
 
@@ -116,6 +115,7 @@ class Coverage {
 }
 
 /** Sees the situations of `situations.ts` that concern writes and reads. */
-export function coverage(driver: Replicated): Checker {
-  return (context) => new Coverage(driver, context).follow;
-}
+export const coverage: ReplicatedCheck = {
+  properties: [],
+  checker: (driver) => (context) => new Coverage(driver, context).follow,
+};

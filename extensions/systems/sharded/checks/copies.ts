@@ -7,7 +7,8 @@ import { Outages } from '../../store/outages.ts';
 import type { Copy, Sharded } from '../driver.ts';
 import { Layout, type SeenCopy } from '../layout.ts';
 import type { Placement } from '../placement.ts';
-import { situations } from '../situations.ts';
+import { brokenRepair, loss, replacement, type ShardCheck, type ShardGoal, watchedMove } from '../scenarios.ts';
+import { shown, situations } from '../situations.ts';
 
 /** The copies that use the slots of one node in one direction. */
 interface SlotUse {
@@ -41,8 +42,8 @@ function tooManyCopies(use: SlotUse, line: number): Violation {
   return { property: 'SL-1', kind: 'more copies than the limit', message, lines: [...sightings(use), line] };
 }
 
-/** SL-1. Only the copies that follow a slow one tell that a limit was put to the test. */
-export function slots({ limits }: Sharded): Checker {
+/** Only the copies that follow a slow one tell that a limit was put to the test. */
+function slotChecker({ limits }: Sharded): Checker {
   return (context) => {
     const layout = context.view(Layout);
     const watched = new Map<SeenCopy, { readonly line: number; readonly placement: Placement }>();
@@ -52,7 +53,7 @@ export function slots({ limits }: Sharded): Checker {
         ([first]) => first,
       );
       const queue = slotUses(distinct, limits).find((use) => use.copies.includes(slow) && isOverLimit(use));
-      if (queue && counts(slow)) context.saw(situation, line, ...sightings(queue));
+      if (queue && counts(slow)) shown(context, situation, line, ...sightings(queue));
     };
     return (event, line) => {
       if (layout.isUnreliable) watched.clear();
@@ -80,8 +81,7 @@ export function slots({ limits }: Sharded): Checker {
   };
 }
 
-/** LB-8 and LB-14. */
-export function moves({ replicas }: Sharded): Checker {
+function moveChecker({ replicas }: Sharded): Checker {
   return (context) => {
     const [layout, outages] = [context.view(Layout), context.view(Outages)];
     let earlier: { readonly placement: Placement; readonly line: number } | undefined;
@@ -115,8 +115,45 @@ export function moves({ replicas }: Sharded): Checker {
         const move = layout.steady.find(
           ({ shard, to }) => !placement.degraded.includes(shard) && !placement.holders(shard).includes(to),
         );
-        if (move) context.saw(situations.move, move.line, lines.placement);
+        if (move) shown(context, situations.move, move.line, lines.placement);
       }
     };
   };
 }
+
+function slotGoals(driver: Sharded): readonly ShardGoal[] {
+  const queued = { properties: ['SL-1'], situation: situations.queue };
+  const move = watchedMove(driver, 'SL-1');
+  const ofMoves: ShardGoal = {
+    ...move,
+    ...queued,
+    proof: [situations.queuedMoves],
+    needs: ['limits', ...(move.needs ?? [])],
+  };
+  const ofRepairs: ShardGoal = {
+    ...queued,
+    proof: [situations.queuedRepairs],
+    needs: ['limits', 'copies', 'throttle', 'replace'],
+    scenarios: [brokenRepair, replacement, loss],
+  };
+  return driver.notPromised?.['LB-10'] === undefined ? [ofMoves, ofRepairs] : [ofRepairs];
+}
+
+/** No node has more copies at once than its limit. */
+export const slots: ShardCheck = {
+  properties: [
+    { id: 'SL-1', title: 'no node sends or receives more copies at once than its limit', subjects: ['slots'] },
+  ],
+  checker: slotChecker,
+  goals: slotGoals,
+};
+
+/** A move keeps all replicas of its shard, each on a node of its own. */
+export const moves: ShardCheck = {
+  properties: [
+    { id: 'LB-8', title: 'a move removes the old replica only when the new one is complete', subjects: ['balancing'] },
+    { id: 'LB-14', title: 'no replica moves to a node that has the same shard', subjects: ['balancing'] },
+  ],
+  checker: moveChecker,
+  goals: (driver) => [watchedMove(driver, 'LB-8'), watchedMove(driver, 'LB-14')],
+};

@@ -1,11 +1,12 @@
 /** CL-1, and what else the crash of one node in a cluster at rest shows. */
-import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import type { CheckContext, Follower } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import { Data } from '../../store/data.ts';
 import type { Write } from '../../store/dataset.ts';
 import { Outages } from '../../store/outages.ts';
-import { isSettled, Layout } from '../layout.ts';
-import { situations } from '../situations.ts';
+import { isSettled, Layout, LOSS } from '../layout.ts';
+import { outage, type ShardCheck } from '../scenarios.ts';
+import { shown, situations } from '../situations.ts';
 
 interface Crash {
   readonly node: string;
@@ -49,7 +50,7 @@ class CatchUp {
   #takeFault({ edge, fault, nodes: [node = ''], atMs }: FaultEvent & HistoryEvent, line: number): void {
     const [{ placement, isAtRest, empty }, written] = [this.#layout, this.#data.newest?.due];
     const shards = placement.shardsOn(node);
-    const isPlain = fault === 'crash' && isAtRest && empty === undefined && !this.#layout.isUnreliable;
+    const isPlain = fault !== LOSS && isAtRest && empty === undefined && !this.#layout.isUnreliable;
     if (edge === 'begins')
       this.#crash = isPlain && written ? { node, line, atMs, written, shards, missed: [] } : undefined;
     else if (this.#crash) this.#crash.shards = this.#crash.shards.filter((shard) => placement.degraded.includes(shard));
@@ -92,16 +93,26 @@ class CatchUp {
     if (ids.copy().called > line) context.saw(situations.readAfterCrash, written, line, ids.copy().answered);
     const behind = missed.find(({ key }) => ids.copy(node).held.has(key))?.due ?? batch;
     if (behind) context.saw(situations.caughtUp, line, behind);
-    if (behind && copied) context.saw(situations.copiedBack, line, behind, copied);
+    if (behind && copied) shown(context, situations.copiedBack, line, behind, copied);
     // A shard that has moved brings or takes its keys without any catching up.
     if (shards.length === 0 || this.#layout.placement.shardsOn(node).join() !== shards.join()) return;
     for (const write of missed) {
       const copy = sets.find(({ latest }) => latest.get(write.key) === write)?.copy(node);
       const got = write.previous ? situations[write.item ? 'gotOverwrite' : 'gotDeletion'] : situations.gotWrite;
-      if (copy?.shows(write)) context.saw(got, line, write.due, copy.answered);
+      if (copy?.shows(write)) shown(context, got, line, write.due, copy.answered);
     }
   }
 }
 
 /** Follows each crash until the cluster has settled. */
-export const catchUp: Checker = (context) => new CatchUp(context).follow;
+export const catchUp: ShardCheck = {
+  properties: [
+    {
+      id: 'CL-1',
+      title: 'after a short outage a replica receives only the writes that it missed',
+      subjects: ['clones'],
+    },
+  ],
+  checker: () => (context) => new CatchUp(context).follow,
+  goals: () => [{ properties: ['CL-1'], situation: situations.copiedBack, needs: ['copies'], scenarios: [outage] }],
+};

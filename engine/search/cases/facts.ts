@@ -1,0 +1,48 @@
+/** What a certificate states: only what happened in its scenarios, and what they were meant to show but did not. */
+import { distinctBy } from '../../../model/util/lists.ts';
+import type { CaseGoalResult, CaseResult } from './result.ts';
+import type { Evidence } from './summary.ts';
+
+/** What one fixed scenario has shown. */
+export interface Claim {
+  /** The facts as one text. Released reports named a bug here, and the field has kept its name. */
+  readonly bug: string;
+  /** Each fact with its events. Empty if the target records no histories. */
+  readonly evidence: readonly Evidence[];
+}
+
+/** A fixed scenario whose properties pass, although it has not shown all that it was meant to show. */
+export interface UnprovenClaim {
+  /** The name of the scenario. Released reports named a bug here, and the field has kept its name. */
+  readonly bug: string;
+  /** The situations that no run has shown. */
+  readonly missing: readonly string[];
+  /** Why the scenario did not show its own situation. */
+  readonly obstacle?: string | undefined;
+}
+
+/** The facts of the fixed scenarios that have passed. Where a target states none, they are the situations of its goals. */
+export function factsOf({ summaries = [], goals }: CaseResult): readonly Claim[] {
+  const stated = summaries.flatMap(({ name, isFixed, purpose, outcome, facts = [] }) => {
+    if (!isFixed || purpose !== 'search' || outcome !== 'pass' || facts.length === 0) return [];
+    return { bug: `${name}: ${facts.map(({ situation }) => situation).join('; ')}`, evidence: facts };
+  });
+  if (stated.length > 0) return stated;
+  const reached = goals.filter(({ obstacle }) => obstacle === undefined);
+  return distinctBy(reached, ({ situation }) => situation).map(({ situation, evidence }) => ({
+    bug: situation,
+    evidence: evidence ? [evidence] : [],
+  }));
+}
+
+/** @param passed the ids of the properties that pass. The verdict on any other property already says what it lacks. */
+export function unseenIn({ goals, evidence = [] }: CaseResult, passed: readonly string[]): readonly UnprovenClaim[] {
+  const isShown = (wanted: string): boolean => evidence.some(({ situation }) => situation === wanted);
+  const missingFor = ({ obstacle, situation, proof = [] }: CaseGoalResult): readonly string[] =>
+    obstacle === undefined ? proof.filter((each) => !isShown(each)) : [situation];
+  const unseen = goals
+    .filter(({ decides }) => decides.every((id) => passed.includes(id)))
+    .map((goal) => ({ bug: goal.name ?? goal.situation, missing: missingFor(goal), obstacle: goal.obstacle }))
+    .filter(({ missing }) => missing.length > 0);
+  return distinctBy(unseen, ({ bug, missing }) => [bug, ...missing].join());
+}

@@ -1,0 +1,53 @@
+/** What new faults and checks can rely on. */
+import { expect, test } from 'vitest';
+import { replicated } from '../replicated/kind.ts';
+import { canReachQuorum, outlook } from '../replicated/quorum.ts';
+import { Outages } from '../store/outages.ts';
+import { memoryCluster } from '../testing/memoryCluster.ts';
+import type { FaultEvent } from './events.ts';
+import { checkingFor, headerOf } from './header.ts';
+
+const driver = memoryCluster('fixed leader');
+
+function checkingAfter(...faults: readonly Omit<FaultEvent, 'type' | 'text'>[]) {
+  const header = headerOf(replicated, driver, { checked: ['DU-1'], settleMs: 1000 });
+  const checking = checkingFor(header);
+  checking.take({ atMs: 0, ...header });
+  for (const fault of faults) checking.take({ atMs: 0, type: 'fault', text: 'hit', ...fault });
+  return checking;
+}
+
+test('a violation of a property that no check declares is an error, and one that was left out is dropped', () => {
+  const checking = checkingAfter();
+  const violation = { kind: 'new', message: 'a new check has fired' };
+  expect(() => checking.fail({ ...violation, property: 'XY-1' })).toThrow('XY-1, which no check declares');
+  expect(() => checking.suspect({ ...violation, property: 'XY-1' })).toThrow('XY-1');
+  checking.fail({ ...violation, property: 'WQ-3' });
+  expect(checking.violations).toEqual([]);
+});
+
+test('a fault does not end another one that has the same effect on the same node', () => {
+  const on = { nodes: ['b'], effect: 'unreliable' } as const;
+  const outages = checkingAfter(
+    { ...on, fault: 'disk-full', edge: 'begins', cannotStart: true },
+    { ...on, fault: 'clock-jump', edge: 'begins' },
+    { ...on, fault: 'clock-jump', edge: 'ends' },
+  ).view(Outages);
+  expect(outages.all).toMatchObject([{ fault: 'disk-full', node: 'b', cannotStart: true }]);
+});
+
+test('delayed links are not taken for cut ones, and do not end a partition', () => {
+  const links = [...'bc'].flatMap((node) => [
+    ['a', node],
+    [node, 'a'],
+  ]);
+  const slow = { fault: 'slow-links', nodes: ['a'], links, linkEffect: 'delayed' } as const;
+  const delayed = checkingAfter({ ...slow, edge: 'begins' }).view(Outages);
+  expect([canReachQuorum(driver, delayed), outlook(driver, delayed)]).toEqual([true, 'may']);
+  const cut = checkingAfter(
+    { fault: 'partition', edge: 'begins', nodes: ['a'], links },
+    { ...slow, edge: 'begins' },
+    { ...slow, edge: 'ends' },
+  ).view(Outages);
+  expect(canReachQuorum(driver, cut)).toBe(false);
+});

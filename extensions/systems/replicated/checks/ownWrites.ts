@@ -1,0 +1,20 @@
+/** WQ-6 on a replicated store. Writes fail when the quorum is lost, so it shares the scenarios of `acknowledgements.ts`. */
+import { provenance } from '../../store/provenance.ts';
+import type { ReplicatedCheck } from '../scenario.ts';
+import { situations } from '../situations.ts';
+import { lostQuorum } from './acknowledgements.ts';
+
+/** Reads return nothing but writes that may have happened. */
+export const ownWrites: ReplicatedCheck = {
+  properties: [
+    { id: 'WQ-6', subjects: ['quorum'], title: 'a read returns no failed write, and nothing that nobody wrote' },
+  ],
+  checker: () => provenance,
+  goals(driver) {
+    const { frozen, crashed } = lostQuorum(driver);
+    return [
+      { ...frozen, properties: ['WQ-6'], proof: [situations.gaveUp] },
+      { ...crashed, properties: ['WQ-6'], proof: [situations.refused] },
+    ];
+  },
+};

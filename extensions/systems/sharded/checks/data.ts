@@ -1,0 +1,33 @@
+/** DU-1 and WQ-6 on a sharded store: reads return what was acknowledged, and nothing else. */
+import { durability } from '../../store/durability.ts';
+import { provenance } from '../../store/provenance.ts';
+import { busyOutage, outage, type ShardCheck } from '../scenarios.ts';
+import { situations } from '../situations.ts';
+
+/** Reads return nothing but writes that may have happened. */
+export const ownWrites: ShardCheck = {
+  properties: [
+    { id: 'WQ-6', title: 'a read returns no failed write, and nothing that nobody wrote', subjects: ['clones'] },
+  ],
+  checker: () => provenance,
+  goals: () => [
+    // The idle outage comes first of all scenarios, since any load before it may excuse a full copy under CL-1.
+    { properties: ['WQ-6'], situation: situations.read, scenarios: [outage] },
+    {
+      properties: ['WQ-6'],
+      situation: situations.read,
+      proof: [situations.readAfterCrash, situations.refused],
+      scenarios: [busyOutage],
+    },
+  ],
+};
+
+/** Reads return what was acknowledged. */
+export const keptWrites: ShardCheck = {
+  properties: [
+    { id: 'DU-1', title: 'every read has all writes that were acknowledged before it', subjects: ['clones'] },
+  ],
+  // No number of nodes proves a loss without the application's read: a node need not show a shard that is out of service.
+  checker: () => durability(Number.POSITIVE_INFINITY),
+  goals: () => [{ properties: ['DU-1'], situation: situations.readAfterCrash, scenarios: [busyOutage] }],
+};
