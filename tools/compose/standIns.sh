@@ -79,7 +79,7 @@ minio() {
 
 mariadb() {
   begin mysql
-  add mariadbd mariadb
+  add mariadbd mariadb mariadb-dump
   mkdir -p "$root"/{run/mysqld,var/lib/mysql,etc/mysql/conf.d}
   printf '%s\n' '[mysqld]' skip-name-resolve innodb-log-file-size=8M innodb-buffer-pool-size=32M innodb-use-native-aio=0 \
     '!includedir /etc/mysql/conf.d' >"$root/etc/mysql/my.cnf"
@@ -94,7 +94,7 @@ if [ ! -d /var/lib/mysql/mysql ]; then
   password=${MARIADB_ROOT_PASSWORD-${MYSQL_ROOT_PASSWORD-}}
   cat >/tmp/init.sql <<SQL
 SET sql_log_bin = 0;
-CREATE DATABASE IF NOT EXISTS ${MYSQL_DATABASE:-mysql};
+CREATE DATABASE IF NOT EXISTS ${MARIADB_DATABASE:-${MYSQL_DATABASE:-mysql}};
 ALTER USER root@localhost IDENTIFIED BY '$password';
 GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$password' WITH GRANT OPTION;
 SQL

@@ -19,6 +19,7 @@ if [ "$(findmnt --noheadings --output FSTYPE /dev | tail -n 1)" != devtmpfs ]; t
 fi
 
 export DOCKER_HOST=unix://$folder/docker.sock DOCKER_CONFIG=$folder/client TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1
+export TABLETPROOF_TEST_ENGINE=1
 unset DOCKER_CONTEXT
 echo "{ \"deprecated-key-path\": \"$folder/key.json\" }" >"$folder/daemon.json"
 dockerd --host "$DOCKER_HOST" --config-file "$folder/daemon.json" --data-root "$folder/data" --exec-root /run/engine \

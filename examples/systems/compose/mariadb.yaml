@@ -1,34 +1,40 @@
 # MariaDB with semi-synchronous replication. The primary waits a day for a replica. With TIMEOUT_MS=10000, which is
 # MariaDB's default, it gives up after ten seconds and acknowledges writes that no replica has.
+# With WAIT_POINT=AFTER_SYNC, a partition can stop all writes: see ../found/mariadb-waits-for-a-lost-ack.bug-report.md.
 x-db: &db
   image: mariadb:10.11
   volumes: [/var/lib/mysql]
   environment:
     MARIADB_ROOT_PASSWORD: example-password
+    MARIADB_DATABASE: shop
 
 services:
   primary:
     <<: *db
     command: >-
       --server-id=1 --log-bin=bin --sync-binlog=1 --rpl-semi-sync-master-enabled
-      --rpl-semi-sync-master-wait-point=AFTER_SYNC --rpl-semi-sync-master-timeout=${TIMEOUT_MS:-86400000}
+      --rpl-semi-sync-master-wait-point=${WAIT_POINT:-AFTER_COMMIT} --rpl-semi-sync-master-timeout=${TIMEOUT_MS:-86400000}
   replica1:
     <<: *db
-    command: --server-id=2 --relay-log=relay --sync-relay-log=1 --rpl-semi-sync-slave-enabled --slave-net-timeout=4
+    command: --server-id=2 --relay-log=relay --rpl-semi-sync-slave-enabled --slave-net-timeout=4
   replica2:
     <<: *db
-    command: --server-id=3 --relay-log=relay --sync-relay-log=1 --rpl-semi-sync-slave-enabled --slave-net-timeout=4
+    command: --server-id=3 --relay-log=relay --rpl-semi-sync-slave-enabled --slave-net-timeout=4
 
 x-tabletproof:
   client: mysql
   nodes: [primary, replica1, replica2]
   leader: primary
   quorum: 2
+  # A new replica is seeded from a dump of the primary.
   setup:
     - service: replica1
       run: &follow |
-        mariadb --password="$$MARIADB_ROOT_PASSWORD" --execute "
-          CHANGE MASTER TO MASTER_HOST='primary', MASTER_USER='root', MASTER_PASSWORD='$$MARIADB_ROOT_PASSWORD',
+        export MYSQL_PWD="$$MARIADB_ROOT_PASSWORD"
+        mariadb-dump --host primary --single-transaction --master-data --gtid --databases shop >/tmp/seed.sql
+        mariadb </tmp/seed.sql
+        mariadb --execute "
+          CHANGE MASTER TO MASTER_HOST='primary', MASTER_USER='root', MASTER_PASSWORD='$$MYSQL_PWD',
             MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1;
           START SLAVE"
     - service: replica2

@@ -125,4 +125,6 @@ test('the value of a key is fetched anew after a write, even if the listing is s
   await keys.changing('k4', async () => stored.delete('k4'));
   expect(await keys.valuesOf(listed, fetch)).toEqual({ k1: 'old', k2: 'old', k3: 'old' });
   expect(fetched).toEqual(['k1', 'k2', 'k4']);
+  await keys.changing('k5', async () => stored.set('k5', 'new'));
+  expect(await keys.valuesOf(listed, fetch)).toHaveProperty('k5', 'new');
 });

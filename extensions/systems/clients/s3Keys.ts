@@ -19,11 +19,20 @@ export interface Fetched {
 
 type Fetch = (key: string) => Promise<Fetched | undefined>;
 
-/** Remembers each value that was fetched, for as long as its key is not written and is listed with the same ETag. */
+/** What a key was found to hold. A key that was not found has neither value nor ETag. */
+interface Known {
+  readonly value: string | undefined;
+  readonly etag: string | undefined;
+}
+
+/**
+ * Reads each key by GET, as an application does. The listing only tells which need not be fetched again: those that
+ * were not written since, and are listed as they were found.
+ */
 export class KeyObjects {
-  /** The value that was fetched longest ago comes first. */
-  readonly #known = new Map<string, { readonly etag: string; readonly value: string }>();
-  /** For each key, how often a write has begun or ended. */
+  /** The key that was fetched longest ago comes first. */
+  readonly #known = new Map<string, Known>();
+  /** For each key that was ever written, how often a write has begun or ended. */
   readonly #changes = new Map<string, number>();
 
   /** Runs a write of a key. */
@@ -36,30 +45,29 @@ export class KeyObjects {
     }
   }
 
-  /** The values of the listed keys. A key that is listed but not found has none. */
+  /** The values of all keys that are listed or were written. */
   async valuesOf(listed: readonly Listed[], fetch: Fetch): Promise<Readonly<Record<string, string>>> {
     for (const key of [...this.#known.keys()].slice(0, RECHECKS)) this.#known.delete(key);
+    const etags = new Map(listed.map(({ name, etag }) => [name, etag ?? 'none']));
+    const waiting = new Set([...etags.keys(), ...this.#changes.keys()]).values();
     const values = new Map<string, string>();
-    const waiting = listed.values();
     const fetchInTurn = async (): Promise<void> => {
-      for (const each of waiting) {
-        const value = await this.#valueOf(each, fetch);
-        if (value !== undefined) values.set(each.name, value);
+      for (const key of waiting) {
+        const value = await this.#valueOf(key, etags.get(key), fetch);
+        if (value !== undefined) values.set(key, value);
       }
     };
     await Promise.all(Array.from({ length: FETCHES }, fetchInTurn));
     return Object.fromEntries(values);
   }
 
-  async #valueOf({ name, etag }: Listed, fetch: Fetch): Promise<string | undefined> {
-    const known = this.#known.get(name);
-    if (known !== undefined && known.etag === etag) return known.value;
-    const changes = this.#changes.get(name);
-    const fetched = await fetch(name);
-    if (fetched === undefined) return undefined;
-    const value = Buffer.from(fetched.bytes).toString();
-    const isCurrent = this.#changes.get(name) === changes;
-    if (isCurrent && fetched.etag !== undefined) this.#known.set(name, { etag: fetched.etag, value });
+  async #valueOf(key: string, listedEtag: string | undefined, fetch: Fetch): Promise<string | undefined> {
+    const known = this.#known.get(key);
+    if (known !== undefined && known.etag === listedEtag) return known.value;
+    const changes = this.#changes.get(key);
+    const fetched = await fetch(key);
+    const value = fetched && Buffer.from(fetched.bytes).toString();
+    if (this.#changes.get(key) === changes) this.#known.set(key, { value, etag: fetched && (fetched.etag ?? '') });
     return value;
   }
 

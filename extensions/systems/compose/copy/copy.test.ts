@@ -1,0 +1,104 @@
+import { once } from 'node:events';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import type { Cluster } from '../file/cluster.ts';
+import type { Mount, Service } from '../file/project.ts';
+import { clusterOf } from '../testing/projects.ts';
+import { GATE, holderOf, rewrite } from './rewrite.ts';
+import { storageFor } from './storage.ts';
+
+const bind = (source: string, target: string, read_only = false): Mount => ({
+  type: 'bind',
+  source,
+  target,
+  read_only,
+});
+const volume = (source: string, target: string): Mount => ({ type: 'volume', source, target });
+
+function rewritten(cluster: Cluster) {
+  const copy = { name: 'copy', labels: { own: '1' }, images: new Map(), toolImage: 'tools', hasFirewall: true };
+  return rewrite(cluster, storageFor(cluster, new Map()), copy);
+}
+
+function folderWith(name: string): string {
+  const folder = tempFolder();
+  writeFileSync(join(folder, name), 'precious');
+  return folder;
+}
+
+test('no container can write to a path of the host, or to a volume with a name of the user', () => {
+  const settings = folderWith('my.cnf');
+  const volumes = [
+    bind(folderWith('ibdata1'), '/var/lib/mysql'),
+    bind(settings, '/etc/mysql/conf.d'),
+    bind(join(settings, 'my.cnf'), '/etc/my.cnf'),
+    bind(folderWith('init.sql'), '/scripts', true),
+    bind(join(settings, 'missing'), '/logs'),
+    volume('archive', '/archive'),
+  ];
+  const file = rewritten(clusterOf({ a: { volumes }, b: { volumes: volumes.slice(1) } }));
+  const binds = Object.values(file.services).flatMap(
+    (service) => service.volumes?.filter(({ type }) => type === 'bind') ?? [],
+  );
+  expect(binds.map(({ target }) => target).sort()).toEqual(['/from/volume1', '/scripts', '/scripts']);
+  expect(binds.every(({ read_only }) => read_only)).toBe(true);
+  expect(file.volumes).toEqual({
+    disk1: { external: true, name: 'copy-disk1' },
+    ...Object.fromEntries(['volume1', 'volume2', 'volume3'].map((name) => [name, { labels: { own: '1' } }])),
+  });
+  expect(file.configs).toMatchObject({ 'tabletproof-file0': { content: 'precious' } });
+});
+
+test('a socket is refused, also behind a link or within a folder that is read-only', async () => {
+  const folder = tempFolder();
+  mkdirSync(join(folder, 'run'));
+  await once(closeAfterTest(createServer()).listen(join(folder, 'run', 's')), 'listening');
+  symlinkSync(join(folder, 'run', 's'), join(folder, 'link'));
+  const mounting = (source: string) => () => rewritten(clusterOf({ a: { volumes: [bind(source, '/host', true)] } }));
+  expect(mounting(join(folder, 'link'))).toThrow('which is a socket of the host');
+  expect(mounting(folder)).toThrow(/a: volumes has .*, which has a socket at/);
+  expect(mounting(join(folder, 'absent', 'docker.sock'))).toThrow('which is a socket of the host');
+  expect(mounting('/proc')).toThrow("belongs to the host's system");
+});
+
+test.each<[string, Service, object, readonly string[]]>([
+  ['its own volume', { volumes: [volume('own', '/srv'), volume('common', '/archive')] }, {}, ['/srv']],
+  ['the folder of an option', { command: ['--datadir=/x/db'], volumes: [bind('/nowhere', '/x')] }, {}, ['/x']],
+  ["the image's volume", {}, {}, ['/image']],
+  ['what the block says', { volumes: [volume('own', '/srv')] }, { data: { a: '/elsewhere/' } }, ['/elsewhere']],
+  ['never a tmpfs', { tmpfs: ['/image:size=1g'] }, { data: '/image' }, []],
+])('the data of a node lies in %s', (name, a, block, expected) => {
+  const cluster = clusterOf({ a, b: { volumes: [volume('common', '/archive')] } }, block);
+  const images = new Map(
+    name === "the image's volume" || a.tmpfs ? [['a', ['/image', '/docker-entrypoint-initdb.d']]] : [],
+  );
+  const { disks } = storageFor(cluster, images);
+  expect(disks.filter(({ node }) => node === 'a').map(({ folder }) => folder)).toEqual(expected);
+});
+
+test('nodes that share a data folder get a disk each, and a helper gets the disk of its node', () => {
+  const shared = { volumes: [bind('/nowhere', '/data')] };
+  expect(storageFor(clusterOf({ a: shared, b: shared }), new Map()).disks).toHaveLength(2);
+  const { disks } = storageFor(clusterOf({ a: shared, init: { volumes: [bind('/nowhere', '/a')] } }), new Map());
+  expect(disks).toMatchObject([{ node: 'a', sharers: ['init'] }]);
+});
+
+test('only the gate publishes ports, and only it is on a network that is not closed', () => {
+  const a = {
+    container_name: 'real-db',
+    ports: [{ target: 3306 }],
+    networks: { lan: null },
+    labels: { traefik: 'on' },
+  };
+  const file = rewritten(clusterOf({ a, app: { links: ['a:database'], ports: [{ target: 80 }] } }));
+  const { services } = file;
+  expect(Object.keys(services).filter((name) => services[name]?.ports)).toEqual([GATE]);
+  expect(services[GATE]?.ports).toMatchObject([{ host_ip: '127.0.0.1' }, { host_ip: '127.0.0.1' }]);
+  expect(file.networks).toMatchObject({ lan: { internal: true }, default: { internal: true } });
+  expect(services.a).toMatchObject({ network_mode: `service:${holderOf('a')}`, labels: { own: '1' } });
+  expect(JSON.stringify(services.a)).not.toMatch(/real-db|traefik/);
+  expect(services[holderOf('a')]?.networks).toEqual({ lan: { aliases: ['a', 'real-db', 'database'] } });
+});

@@ -1,0 +1,152 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { clusterOf, projectOf } from '../testing/projects.ts';
+import { isComposeFile, overrideOf } from './names.ts';
+import type { Service } from './project.ts';
+import { proposalFor } from './proposal.ts';
+import { noteSecretsOf, withoutPasswords } from './secrets.ts';
+
+test.each([
+  ['stack.yaml', 'x-db: &db {image: a}\nservices: {a: *db}', true],
+  ['second.yaml', 'x-tabletproof: {client: s3}', true],
+  ['docker-compose.yml', 'master: {image: redis}', true],
+  ['compose-backup.yaml', 'keep: 2\nbackup: ./nightly.sh', false],
+  ['job.yaml', 'kepe: 2', false],
+])('%s with %j is a compose file: %s', (name, text, expected) => {
+  expect(isComposeFile(name, text)).toBe(expected);
+});
+
+test('the override file is added where Compose would add it, and only once', () => {
+  const folder = tempFolder();
+  const override = join(folder, 'compose.override.yaml');
+  writeFileSync(override, '');
+  expect(overrideOf([join(folder, 'compose.yaml')])).toBe(override);
+  expect(overrideOf([join(folder, 'compose.yaml'), override])).toBeUndefined();
+  expect(overrideOf([join(folder, 'other.yaml')])).toBeUndefined();
+});
+
+describe('the block', () => {
+  test.each([
+    [{ nodes: ['a', 'primry'] }, /compose.yaml:\d+:\d+: primry is no service.*did you mean primary/],
+    [{ leader: 'primary' }, /primary is no node/],
+    [{ leader: 'a', failover: true }, /a fixed leader beside failover/],
+    [{ quorum: 3 }, /at most 2/],
+    [{ qourum: 2 }, /quorum/],
+    [{ wait: 1 }, /the client mysql has no wait/],
+    [{ sides: { primary: 'c' } }, /c is no node/],
+    [{ skip: ['a'] }, /a is no service that is started/],
+    [{ data: 'data' }, /compose.yaml:\d+/],
+  ])('%j is refused', (block, message) => {
+    expect(() => clusterOf({ primary: {} }, block)).toThrow(message);
+  });
+
+  test('a file without one gets a proposal', () => {
+    const services = { a: { image: 'quay.io/coreos/etcd' }, b: { image: 'quay.io/coreos/etcd' } };
+    expect(() => clusterOf(services, {}, { 'x-tabletproof': undefined })).toThrow(/is a guess.*client: etcd/s);
+  });
+
+  test('variables give texts, and passwords may be digits', () => {
+    const { block } = clusterOf({}, { quorum: '2', staleReads: 'true', password: 4711 });
+    expect(block).toMatchObject({ quorum: 2, staleReads: true, password: '4711' });
+  });
+
+  test('each replica is a node, and what depends on them waits for all', () => {
+    const { nodes, project } = clusterOf({ b: { deploy: { replicas: 2 } }, app: { depends_on: { b: {} } } });
+    expect(nodes).toEqual(['a', 'b-1', 'b-2']);
+    expect(project.services.app?.depends_on).toEqual({ 'b-1': {}, 'b-2': {} });
+  });
+
+  test('credentials come from the usual variables, and the verdict says so', () => {
+    const environment = { MYSQL_ROOT_PASSWORD: 'of-the-root', MYSQL_USER: 'app', MYSQL_PASSWORD: 'of-the-app' };
+    const asRoot = clusterOf({ a: { environment } });
+    expect(asRoot.login).toMatchObject({ user: undefined, password: 'of-the-root' });
+    expect(asRoot.notes).toEqual(['The client takes MYSQL_ROOT_PASSWORD from a.']);
+    expect(clusterOf({ a: { environment } }, { user: 'app' }).login.password).toBe('of-the-app');
+  });
+});
+
+describe('what cannot be confined', () => {
+  test.each<[Service, string]>([
+    [{ privileged: true }, 'privileged'],
+    [{ network_mode: 'host' }, 'network_mode shares the network of the host'],
+    [{ network_mode: 'container:real-db' }, 'network_mode'],
+    [{ pid: 'host' }, 'pid'],
+    [{ ipc: 'host' }, 'ipc'],
+    [{ devices: [{ source: '/dev/sda' }] }, 'devices'],
+    [{ cap_add: ['IPC_LOCK', 'cap_sys_admin'] }, 'cap_add grants cap_sys_admin,'],
+    [{ cap_add: ['ALL'] }, 'cap_add grants ALL'],
+    [{ volumes_from: ['container:real-db'] }, 'volumes_from'],
+    [{ use_api_socket: true }, 'use_api_socket'],
+    [{ post_start: [{ command: 'true', privileged: true }] }, 'post_start'],
+    [{ setting_of_next_year: 1 }, 'setting_of_next_year'],
+  ])('%j is refused by name, unless the service is skipped', (monitor, named) => {
+    expect(() => clusterOf({ monitor })).toThrow(new RegExp(`compose.yaml:\\d+:\\d+: monitor: ${named}`));
+    expect(Object.keys(clusterOf({ monitor }, { skip: ['monitor'] }).project.services)).toEqual(['a', 'b']);
+  });
+
+  test('harmless settings pass', () => {
+    const a = { privileged: false, cap_add: ['SYS_NICE'], security_opt: ['seccomp:unconfined'], 'x-note': 1 };
+    expect(clusterOf({ a }).nodes).toEqual(['a', 'b']);
+  });
+
+  test('Redis Cluster is refused', () => {
+    const a = { command: ['redis-server', '--cluster-enabled', 'yes'] };
+    expect(() => clusterOf({ a }, { client: 'redis' })).toThrow('which is sharded');
+  });
+});
+
+test.each<[string, Record<string, Service>, object]>([
+  [
+    'a primary with a replica, beside a cache and an exporter',
+    {
+      db: { image: 'mysql:8.4', volumes: [{ type: 'volume', target: '/var/lib/mysql' }] },
+      'db-replica': { image: 'mysql:8.4' },
+      cache: { image: 'redis' },
+      metrics: { image: 'prom/mysqld-exporter', privileged: true },
+    },
+    { client: 'mysql', nodes: ['db', 'db-replica'], leader: 'db', quorum: 1, skip: ['metrics'] },
+  ],
+  [
+    'one image in three roles',
+    {
+      etcd: { image: 'patroni', command: ['etcd'] },
+      proxy: { image: 'patroni', command: ['haproxy'], ports: [{ target: 5000 }] },
+      one: { image: 'patroni' },
+      two: { image: 'patroni' },
+    },
+    {
+      client: 'postgres',
+      nodes: ['one', 'two'],
+      failover: true,
+      quorum: 1,
+      entry: 'proxy:5000',
+      data: '/home/postgres',
+    },
+  ],
+  [
+    'Sentinel',
+    { a: { image: 'redis' }, b: { image: 'redis' }, watcher: { image: 'redis', command: ['redis-sentinel', '/conf'] } },
+    { client: 'redis', nodes: ['a', 'b'], sentinels: ['watcher'], quorum: 1 },
+  ],
+])('the proposal for %s is a valid block', (_, services, expected) => {
+  const block = parse(proposalFor(projectOf(services)) ?? '')['x-tabletproof'];
+  expect(block).toEqual(expected);
+  expect(clusterOf(services, block).nodes).toEqual(block.nodes);
+});
+
+test('passwords of any length are hidden, wherever the file has them', () => {
+  const settings = join(tempFolder(), 'server.conf');
+  writeFileSync(settings, 'port 6379\nrequirepass in-a-mounted-file\n');
+  const a = {
+    environment: { MYSQL_ROOT_PASSWORD: 'q7x', ALLOW_EMPTY_PASSWORD: 'yes', DSN: 'mysql://app:in-a-url@db/' },
+    command: ['sh', '-c', 'mysql -uroot -pin-a-script -e "DO 1"'],
+    volumes: [{ type: 'bind', source: settings, target: '/server.conf' }],
+  };
+  noteSecretsOf(projectOf({ a }, { secrets: { key: { content: 'in-a-secret\n' } } }));
+  expect(withoutPasswords('q7x q7xy yes in-a-url in-a-script in-a-mounted-file in-a-secret')).toBe(
+    '*** q7xy yes *** *** *** ***',
+  );
+});
