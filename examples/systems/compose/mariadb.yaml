@@ -26,6 +26,8 @@ x-tabletproof:
   nodes: [primary, replica1, replica2]
   leader: primary
   quorum: 2
+  notPromised:
+    disk-full: a full disk can cut the binary log within an event, and the replicas then stop with error 1236
   # A new replica is seeded from a dump of the primary.
   setup:
     - service: replica1
