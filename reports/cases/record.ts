@@ -93,7 +93,7 @@ const entry = open<TimelineEntry>({
 });
 
 const finding = open<CaseFinding<DescribedCase>>({
-  failure: open<Omit<CaseFailure, 'mustRecur' | 'isNote'>>({
+  failure: open<Omit<CaseFailure, 'mustRecur' | 'isNote' | 'precedence'>>({
     property: words,
     kind: words,
     message: words,

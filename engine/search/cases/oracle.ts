@@ -2,7 +2,7 @@ import type * as fc from 'fast-check';
 import type { Oracle } from '../interfaces.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
-import { addChecked, addSummaries, type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
+import { addChecked, addSummaries, type CaseFinding, type FindingStatus, isSameKind, precedenceOf } from './result.ts';
 import type { CaseFailure, Checked } from './target.ts';
 import type { CaseTrial } from './workload.ts';
 
@@ -129,6 +129,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     if (kept.status !== found.status) return kept.status !== 'violation';
     if (!kept.failure.mustRecur !== !found.failure.mustRecur && kept.status === 'untried')
       return !found.failure.mustRecur;
+    const lead = precedenceOf(kept) - precedenceOf(found);
+    if (lead !== 0) return lead > 0 && kept.repetition === undefined;
     // A fixed case was made to fail reliably, while a smaller generated one may need its timing.
     if (kept.run === 0 && found.run > 0 && (this.#context.target.attempts ?? 1) > 1) return false;
     return kept.repetition === undefined && found.foundSize < kept.foundSize;

@@ -114,6 +114,11 @@ export function addSummaries(
   if (summaries.length > 0) sum.summaries = listedRuns([...(sum.summaries ?? []), ...summaries]);
 }
 
+/** Of two findings of one kind, the one with the lower number is reported. */
+export function precedenceOf({ failure }: CaseFinding): number {
+  return failure.precedence ?? 0;
+}
+
 /** What the shards of a search have shown together. They come in their order, since the first has the goals. */
 export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseResult<Case, F>[]): CaseResult<Case, F> {
   const sum: CaseResult<Case, F> = { ...emptyResult(), goals: shards[0]?.goals ?? [] };
@@ -130,7 +135,11 @@ export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseR
     .flatMap(({ findings }) => findings)
     .sort(
       (one, other) =>
-        rank(one) - rank(other) || doubt(one) - doubt(other) || one.foundSize - other.foundSize || one.run - other.run,
+        rank(one) - rank(other) ||
+        doubt(one) - doubt(other) ||
+        precedenceOf(one) - precedenceOf(other) ||
+        one.foundSize - other.foundSize ||
+        one.run - other.run,
     );
   for (const finding of all) {
     const alike = all.filter(({ failure }) => isSameKind(failure, finding.failure));

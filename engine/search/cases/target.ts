@@ -12,6 +12,8 @@ export interface CaseFailure extends Failure {
   readonly known?: string | undefined;
   /** It is shrunk and reported, but does not count. */
   readonly isNote?: boolean | undefined;
+  /** Of two failures of one kind, the one with the lower number is reported, whatever the sizes of their cases. */
+  readonly precedence?: number | undefined;
 }
 
 /** What the check of one run has shown. */

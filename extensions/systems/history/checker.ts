@@ -16,6 +16,8 @@ export interface Violation {
   readonly lost?: readonly string[];
   /** The step in which it first showed; the current one when absent. */
   readonly step?: number;
+  /** Of two violations of one kind, the one with the lower number names its cause better, and is reported. */
+  readonly precedence?: number;
   /** Where a step tries many faults in turn: the steps that try only the one that has failed. */
   readonly steps?: readonly { readonly do: string }[];
 }
