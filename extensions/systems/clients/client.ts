@@ -1,7 +1,7 @@
 /** What the built-in clients have in common. Each knows one protocol, and nothing of how its servers are started. */
 import type { Replicated } from '../driver.ts';
 
-/** A port on 127.0.0.1, or `host:port`. MySQL also takes the absolute path of a socket. */
+/** A port on 127.0.0.1, or `host:port`. MySQL and PostgreSQL also take the absolute path of a socket. */
 export type Address = number | string;
 
 /** Where the servers are, and which of them the application talks to. */

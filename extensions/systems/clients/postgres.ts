@@ -1,6 +1,6 @@
 /** PostgreSQL and what else speaks its protocol, through pg. */
 import type { Client as Connection, QueryResult } from 'pg';
-import { endpointOf } from './addresses.ts';
+import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { optionalLibrary } from './library.ts';
@@ -48,6 +48,12 @@ const statements = {
   selectVersion: "SELECT substring(version() from '^\\S+ \\S+') AS version",
 };
 
+/** pg finds a socket such as `/run/postgresql/.s.PGSQL.5432` by its folder and its number. */
+function placeOf(options: SqlOptions, server: string): Endpoint {
+  const [, folder, port] = /^(\/.*)\/\.s\.PGSQL\.(\d+)$/.exec(`${options.addresses[server]}`) ?? [];
+  return folder === undefined ? endpointOf(options, server) : { host: folder, port: Number(port) };
+}
+
 /** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
 export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
   const { default: pg } = await optionalLibrary('pg', async () => await import('pg'));
@@ -57,7 +63,7 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
       // As a function, so that pg never sends the PGPASSWORD or the ~/.pgpass of the kit's user instead.
       const login = { user, password: () => password, database, ssl: false };
       const connection = new pg.Client({
-        ...endpointOf(options, server),
+        ...placeOf(options, server),
         ...login,
         connectionTimeoutMillis: CONNECT_MS,
       });
