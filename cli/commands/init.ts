@@ -50,18 +50,28 @@ export function defineInit(command: Command, context: Context): void {
     });
 }
 
-/** A job file with the scripts that it names. */
+/** Job files with the scripts that they name: one for a bucket, and in subfolders one for a folder and for each database. */
 function initBackup(folder: string, context: Context, format: InitOptions['format']): void {
   const example = examples('systems/backup');
+  const names = readdirSync(example, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
   const files = writeNew(
     folder,
-    readdirSync(example).map((name) => [name, readFileSync(join(example, name), 'utf8')]),
+    names.sort().map((name) => [name, readFileSync(join(example, name), 'utf8')]),
   );
   for (const script of files.filter((file) => file.endsWith('.sh'))) chmodSync(script, 0o755);
+  const check = (job: string) => `  npx tabletproof certify --target system:${join(folder, job, 'job.yaml')}`;
   const next = [
-    'it needs bash, tar and curl',
-    `check it with: npx tabletproof certify --target system:${join(folder, 'job.yaml')}`,
-    'then put your own commands into job.yaml. They can reach your files, so remove paths to real data first',
+    '',
+    'Choose the job that is most like yours, check it, and then put your own commands into its job.yaml.',
+    'Files into an S3 bucket (needs bash, tar and curl):',
+    check('.'),
+    'Files into a folder (needs Linux and perl, and strace for power cuts):',
+    check('folder'),
+    'PostgreSQL into a folder (also needs the server installed, and `npm install --save-dev pg`):',
+    check('postgres'),
+    'MySQL or MariaDB into a folder (also needs the server installed):',
+    check('mysql'),
+    'If the kit warns that a job has no fence, the job can change your real files.',
   ];
   print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
 }

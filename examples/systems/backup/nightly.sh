@@ -3,6 +3,9 @@
 set -euo pipefail
 source ./s3.sh
 
+# After a failed mount, empty backups would replace the good ones.
+[[ -n $(ls -A "$SOURCE") ]]
+
 archive=$(mktemp)
 trap 'rm -f "$archive"' EXIT
 tar -czf "$archive" -C "$SOURCE" .

@@ -7,6 +7,7 @@ env:
   OPTIONS: --no-encryption --num-retries 1 --s3-endpoint-url $AWS_ENDPOINT_URL --current-time $NOW
 backup: |
   set -e
+  test -n "$(ls -A "$SOURCE")"
   tar -c "$SOURCE" | wc -c; test "$PIPESTATUS" = 0    # duplicity skips unreadable files, and reports success
   duplicity $OPTIONS --full-if-older-than $((NOW - 36 * 3600)) "$SOURCE" "$TARGET"
   duplicity remove-all-but-n-full 1 --force $OPTIONS "$TARGET"

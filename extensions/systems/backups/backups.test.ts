@@ -70,9 +70,9 @@ test.for(subtleMutants)('a job that %s breaks %s: %s', { tags: 'long' }, async (
 
 test('a sample of a large job has its last upload, and counts what it leaves out', { tags: 'long' }, async () => {
   const open = () => ({ ...memoryBackups('rolls back blindly', 'many objects', 'controlled'), sweepMs: 1 });
-  const { findings, summaries } = await check(open, { bail: true });
+  const { findings, summaries } = await check(open, { bail: true, scenarios: ['in turn, kill', 'in turn, lose'] });
   expect(findings[0]?.failure.message).toContain('lost the answer to request 22');
-  expect(gridFacts(summaries)[0]).toContain('kill 4 of 45');
+  expect(gridFacts(summaries)[0]).toMatch(/kill 4 of 45, overlap 0 of 45/);
 });
 
 test('the last upload is found by denials alone', { tags: 'long' }, async () => {
@@ -105,7 +105,44 @@ test('a copy named latest is no snapshot too many', { tags: 'long' }, async () =
 test('a copy named latest replaces no snapshot', { tags: 'long' }, async () => {
   const open = () => ({ ...memoryBackups('controlled', 'keeps three', 'lists a copy'), keep: 4 });
   const { findings } = await check(open, { bail: true });
-  expect(findings[0]).toMatchObject({ failure: { property: 'SN-2' }, scenario: { name: 'a rotation' } });
+  expect(findings[0]?.failure.message).toContain('(copies count once)');
+});
+
+test('a flaw that needs no fault is not blamed on the fault that came before it', { tags: 'long' }, async () => {
+  const { findings } = await check(() => memoryBackups('controlled', 'keeps three', 'deletes the newer'));
+  expect(findings).toMatchObject([{ failure: { message: expect.stringMatching(/^snapshot s\d+ was lost/) } }]);
+});
+
+test('each fault is met before the first night without one, and the certificate tells what happened', {
+  tags: 'long',
+}, async () => {
+  const { summaries = [], caught } = await check(() => memoryBackups('controlled', 'keeps three'));
+  const names = summaries.map(({ name = '' }) => name);
+  const before = names
+    .slice(
+      0,
+      names.findIndex((name) => /rotation|night|in turn/.test(name)),
+    )
+    .join();
+  for (const fault of [
+    'uploads',
+    'read',
+    'missing',
+    'kill',
+    'refuse',
+    'lose',
+    'second run',
+    'pages',
+    'neighbour',
+    'deletions',
+  ])
+    expect(before).toContain(fault);
+  expect(caught.join('\n')).toContain(
+    'the job was killed at 5 of 5 requests, and each time at least 3 backups could be restored',
+  );
+  expect(caught.join('\n')).toContain(
+    'in 4 runs, uploads were refused: the job reported failure, and each time 3 backups',
+  );
 });
 
 test('a whole week of nights in a row passes, however many runs came before', { tags: 'long' }, async () => {
@@ -172,7 +209,7 @@ test('keepAtMost excuses no job that never deletes', async () => {
 
 test('a fault that the job never meets decides nothing', async () => {
   const result = await check(changed({ deny: async () => {}, denySome: undefined }));
-  expect(withVerdict('unknown', result)).toEqual(['SN-1', 'SN-2', 'SN-5', 'SP-3', 'SN-25']);
+  expect(withVerdict('unknown', result)).toEqual(['SN-2', 'SP-3', 'SN-25', 'SN-1', 'SN-5']);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
 import { Interception } from './interception.ts';
 import { observed, type SeenRequest, waits } from './observations.ts';
-import type { Disturbance } from './steps.ts';
+import type { BackupStep, Disturbance } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
 /** Lets a job run, and has its store listed. */
@@ -14,12 +14,15 @@ export interface Job {
   runOnce(disturbance?: Disturbance): Promise<void>;
   /** Runs until there is a new snapshot. `days` pass before each run. */
   runToSuccess(days?: number): Promise<void>;
-  /** Gives the clean-up its time. */
-  awaitCleanUp(): Promise<void>;
+  /** Gives the clean-up its time. `days` pass before each further run. */
+  awaitCleanUp(days?: number): Promise<void>;
 }
 
 /** What a run leaves behind may be collected by this many later ones, as with mark and sweep. */
 export const CLEAN_UP_RUNS = 2;
+
+/** The least time without a run before a late restore. */
+const IDLE_DAYS = 100;
 
 /** A job that the kit runs by `backup`. Between two runs the store is at rest, so few checks need a deadline. */
 export class CalledJob implements Job {
@@ -30,35 +33,39 @@ export class CalledJob implements Job {
   cleanRequests: readonly SeenRequest[] = [];
   readonly #run: Run;
   readonly #driver: Backups;
-  /** A job that expires by age is in most danger when all its snapshots are too old, so that much time passes between runs. */
-  readonly #usualDays: number;
   #cleanRunMs = 0;
   #started: Promise<unknown>[] = [];
 
   constructor(readonly store: WatchedStore) {
-    [this.#run, this.#driver] = [store.run, store.driver];
-    const { killRun, keepDays } = store.driver;
+    this.#run = store.run;
+    this.#driver = store.driver;
     this.runs = store.run.view(Runs);
-    this.isProcess = killRun !== undefined;
-    this.#usualDays = keepDays ? keepDays + 2 : 1;
+    this.isProcess = store.driver.killRun !== undefined;
   }
 
-  async runOnce(disturbance?: Disturbance, days = this.#usualDays): Promise<void> {
-    const [run, driver, { store }] = [this.#run, this.#driver, this];
-    const sourceFault = disturbance?.do === 'breakSource' ? disturbance.fault : undefined;
-    const version =
-      driver.renewSource && (await run.call('renewSource', () => driver.renewSource?.(days, sourceFault)));
-    observed.run.record(run, { days, ...(version !== undefined && { version }), ...(disturbance && { disturbance }) });
-    await this.#intercepted(disturbance);
-    await store.countRefusals();
-    const { hit, wasDenied, failure } = this.runs.latest;
-    if (failure !== undefined && store.repository.finished === 0) throw new DriverError('backup', `threw: ${failure}`);
-    if (driver.sourceDamage) observed.source.record(run, driver.sourceDamage() ?? '');
-    if (driver.unlock && (hit || wasDenied || failure)) await run.attempt('unlock', () => driver.unlock?.());
-    await store.listAtRest();
+  async runOnce(disturbance?: Disturbance, days = this.#daysBefore(disturbance)): Promise<void> {
+    const run = this.#run;
+    const driver = this.#driver;
+    await this.#beginDay(days, disturbance);
+    await this.#withLocalFaults(disturbance, () => this.#intercepted(disturbance));
+    await this.store.countRefusals();
+    const { hit, crash, wasDenied, failure } = this.runs.latest;
+    if (failure !== undefined && this.store.repository.finished === 0)
+      throw new DriverError('backup', `threw: ${failure}`);
+    if (driver.sourceDamage) observed.source.record(run, (await driver.sourceDamage()) ?? '');
+    if (driver.unlock && (hit || crash || wasDenied || failure)) await run.attempt('unlock', () => driver.unlock?.());
+    await this.store.listAtRest();
   }
 
-  async runToSuccess(days = this.#usualDays): Promise<void> {
+  /** Lets all backups get too old while no run comes, and restores one. */
+  async restoreLate(): Promise<void> {
+    const { retention } = this.store.repository;
+    await this.#beginDay(Math.max(IDLE_DAYS, retention.outageDays(this.runs.today)), { do: 'restoreLate' });
+    this.#driver.restoreAgain?.();
+    await this.store.listAtRest();
+  }
+
+  async runToSuccess(days = this.#daysBefore()): Promise<void> {
     const { repository } = this.store;
     let tries = 0;
     await this.#run.waitFor(waits.snapshot, async () => {
@@ -69,21 +76,56 @@ export class CalledJob implements Job {
     if (!repository.hasLatest) throw new Stopped('no new snapshot is finished');
   }
 
-  async awaitCleanUp(): Promise<void> {
+  async awaitCleanUp(days?: number): Promise<void> {
     const { repository } = this.store;
     await this.#run.waitFor(waits.cleanUp, async () => {
-      for (let runs = 0; runs < CLEAN_UP_RUNS && repository.needsCleanUp; runs += 1) await this.runToSuccess();
+      for (let runs = 0; runs < CLEAN_UP_RUNS && repository.needsCleanUp; runs += 1) await this.runToSuccess(days);
       return !repository.needsCleanUp || this.runs.latest.failure === undefined;
     });
   }
 
+  #daysBefore(disturbance?: Disturbance): number {
+    const { retention } = this.store.repository;
+    const isOutage = disturbance?.do === 'breakSource' || this.store.isFaulty;
+    return isOutage ? retention.outageDays(this.runs.today) : retention.usualDays(this.runs.today);
+  }
+
+  async #beginDay(days: number, disturbance: BackupStep | undefined): Promise<void> {
+    const driver = this.#driver;
+    const fault = disturbance?.do === 'breakSource' ? disturbance.fault : undefined;
+    const version =
+      driver.renewSource && (await this.#run.call('renewSource', () => driver.renewSource?.(days, fault)));
+    observed.run.record(this.#run, {
+      days,
+      ...(version !== undefined && { version }),
+      ...(disturbance && { disturbance }),
+    });
+  }
+
+  /** Applies the faults that lie outside the requests: those of the job's disks and of its source. */
+  async #withLocalFaults(disturbance: Disturbance | undefined, work: () => Promise<void>): Promise<void> {
+    const run = this.#run;
+    const driver = this.#driver;
+    const cut = disturbance?.do === 'interrupt' && disturbance.fault === 'power' ? disturbance : undefined;
+    const limitTemp = (bytes?: number) => run.call('limitTemporaryFiles', () => driver.limitTemporaryFiles?.(bytes));
+    if (cut) await run.call('recordDisk', () => driver.recordDisk?.());
+    if (disturbance?.do === 'fillTemp') await limitTemp(disturbance.bytes);
+    await work();
+    if (disturbance?.do === 'fillTemp') await limitTemp();
+    if (disturbance?.do === 'breakSource' && driver.hasSourceFaultStruck?.() === false)
+      observed.spared.record(run, true);
+    const crash = cut && (await run.call('crashDisk', () => driver.crashDisk?.(cut.state ?? 0)));
+    if (crash) observed.crash.record(run, crash);
+  }
+
   async #intercepted(disturbance: Disturbance | undefined): Promise<void> {
-    const [driver, beganMs] = [this.#driver, performance.now()];
+    const driver = this.#driver;
+    const beganMs = performance.now();
     const isDisturbed = disturbance !== undefined || this.store.isFaulty;
     const kill = () => driver.killRun?.() ?? Promise.all(Scope.commands().map((command) => command.kill()));
     const requests: Interception = new Interception(
       this.#run,
-      { kill, overlap: () => this.#overlap(requests) },
+      { kill, overlap: () => this.#overlap(requests), storesFiles: driver.storesFiles === true },
       disturbance,
     );
     // Requests arrive outside the driver's scope.
@@ -106,6 +148,7 @@ export class CalledJob implements Job {
     if (!this.#driver.intercept || (!this.isProcess && !this.runs.latest.disturbance)) await this.store.listInMotion();
     requests.lift();
     await this.store.allowAll();
+    if (this.runs.latest.disturbance?.do === 'fillTemp') await this.#driver.limitTemporaryFiles?.();
   }
 
   async #awaitEnd(requests: Interception): Promise<void> {

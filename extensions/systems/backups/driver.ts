@@ -15,6 +15,7 @@ export interface StoreFaults {
 
 /** What the store has made of a request. */
 export interface Served {
+  /** That of HTTP, or for a file operation 0 or `errno`. */
   readonly status: number;
   /** The keys that were written or deleted. */
   readonly changed: readonly string[];
@@ -22,13 +23,15 @@ export interface Served {
   readonly isTruncated?: boolean;
 }
 
-/** A request of the job that has not reached the store yet. */
+/** A request of the job that has not reached the store yet. In a folder, each file operation is one. */
 export interface JobRequest {
   /** Such as `DELETE b1/manifest`. */
   readonly text: string;
   readonly kind: StoreRequest | 'read' | 'list';
-  /** Carries it out or refuses it. `shorten` gives a listing only one entry. */
-  serve(how: 'pass' | 'refuse' | 'shorten'): Promise<Served>;
+  /** It is a file operation that a full disk refuses. */
+  readonly needsRoom?: boolean;
+  /** Carries it out or refuses it. `shorten` gives a listing only one entry, and `fill` leaves the disk no room. */
+  serve(how: 'pass' | 'refuse' | 'shorten' | 'fill'): Promise<Served>;
 }
 
 /** Serves a request at most once, and says whether the job gets the answer. If not, its connection is cut. */
@@ -42,24 +45,94 @@ export interface RequestFaults {
   unlock?(): Promise<unknown>;
 }
 
-/** What can be wrong with the data that a job saves. */
-export const sourceFaults = ['unreadable', 'missing'] as const;
+/** What can happen at one request of a run. */
+export const requestFaults = [
+  'refuse',
+  'refuse-retries',
+  'refuse-rest',
+  'lose-answer',
+  'full-disk',
+  'kill',
+  'power',
+  'overlap',
+] as const;
+
+/** One of {@link requestFaults}. */
+export type RequestFault = (typeof requestFaults)[number];
+
+/** What can be wrong with the data that a job saves. `unreachable` and `dying` are faults of a database server. */
+export const sourceFaults = ['unreadable', 'missing', 'empty', 'unreachable', 'dying', 'changing'] as const;
 
 /** One of {@link sourceFaults}. */
 export type SourceFault = (typeof sourceFaults)[number];
 
-/** What the kit can do where it owns the source, the clock and the bucket, as it does for a job file. */
+/** The faults that a job can declare to be out of its scope. */
+export const faultNames = [
+  ...requestFaults,
+  ...sourceFaults,
+  'short-pages',
+  'neighbour',
+  'full-tmp',
+  'late-restore',
+] as const;
+
+/** One of {@link faultNames}. */
+export type FaultName = (typeof faultNames)[number];
+
+/** The state in which a power loss has left a folder. */
+export interface DiskCrash {
+  /** How many states were possible; 0 if the run could not be recorded, and the folder is as the run has left it. */
+  readonly states: number;
+  /** What was lost, or why the run could not be recorded. */
+  readonly text: string;
+}
+
+/** Which snapshots a job promises to keep. Those by days, weeks and months need the clock of a job file. */
+export interface RetentionPromise {
+  /** How many snapshots it keeps. */
+  readonly keep: number;
+  /** For a job that expires whole chains, or before it uploads: how many snapshots may stay. `keep` when absent. */
+  readonly keepAtMost?: number;
+  /** The job never deletes a snapshot. */
+  readonly keepsAll?: boolean;
+  /** Snapshots also stay for so many days. */
+  readonly keepDays?: number;
+  /** A snapshot stays of each of so many days, the present one included. */
+  readonly keepDaily?: number;
+  /** The same for weeks from Monday to Sunday, if the job has worked on each of their days. */
+  readonly keepWeekly?: number;
+  /** The same for months. */
+  readonly keepMonthly?: number;
+}
+
+/** What the kit can do where it owns the source, the clock and the store, as it does for a job file. */
 export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
   renewSource(days: number, fault?: SourceFault): Promise<number>;
   /** What the job has done to its source since then. */
-  sourceDamage(): string | undefined;
+  sourceDamage(): string | undefined | Promise<string | undefined>;
+  /** Whether the fault of the source has taken effect since then. Some strike only when the job reads certain data. */
+  hasSourceFaultStruck(): boolean;
   /** Stores the objects of other jobs under similar prefixes and gives their keys, or removes them. */
   neighbour(on: boolean): Promise<readonly string[]>;
   /** Kills the running job. */
   killRun(): Promise<unknown>;
-  /** Snapshots also stay for so many days. */
-  readonly keepDays: number;
+  /** Leaves so many bytes for all that the job writes outside its store. Without a number, there is room again. */
+  limitTemporaryFiles(bytes?: number): Promise<unknown>;
+  /** Has the next `list` restore a snapshot, even if nothing has changed. */
+  restoreAgain(): void;
+  /** The keys or files that the restores of the latest `list` have deleted. */
+  deletedByRestores(): readonly string[];
+  /** Has the file operations of the next run recorded. */
+  recordDisk(): void;
+  /** Gives the store a state that a power loss at the end of the recorded run can leave. `choice` counts from 0. */
+  crashDisk(choice: number): DiskCrash;
+  /** The store is a folder. A file operation goes on by itself once it is served, so a kill comes before it. */
+  readonly storesFiles: boolean;
+  /** The date of version 0, in days since 1970. */
+  readonly firstDay: number;
+  /** The faults that apply to this source and this store. When absent, those of files that are saved into a bucket. */
+  readonly faults: readonly FaultName[];
   /** What cannot or shall not be tried, with the reasons: faults by their names, `clock`, `fence` and `leftovers`. */
   readonly without: Readonly<Record<string, string>>;
 }
@@ -85,11 +158,12 @@ export interface ComparedSnapshot extends Snapshot {
 }
 
 /** A backup job that keeps its newest snapshots. It has either `backup` or `intervalMs`. */
-export interface Backups extends SystemDriver, StoreFaults, Partial<RequestFaults>, Partial<JobControls> {
-  /** How many snapshots it keeps. */
-  readonly keep: number;
-  /** For a job that expires whole chains, or before it uploads: how many snapshots may stay. `keep` when absent. */
-  readonly keepAtMost?: number;
+export interface Backups
+  extends SystemDriver,
+    RetentionPromise,
+    StoreFaults,
+    Partial<RequestFaults>,
+    Partial<JobControls> {
   /** Changes the data and runs the whole job once, clean-up included, as cron would. Rejects if the job fails. */
   backup?(): Promise<unknown>;
   /** For a job that runs by itself: the time from one run to the next. `list` must take much less. */

@@ -1,14 +1,16 @@
 /** Records the requests of one run, and applies its fault. */
 import type { Run } from '../run.ts';
-import type { Interceptor, JobRequest } from './driver.ts';
+import type { Interceptor, JobRequest, RequestFault, Served } from './driver.ts';
 import { observed } from './observations.ts';
-import type { Disturbance, RequestFault } from './steps.ts';
+import type { Disturbance } from './steps.ts';
 
 /** What the faults do to the job itself. */
 export interface JobHandle {
   kill(): Promise<unknown>;
   /** Starts a second run, and resolves when that has ended or seems to wait for the first. */
   overlap(): Promise<unknown>;
+  /** Whether its requests are file operations. */
+  readonly storesFiles: boolean;
 }
 
 /** A request without what differs from run to run: numbers, dates and hashes. */
@@ -17,6 +19,11 @@ export function formOf(text: string): string {
     .replace(/[a-z\d]+/gi, (word) => (/\d|^[a-f]{2}$|^[a-f]{4,}$/.test(word) ? '*' : word))
     .replace(/\*([-_:.]\*)+/g, '*');
 }
+
+/** Whether a fault ends the job. */
+export const isFatal = (fault: RequestFault | undefined): boolean => fault === 'kill' || fault === 'power';
+
+const unserved: Served = { status: 0, changed: [] };
 
 /** One for each run. */
 export class Interception {
@@ -50,23 +57,39 @@ export class Interception {
     await Promise.allSettled(this.#serving);
   }
 
-  async #serve({ text, kind, serve }: JobRequest): Promise<boolean> {
+  async #serve(request: JobRequest): Promise<boolean> {
+    const { job } = this;
     // The `backup` of a driver may go on to its next command.
-    if (this.#hit?.fault === 'kill') return this.job.kill().then(() => false);
-    const [number, fault] = [++this.count, this.#faultAt(text)];
-    if (fault === 'overlap') await this.job.overlap();
-    const usual = this.disturbance?.do === 'shortPages' ? 'shorten' : 'pass';
-    const served = await serve(fault?.startsWith('refuse') ? 'refuse' : usual);
-    if (fault === 'kill') await this.job.kill();
-    observed.request.record(this.run, { number, text, kind, ...served, ...(fault && { fault }) });
-    return fault !== 'kill' && fault !== 'lose-answer';
+    if (isFatal(this.#hit?.fault)) return job.kill().then(() => false);
+    const number = ++this.count;
+    const fault = this.#faultAt(request.text);
+    if (fault === 'overlap') await job.overlap();
+    // The kit cannot tell when a file operation has ended, so it kills the job before one.
+    const served = isFatal(fault) && job.storesFiles ? unserved : await request.serve(this.#treatmentFor(fault));
+    if (isFatal(fault)) await job.kill();
+    const { text, kind, needsRoom } = request;
+    observed.request.record(this.run, {
+      number,
+      text,
+      kind,
+      ...(needsRoom && { needsRoom }),
+      ...served,
+      ...(fault && { fault }),
+    });
+    return !isFatal(fault) && fault !== 'lose-answer';
+  }
+
+  #treatmentFor(fault: RequestFault | undefined): Parameters<JobRequest['serve']>[0] {
+    if (fault?.startsWith('refuse')) return 'refuse';
+    if (fault === 'full-disk') return 'fill';
+    return this.disturbance?.do === 'shortPages' ? 'shorten' : 'pass';
   }
 
   #faultAt(text: string): RequestFault | undefined {
     if (this.disturbance?.do !== 'interrupt' || this.#isLifted) return undefined;
     const { fault, at, like } = this.disturbance;
-    if (this.#hit)
-      return fault === 'refuse-rest' || (fault === 'refuse-retries' && text === this.#hit.text) ? fault : undefined;
+    const lasts = fault === 'refuse-rest' || fault === 'full-disk';
+    if (this.#hit) return lasts || (fault === 'refuse-retries' && text === this.#hit.text) ? fault : undefined;
     if ((like !== undefined && like !== formOf(text)) || ++this.#alike < at) return undefined;
     this.#hit = { text, fault };
     this.#mark('begins', fault, `${fault} at ${text}`);

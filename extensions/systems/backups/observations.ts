@@ -14,8 +14,15 @@ import {
 } from '../../../model/util/schema.ts';
 import type { HistoryEvent } from '../history/events.ts';
 import type { Run } from '../run.ts';
-import type { ComparedSnapshot, JobRequest, Served } from './driver.ts';
-import { type BackupStep, describeStep, type RequestFault, requestFaults, stepSchema } from './steps.ts';
+import {
+  type ComparedSnapshot,
+  type DiskCrash,
+  type JobRequest,
+  type RequestFault,
+  requestFaults,
+  type Served,
+} from './driver.ts';
+import { type BackupStep, describeStep, stepSchema } from './steps.ts';
 
 /** A run of the job is about to begin. */
 export interface RunBegins {
@@ -59,8 +66,12 @@ function observation<T>(what: string, schema: SchemaOf<T>, inWords?: (value: T) 
 
 const snapshotsSchema = listOf(
   open<ComparedSnapshot>({
-    ...{ id: words, restorable: flag, partial: optional(flag) },
-    ...{ problem: optional(words), version: optional(natural), lacksUnreadable: optional(flag) },
+    id: words,
+    restorable: flag,
+    partial: optional(flag),
+    problem: optional(words),
+    version: optional(natural),
+    lacksUnreadable: optional(flag),
   }),
 );
 
@@ -76,8 +87,14 @@ export const observed = {
   request: observation(
     'request',
     open<SeenRequest>({
-      ...{ number: natural, text: words, kind: oneOf(['put', 'delete', 'read', 'list']), status: natural },
-      ...{ changed: texts, isTruncated: optional(flag), fault: optional(oneOf(requestFaults)) },
+      number: natural,
+      text: words,
+      kind: oneOf(['put', 'delete', 'read', 'list']),
+      needsRoom: optional(flag),
+      status: natural,
+      changed: texts,
+      isTruncated: optional(flag),
+      fault: optional(oneOf(requestFaults)),
     }),
     ({ number, text, status }) => `request ${number}, ${text}: ${status}`,
   ),
@@ -93,6 +110,14 @@ export const observed = {
   neighbour: observation('neighbour', texts, ({ length }) => `neighbours have ${length} objects`),
   /** What the job has done to its source; empty if nothing. */
   source: observation('source', words),
+  /** The fault of the source has not taken effect in this run. */
+  spared: observation('spared', flag, () => 'the fault of the source did not strike'),
+  /** The store has been given a state that a power loss can leave. */
+  crash: observation('crash', open<DiskCrash>({ states: natural, text: words }), ({ text }) => text),
+  /** The keys or files that restores have deleted, before the listing that follows. */
+  deletedByRestores: observation('deletedByRestores', texts, (names) => `a restore has deleted ${names.join(', ')}`),
+  /** The steps that do what follows, on a store that has filled up. */
+  standsFor: observation('standsFor', listOf(stepSchema)),
   /** All the points of a sweep. */
   points: observation('points', listOf(point)),
   /** The sweep turns to a point, which these steps try. */

@@ -1,26 +1,29 @@
 import type { Session } from '../kind.ts';
 import type { Run } from '../run.ts';
-import { daysToExpiry } from './bugs.ts';
+import { Calendar } from './calendar.ts';
 import { CalledJob, type Job } from './calledJob.ts';
-import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
+import { isFatal } from './interception.ts';
 import { observed } from './observations.ts';
 import { ScheduledJob } from './scheduledJob.ts';
-import type { BackupStep, Disturbance } from './steps.ts';
+import { type BackupStep, type Disturbance, type FirstFault, isSourceFault } from './steps.ts';
 import { WatchedStore } from './store.ts';
 import { RequestSweeps, sweepObjects } from './sweeps.ts';
 
-/** The most that is spent to let a counter gain a digit. */
-const forCounter = { runs: 100, ms: 240_000 };
+/** The steps after which the job has nothing to recover from. */
+const harmless: readonly BackupStep['do'][] = ['backup', 'allow', 'neighbour', 'nights', 'calendar'];
 
-/** Plays scenarios on a backup job. Each begins with a store that holds all the snapshots that it keeps. */
+/** Plays scenarios on a backup job. Each step but `once` finds a store that holds all the snapshots that the job keeps. */
 export class BackupSession implements Session<BackupStep> {
   readonly #store: WatchedStore;
   readonly #job: Job;
   readonly #sweeps: RequestSweeps | undefined;
+  readonly #calendar: Calendar;
   /** Whether there was a fault since the last undisturbed run. */
   #isRecovering = false;
+  /** Whether the latest step was `once`. */
+  #isFirstTry = false;
   #hasNeighbour = false;
 
   constructor(
@@ -31,16 +34,25 @@ export class BackupSession implements Session<BackupStep> {
     const { intervalMs } = driver;
     this.#job = intervalMs === undefined ? new CalledJob(this.#store) : new ScheduledJob(this.#store, intervalMs);
     this.#sweeps = this.#job instanceof CalledJob ? new RequestSweeps(this.#job, () => this.#recover()) : undefined;
+    this.#calendar = new Calendar(this.#store, (days) => this.#recover(days));
   }
 
   async apply(step: BackupStep): Promise<void> {
-    this.#isRecovering ||= !['backup', 'allow', 'neighbour', 'nights'].includes(step.do);
+    this.#isFirstTry = step.do === 'once';
+    if (!this.#isFirstTry) await this.#fill();
+    this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
       case 'backup':
         return this.#repeat(step.times);
       case 'breakSource':
       case 'shortPages':
         return this.#repeat(step.times, step);
+      case 'fillTemp':
+        return this.#job.runOnce(step);
+      case 'once':
+        return this.#once(step.fault);
+      case 'restoreLate':
+        return this.#job instanceof CalledJob ? this.#job.restoreLate() : undefined;
       case 'interrupt':
         return void (await this.#sweeps?.interrupt(step));
       case 'interruptAfter':
@@ -52,19 +64,58 @@ export class BackupSession implements Session<BackupStep> {
       case 'neighbour':
         return this.#setNeighbour(true);
       case 'nights':
-        return this.#nights(step.until);
+        return this.#calendar.nights(step.until);
+      case 'calendar':
+        return this.#calendar.tiers();
       default:
         return this.#store.change(step);
     }
   }
 
   async heal(): Promise<void> {
-    const { repository } = this.#store;
-    if (this.#isRecovering) await this.#recover();
+    if (this.#isRecovering && !this.#canSkipRecovery()) await this.#recover();
+    await this.#store.allowAll();
+    this.#isRecovering = false;
     await this.#setNeighbour(false);
-    while (repository.finished < repository.keepAtMost) await this.#job.runToSuccess();
-    // Where nothing expires, each listing takes longer than the last.
-    if (!repository.hasExpired && repository.finished > repository.keepAtMost + 5) this.run.isReusable = false;
+    // A job file meets each fault once before its store is full.
+    await this.#fill(this.driver.renewSource && 1);
+    if (!this.#isFitForMore()) this.run.isReusable = false;
+  }
+
+  /**
+   * A run after a fault shows that the job goes on and cleans up. A job file is spared that run if its last run has shown
+   * the same, or if a first try has changed nothing: a later scenario has that fault again.
+   */
+  #canSkipRecovery(): boolean {
+    const { repository, isFaulty } = this.#store;
+    const { disturbance, success, hit, crash } = this.run.view(Runs).latest;
+    if (!this.driver.renewSource || repository.needsCleanUp) return false;
+    if (this.#isFirstTry) return !isFatal(hit?.fault) && !crash && !repository.hasChanged;
+    const hasWorked = success !== undefined && repository.hasLatest && !hit && !crash && !isFaulty;
+    return hasWorked || disturbance?.do === 'restoreLate';
+  }
+
+  #isFitForMore(): boolean {
+    const { retention, finished, hasExpired, hasEmptySnapshots } = this.#store.repository;
+    // Where nothing expires, each listing takes longer than the last. That of a job file restores only what is new.
+    const isCrowded = !hasExpired && finished > retention.atMost + (this.driver.renewSource ? 100 : 5);
+    return !isCrowded && !hasEmptySnapshots && !retention.isWornOut(this.run.view(Runs).today);
+  }
+
+  async #fill(snapshots = this.#store.repository.retention.runsToFill): Promise<void> {
+    while (this.#store.repository.finished < snapshots) await this.#job.runToSuccess();
+  }
+
+  async #once(fault: FirstFault): Promise<void> {
+    if (fault === 'outage') {
+      const denial = { do: 'deny', request: 'put' } as const;
+      observed.standsFor.record(this.run, [denial, { do: 'backup' }]);
+      await this.#store.change(denial);
+      return this.#job.runOnce();
+    }
+    if (!isSourceFault(fault)) return this.#sweeps?.once(fault);
+    observed.standsFor.record(this.run, [{ do: 'breakSource', fault }]);
+    return this.#job.runOnce({ do: 'breakSource', fault });
   }
 
   async #play(steps: readonly BackupStep[]): Promise<void> {
@@ -81,21 +132,10 @@ export class BackupSession implements Session<BackupStep> {
   async #recover(days?: number): Promise<void> {
     await this.#store.allowAll();
     await this.#job.runToSuccess(days);
-    if (this.run.isChecked('SN-4') || this.run.isChecked('SN-5')) await this.#job.awaitCleanUp();
+    // Tiers bound the number of snapshots, which a leap of the clock would bring down by itself.
+    const daysOfCleanUp = this.#store.repository.retention.isTiered ? days : undefined;
+    if (this.run.isChecked('SN-4') || this.run.isChecked('SN-5')) await this.#job.awaitCleanUp(daysOfCleanUp);
     this.#isRecovering = false;
-  }
-
-  async #nights(until: number): Promise<void> {
-    const [runs, { ids }] = [this.run.view(Runs), this.#store.repository];
-    const [first, beganMs] = [runs.count, performance.now()];
-    // Days have passed between earlier runs, so only these show a snapshot at each age up to its expiry.
-    const last = Math.max(until, first + 1 + daysToExpiry(this.driver));
-    while (runs.count < last) await this.#recover(1);
-    const isNear = (more = Number.POSITIVE_INFINITY): boolean =>
-      more <= forCounter.runs && (more * (performance.now() - beganMs)) / (runs.count - first) <= forCounter.ms;
-    // The day in a date passes for a counter until its month ends.
-    while (!hasGainedDigit(ids) && isNear(runsToNextDigit(ids))) await this.#recover(1);
-    await this.#recover(1);
   }
 
   async #setNeighbour(on: boolean): Promise<void> {

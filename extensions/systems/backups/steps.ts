@@ -1,13 +1,15 @@
 import * as fc from 'fast-check';
 import { between, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
 import { counted } from '../../../model/util/words.ts';
-import { type Backups, type SourceFault, type StoreRequest, sourceFaults } from './driver.ts';
-
-/** What can happen at one request of a run. */
-export const requestFaults = ['refuse', 'refuse-retries', 'refuse-rest', 'lose-answer', 'kill', 'overlap'] as const;
-
-/** One of {@link requestFaults}. */
-export type RequestFault = (typeof requestFaults)[number];
+import {
+  type Backups,
+  type FaultName,
+  type RequestFault,
+  requestFaults,
+  type SourceFault,
+  type StoreRequest,
+  sourceFaults,
+} from './driver.ts';
 
 /** One run with a fault at one request. */
 export interface Interrupt {
@@ -15,6 +17,7 @@ export interface Interrupt {
   readonly fault: RequestFault;
   readonly at: number;
   readonly like?: string;
+  readonly state?: number;
 }
 
 /** A change of what the store denies. */
@@ -26,7 +29,11 @@ export type Denial =
 export type Disturbance =
   | Interrupt
   | { readonly do: 'breakSource'; readonly fault: SourceFault; readonly times?: number }
-  | { readonly do: 'shortPages'; readonly times?: number };
+  | { readonly do: 'shortPages'; readonly times?: number }
+  | { readonly do: 'fillTemp'; readonly bytes: number };
+
+/** What the step `once` can try. An outage is a store that denies all uploads. */
+export type FirstFault = RequestFault | SourceFault | 'outage';
 
 /** A step of a scenario for a backup job. */
 export type BackupStep =
@@ -34,7 +41,10 @@ export type BackupStep =
   | Disturbance
   | { readonly do: 'backup'; readonly times?: number }
   | { readonly do: 'nights'; readonly until: number }
+  | { readonly do: 'calendar' }
   | { readonly do: 'neighbour' }
+  | { readonly do: 'restoreLate' }
+  | { readonly do: 'once'; readonly fault: FirstFault }
   | { readonly do: 'interruptAfter'; readonly fault: RequestFault; readonly percent: number }
   | { readonly do: 'sweep'; readonly fault: RequestFault }
   | { readonly do: 'sweepObjects'; readonly request: StoreRequest };
@@ -42,7 +52,9 @@ export type BackupStep =
 export const storeRequests = ['put', 'delete'] as const;
 export const nouns = { put: 'upload', delete: 'deletion' };
 
-const [request, fault, positive] = [oneOf(storeRequests), oneOf(requestFaults), between(1, 100_000)];
+const request = oneOf(storeRequests);
+const fault = oneOf(requestFaults);
+const positive = between(1, 100_000);
 const times = optional('How many runs; 1 when absent.', positive);
 
 export const stepSchema = tagged<BackupStep, 'do'>('do', {
@@ -55,16 +67,28 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
   ],
   interrupt: [
     'Runs the job with a fault at the request with the number `at`.',
-    { fault, at: positive, like: optional('Only such requests count. `*` is a word with a digit.', text(2000)) },
+    {
+      fault,
+      at: positive,
+      like: optional('Only such requests count. `*` is a word with a digit.', text(2000)),
+      state: optional('For `power`: which of the states that the disk can be in, from 0.', between(0, 100_000)),
+    },
   ],
   interruptAfter: ['The same after a share of the requests of a clean run.', { fault, percent: between(0, 99) }],
   sweep: ['Tries a fault at each request in turn, and lets the job recover from each.', { fault }],
   sweepObjects: ['Denies such requests for each object in turn, and from each on.', { request }],
-  breakSource: [
-    'Runs the job while a file cannot be read, or the source is gone.',
-    { fault: oneOf(sourceFaults), times },
-  ],
+  breakSource: ['Runs the job while its source has a fault.', { fault: oneOf(sourceFaults), times }],
   shortPages: ['Runs the job while each page of a listing has one entry.', { times }],
+  fillTemp: [
+    'Runs the job with so many bytes of room for all that it writes outside its store.',
+    { bytes: between(0, 2 ** 30) },
+  ],
+  restoreLate: ['Lets months pass without a run, and restores a backup.', {}],
+  once: [
+    'Tries a fault in one run. Unlike all other steps, it does not first let the store fill up.',
+    { fault: oneOf([...requestFaults, ...sourceFaults, 'outage']) },
+  ],
+  calendar: ['Runs the job each night for some weeks, and then twice a month until the longest tier has passed.', {}],
   neighbour: ['Other jobs store their backups under similar prefixes.', {}],
   nights: [
     'Runs the job once a day, until it has run `until` times in all, and on while a counter in its ids is about to gain a digit.',
@@ -72,21 +96,64 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
   ],
 });
 
-/** The members that a driver lacks for a step. */
+const intercepted = ['backup', 'intercept'] as const;
+
+const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
+  denySome: ['denySome'],
+  sweepObjects: ['denySome'],
+  nights: ['backup'],
+  calendar: ['backup', 'firstDay'],
+  interrupt: intercepted,
+  interruptAfter: intercepted,
+  sweep: intercepted,
+  shortPages: intercepted,
+  once: [...intercepted, 'renewSource'],
+  breakSource: ['backup', 'renewSource'],
+  fillTemp: ['backup', 'limitTemporaryFiles'],
+  restoreLate: ['backup', 'renewSource', 'restoreAgain'],
+  neighbour: ['neighbour'],
+};
+
+/** Those of a driver that does not list its own. */
+const usualFaults: readonly FaultName[] = [
+  'refuse',
+  'refuse-retries',
+  'refuse-rest',
+  'lose-answer',
+  'kill',
+  'overlap',
+  'unreadable',
+  'missing',
+  'short-pages',
+  'neighbour',
+];
+
+const faultsOfSteps: Partial<Record<BackupStep['do'], FaultName>> = {
+  shortPages: 'short-pages',
+  neighbour: 'neighbour',
+  fillTemp: 'full-tmp',
+  restoreLate: 'late-restore',
+};
+
+/** The fault of a step, if it has one that a job can declare to be out of its scope. */
+export function faultNameOf(step: BackupStep): FaultName | undefined {
+  if (!('fault' in step)) return faultsOfSteps[step.do];
+  return step.fault === 'outage' ? undefined : step.fault;
+}
+
+/** What a driver lacks for a step: members, or a source or store to which its fault applies. */
 export function lackingFor(step: BackupStep, driver: Backups): readonly string[] {
-  const intercepted = ['backup', 'intercept'] as const;
-  const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
-    ...{ denySome: ['denySome'], sweepObjects: ['denySome'], nights: ['backup'] },
-    ...{ interrupt: intercepted, interruptAfter: intercepted, sweep: intercepted, shortPages: intercepted },
-    ...{ breakSource: ['backup', 'renewSource'], neighbour: ['neighbour'] },
-  };
-  return needs[step.do]?.filter((name) => driver[name] === undefined) ?? [];
+  const members = needs[step.do]?.filter((name) => driver[name] === undefined) ?? [];
+  const name = faultNameOf(step);
+  const applies = name === undefined || (driver.faults ?? usualFaults).includes(name);
+  return applies || members.length > 0 ? members : [`the fault ${name}`];
 }
 
 /** Whether the driver can take a step, and has not declared its fault impossible. */
 export function isOffered(step: BackupStep, driver: Backups): boolean {
-  const name = 'fault' in step ? step.fault : step.do === 'shortPages' ? 'short-pages' : step.do;
-  const isExcluded = driver.without?.[name] !== undefined || (name === 'overlap' && driver.overlaps === false);
+  const name = faultNameOf(step);
+  const isExcluded =
+    name && (driver.without?.[name] !== undefined || (name === 'overlap' && driver.overlaps === false));
   return !isExcluded && lackingFor(step, driver).length === 0;
 }
 
@@ -99,29 +166,56 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
     fault: fc.constantFrom(...requestFaults),
     percent: fc.nat(99),
   });
-  const breaks = sourceFaults.map((fault) => ({ do: 'breakSource', fault }) as const);
+  // The empty snapshots of an empty source would hide the damage of later steps.
+  const breaks = sourceFaults
+    .filter((fault) => fault !== 'empty')
+    .map((fault) => ({ do: 'breakSource', fault }) as const);
   const any: fc.Arbitrary<BackupStep> = fc.oneof(
     { weight: 3, arbitrary: fc.constant({ do: 'backup' } as const) },
     { weight: 9, arbitrary: interrupt },
     fc.record({ do: fc.constantFrom('deny' as const, 'allow' as const), request }),
     fc.record(some),
     fc.record({ ...some, count: fc.integer({ min: 1, max: 2 }) }),
-    fc.constantFrom<BackupStep>({ do: 'shortPages' }, { do: 'neighbour' }, ...breaks),
+    fc.constantFrom<BackupStep>({ do: 'shortPages' }, { do: 'neighbour' }, { do: 'fillTemp', bytes: 4096 }, ...breaks),
   );
   return any.filter((step) => isOffered(step, driver));
 }
 
+/** What each fault does at a request, or at a file operation. */
 const actions: Readonly<Record<RequestFault, (request: string) => string>> = {
   refuse: (request) => `refuse ${request} once`,
   'refuse-retries': (request) => `refuse ${request} and its retries`,
   'refuse-rest': (request) => `refuse ${request} and all after it`,
   'lose-answer': (request) => `lose the answer to ${request}`,
-  kill: (request) => `kill the job after ${request}`,
+  'full-disk': (request) => `fill the disk at ${request}`,
+  kill: (request) => `kill the job at ${request}`,
+  power: (request) => `cut the power at ${request}`,
   overlap: (request) => `hold ${request} while a second run starts`,
 };
 
 /** Completes "while ...". */
-export const sourceWords = { unreadable: 'a file of the source cannot be read', missing: 'the source is missing' };
+export const sourceWords: Readonly<Record<SourceFault, string>> = {
+  unreadable: 'a file of the source cannot be read',
+  missing: 'the source is missing',
+  empty: 'the source is an empty folder',
+  unreachable: 'the database refuses connections',
+  dying: 'the database dies halfway through the dump',
+  changing: 'the source changes during the run',
+};
+
+/** Completes "while ...". */
+export const tempWords = (bytes: number): string =>
+  `the disk for temporary files ${bytes === 0 ? 'is full' : `has only ${bytes} bytes of room`}`;
+
+/** Whether a fault is one of the source. */
+export const isSourceFault = (fault: string): fault is SourceFault => sourceFaults.some((each) => each === fault);
+
+/** The power can also fail when the job has ended. No request has this form. */
+export const END = 'the end of the run';
+
+function pointWords({ at, like }: Interrupt): string {
+  return like === END ? END : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
+}
 
 /** The step in words. */
 export function describeStep(step: BackupStep): string {
@@ -130,21 +224,32 @@ export function describeStep(step: BackupStep): string {
     case 'backup':
       return run;
     case 'interrupt':
-      return `${run}, and ${actions[step.fault](`request ${step.at}${step.like ? ` of the form \`${step.like}\`` : ''}`)}`;
+      return `${run}, and ${actions[step.fault](pointWords(step))}`;
     case 'interruptAfter':
       return `${run}, and ${actions[step.fault](`the request at ${step.percent} %`)}`;
+    case 'once':
+      if (step.fault === 'outage') return `${run} once while uploads are denied`;
+      return isSourceFault(step.fault)
+        ? `${run} once while ${sourceWords[step.fault]}`
+        : actions[step.fault]('one request');
     case 'sweep':
-      return `in turn, ${actions[step.fault]('each request')}`;
+      return `in turn, ${step.fault === 'kill' ? 'kill the job after each request' : actions[step.fault]('each request')}`;
     case 'sweepObjects':
       return `in turn, deny each ${nouns[step.request]}`;
     case 'breakSource':
       return `${run} while ${sourceWords[step.fault]}`;
+    case 'fillTemp':
+      return `${run} while ${tempWords(step.bytes)}`;
     case 'shortPages':
       return `${run} while listings come in short pages`;
+    case 'restoreLate':
+      return 'restore a backup after months without a run';
     case 'neighbour':
       return 'store the backups of neighbours under similar prefixes';
     case 'nights':
       return `${run} until it has run ${step.until} times`;
+    case 'calendar':
+      return `${run} through the weeks and months of its tiers`;
     default:
       return describeDenial(step);
   }

@@ -111,6 +111,8 @@ export class WatchedStore {
   /** Other members of a driver's snapshots are its own, whatever their names. */
   #record(listing: readonly Snapshot[], isAtRest: boolean): void {
     const plain = ({ id, restorable, partial }: Snapshot) => ({ id, restorable, ...(partial && { partial }) });
+    const deleted = this.driver.deletedByRestores?.() ?? [];
+    if (deleted.length > 0) observed.deletedByRestores.record(this.run, deleted.slice(0, 3));
     observed.listing.record(this.run, { snapshots: this.driver.renewSource ? listing : listing.map(plain), isAtRest });
   }
 }

@@ -1,66 +1,22 @@
 /** Tries a fault at one request of the job after the other. */
-import { daysToExpiry } from './bugs.ts';
 import type { CalledJob } from './calledJob.ts';
-import type { StoreRequest } from './driver.ts';
+import { type Backups, type RequestFault, requestFaults, type StoreRequest } from './driver.ts';
 import { formOf } from './interception.ts';
 import { observed, type SeenRequest } from './observations.ts';
-import { type BackupStep, type Interrupt, isOffered, nouns, type RequestFault } from './steps.ts';
+import { byPriority, mostTelling, type Point, pointsFor, pointsOf, withoutTimes } from './points.ts';
+import { daysToExpiry } from './retention.ts';
+import { type BackupStep, END, type Interrupt, isOffered, nouns } from './steps.ts';
 import type { WatchedStore } from './store.ts';
-
-/** A request of a clean run. */
-interface Point {
-  readonly row: number;
-  readonly text: string;
-  readonly like: string;
-  /** Its number among those of its form, which changes less from run to run than its row. */
-  readonly at: number;
-  readonly kind: SeenRequest['kind'];
-}
 
 const MOST_OBJECTS = 100_000;
 const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 'lose-answer'];
 
-/** A job with few requests gets more time for each fault, since that may suffice for all of them. */
-const usualMs = (points: number): number => (points <= 30 ? 40_000 : 20_000);
-
-/** The requests of a run as points, in their order. */
-function pointsOf(requests: readonly SeenRequest[]): readonly Point[] {
-  const counts = new Map<string, number>();
-  return requests
-    .toSorted((one, other) => one.number - other.number)
-    .map(({ number: row, text, kind }) => {
-      const like = formOf(text);
-      const at = (counts.get(like) ?? 0) + 1;
-      counts.set(like, at);
-      return { row, text, like, at, kind };
-    });
-}
-
 /**
- * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
- * where a flaw most likely shows. Then comes one request of each form, then the rest; changes before reads, and late before early.
+ * How long each fault is tried. A job with few requests gets more time, since that may suffice for all of them.
+ * A job that writes to a folder is quick, and has more faults.
  */
-function byPriority(points: readonly Point[], fault: RequestFault) {
-  const isChange = ({ kind }: Point): boolean => kind === 'put' || kind === 'delete';
-  const ordered = points.toReversed().sort((one, other) => Number(isChange(other)) - Number(isChange(one)));
-  const lastOfForm = new Map(points.map((point) => [point.like, point]));
-  const forms = ordered.filter((point) => lastOfForm.get(point.like) === point);
-  const changes = forms.filter(isChange);
-  const likely =
-    fault === 'refuse'
-      ? forms.slice(0, 8)
-      : changes.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
-  const certain = new Set([...points.slice(-2), ...likely]);
-  return { certain, all: new Set([...certain, ...forms, ...ordered]) };
-}
-
-/**
- * Without the requests for the times of listed objects. A tool such as rclone takes the real time for one that it cannot read.
- * That is harmless in production, but by the job's moved clock a new backup would look old.
- */
-function withoutTimes(points: readonly Point[]): readonly Point[] {
-  const listing = points.findIndex(({ kind }) => kind === 'list');
-  return points.filter(({ text }, nth) => listing < 0 || nth < listing || !text.startsWith('HEAD'));
+function sweepMsOf({ sweepMs, storesFiles }: Backups, points: number): number {
+  return sweepMs ?? (storesFiles ? 15_000 : points <= 30 ? 40_000 : 20_000);
 }
 
 /** Faults at the requests of a job that the kit calls and intercepts. */
@@ -74,7 +30,7 @@ export class RequestSweeps {
     private readonly job: CalledJob,
     private readonly recover: () => Promise<void>,
   ) {
-    const { keep, keepAtMost } = job.store.repository;
+    const { keep, keepAtMost = keep } = job.store.driver;
     this.#period = Math.min(7, keepAtMost - keep + 1);
   }
 
@@ -84,9 +40,19 @@ export class RequestSweeps {
     if (step.fault === 'kill' && !job.isProcess) return false;
     for (let runs = 0; runs < this.#period; runs += 1) {
       await job.runOnce(step);
-      if (job.runs.latest.hit) return true;
+      if (job.runs.latest.hit || step.like === END) return true;
     }
     return false;
+  }
+
+  /** Tries a fault at one point of the last clean run. */
+  async once(fault: RequestFault): Promise<void> {
+    const point = mostTelling(this.#open(pointsOf(this.job.cleanRequests), fault));
+    if (point === undefined) return;
+    for (const step of stepsAt(point, fault)) {
+      observed.standsFor.record(this.job.store.run, [step]);
+      if (await this.interrupt(step)) return;
+    }
   }
 
   async interruptAfter(fault: RequestFault, percent: number): Promise<void> {
@@ -98,14 +64,31 @@ export class RequestSweeps {
   async sweep(fault: RequestFault): Promise<void> {
     const { run, driver } = this.job.store;
     this.#points ??= await this.#record();
-    observed.points.record(
-      run,
-      this.#points.map(({ row, like, text }) => ({ row, request: like, example: text, fault })),
-    );
+    this.#announce(this.#points, fault);
     const { certain, all } = byPriority(this.#open(this.#points, fault), fault);
-    const endMs = performance.now() + (driver.sweepMs ?? usualMs(all.size));
-    for (const point of all) if (certain.has(point) || performance.now() < endMs) await this.#try(point, fault);
+    const endMs = performance.now() + sweepMsOf(driver, all.size);
+    const tries = [...all].map((point) => ({ point, state: 0 }));
+    for (const { point, state } of tries) {
+      if (performance.now() > endMs && (state > 0 || !certain.has(point))) continue;
+      const states = await this.#try(point, fault, state);
+      // A disk that was recorded in part once will be so again.
+      if (states === 0) return;
+      if (state + 1 < states) tries.push({ point, state: state + 1 });
+    }
     observed.swept.record(run, fault);
+  }
+
+  /** Records the points of all faults, so that a run that ends early does not count only those of its own sweeps. */
+  #announce(points: readonly Point[], own: RequestFault): void {
+    const { run, driver } = this.job.store;
+    // Retries are refused only where the job has made some.
+    const isSwept = (fault: RequestFault) => fault !== 'refuse-retries' && isOffered({ do: 'sweep', fault }, driver);
+    const cells = requestFaults
+      .filter((fault) => fault === own || isSwept(fault))
+      .flatMap((fault) =>
+        pointsFor(fault, points).map(({ row, like, text }) => ({ row, request: like, example: text, fault })),
+      );
+    observed.points.record(run, cells);
   }
 
   /** The longest clean run of a period. */
@@ -119,24 +102,24 @@ export class RequestSweeps {
   }
 
   /** The `backup` of a driver also changes the data, so a second one starts only when the first has begun to upload. */
-  #open(points: readonly Point[], fault: RequestFault): readonly Point[] {
+  #open(all: readonly Point[], fault: RequestFault): readonly Point[] {
     const { isProcess, store } = this.job;
+    const points = pointsFor(fault, all);
     if (fault === 'kill') return isProcess ? points : [];
     if (failingOneRequest.includes(fault) && daysToExpiry(store.driver) > 0) return withoutTimes(points);
     if (fault !== 'overlap' || store.driver.overlaps) return points;
     return isProcess ? points.slice(points.findIndex(({ kind }) => kind === 'put') + 1) : [];
   }
 
-  async #try(point: Point, fault: RequestFault): Promise<void> {
-    const { row, like, at } = point;
+  /** Gives the number of states that the fault can leave at this point, of which it has tried one. */
+  async #try(point: Point, fault: RequestFault, state = 0): Promise<number> {
+    const { row, like } = point;
     const { run, repository, driver } = this.job.store;
-    // Keys with random letters have no form that lasts.
-    for (const place of [{ like, at }, { at: row }]) {
-      const step: Interrupt = { do: 'interrupt', fault, ...place };
+    for (const step of stepsAt(point, fault, state)) {
       observed.point.record(run, { point: { row, request: like, example: point.text, fault }, steps: [step] });
       if (await this.interrupt(step)) break;
     }
-    const { hit, requests, failure } = this.job.runs.latest;
+    const { hit, crash, requests, failure } = this.job.runs.latest;
     const countOf = (all: readonly SeenRequest[]) => all.filter(({ text }) => formOf(text) === like).length;
     const isRepeated = hit && requests.some(({ text, number }) => text === hit.text && number > hit.number);
     const isRetried = isRepeated && countOf(requests) > countOf(this.job.cleanRequests);
@@ -144,7 +127,18 @@ export class RequestSweeps {
     if (!isAbsorbed) await this.recover();
     if (fault === 'refuse' && isRetried && isOffered({ do: 'sweep', fault: 'refuse-retries' }, driver))
       await this.#try(point, 'refuse-retries');
+    return crash?.states ?? 1;
   }
+}
+
+/** The ways to find a point again. Keys with random letters have no form that lasts, so its row comes second. */
+function stepsAt({ row, like, at }: Point, fault: RequestFault, state = 0): readonly Interrupt[] {
+  return [{ like, at }, { at: row }].map((place) => ({
+    do: 'interrupt',
+    fault,
+    ...place,
+    ...(state > 0 && { state }),
+  }));
 }
 
 /**
@@ -159,7 +153,7 @@ export async function sweepObjects(
   play: (steps: readonly BackupStep[]) => Promise<void>,
 ): Promise<void> {
   const { run, driver } = store;
-  const endMs = performance.now() + (driver.sweepMs ?? usualMs(0));
+  const endMs = performance.now() + sweepMsOf(driver, 0);
   const faults = ['refuse-retries', 'refuse-rest'];
   const pointAt = (row: number, fault: string) => ({ row, request, example: nouns[request], fault });
   const tried = new Set<number>();

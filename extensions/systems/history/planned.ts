@@ -18,6 +18,8 @@ const firstRelease = [
   /^(a rotation|night after night|uploads are denied|a file cannot be read|the source is missing)$/,
   /^(deletions are denied|one deletion is denied|a deletion breaks off)(, with five runs)?$/,
   /^(a neighbour has a similar prefix|listings come in short pages)$/,
+  /^in turn, (kill the job after each request|refuse each request (once|and all after it)|deny each (upload|deletion))$/,
+  /^in turn, (lose the answer to each request|hold each request while a second run starts)$/,
 ];
 
 /**

@@ -1,18 +1,14 @@
 /** Which situations a history shows, and which points of the sweeps were tried. */
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
-import { NIGHTS, outageRuns, situations } from '../bugs.ts';
-import type { Backups } from '../driver.ts';
+import { NIGHTS, situations } from '../goals.ts';
 import { observed } from '../observations.ts';
 import { hasGainedDigit } from './counter.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
 /** It must come before the checkers that mark a point as failed. */
-export const coverage =
-  (promises: Backups): Checker =>
-  (context) =>
-    new Coverage(context, promises).follow;
+export const coverage: Checker = (context) => new Coverage(context).follow;
 
 class Coverage {
   readonly #runs: Runs;
@@ -21,10 +17,7 @@ class Coverage {
   #outage: number[] = [];
   #neighbour: number | undefined;
 
-  constructor(
-    private readonly context: CheckContext,
-    private readonly promises: Backups,
-  ) {
+  constructor(private readonly context: CheckContext) {
     [this.#runs, this.#repository] = [context.view(Runs), context.view(Repository)];
   }
 
@@ -45,17 +38,21 @@ class Coverage {
   #refused(count: number): void {
     const [request, other] = this.#runs.denying;
     this.context.note('store', `refused ${counted(count, 'request')}`);
-    if ((request === 'put' || request === 'delete') && !other && this.#repository.finished >= this.promises.keep)
+    if (
+      (request === 'put' || request === 'delete') &&
+      !other &&
+      this.#repository.finished >= this.#repository.retention.keep
+    )
       this.context.saw(situations[request], this.#repository.line);
   }
 
   #listed(line: number): void {
     const { context } = this;
-    const { grownAt, finished, keepAtMost, hasExpired } = this.#repository;
+    const { grownAt, finished, retention, hasExpired } = this.#repository;
     if (this.#runs.point) context.cell({ ...this.#runs.point, outcome: 'passes' });
     if (grownAt !== line) return;
-    if (finished > keepAtMost) context.saw(situations.rotation);
-    if (hasExpired && this.promises.keepDays) context.saw(situations.expiry);
+    if (finished > retention.runsToFill) context.saw(situations.rotation);
+    if (hasExpired && retention.horizonDays > 0) context.saw(situations.expiry);
     if (this.#neighbour) context.saw(situations.neighbour, this.#neighbour);
     if (finished >= NIGHTS) context.saw(situations.nights);
     if (hasGainedDigit(this.#repository.ids.slice(-3, -1))) context.saw(situations.digit);
@@ -63,11 +60,16 @@ class Coverage {
 
   #ran(): void {
     const { context } = this;
-    const { line, disturbance, requests, hit, wasDenied } = this.#runs.latest;
-    if (disturbance?.do === 'breakSource') context.saw(situations[disturbance.fault], line);
+    const { line, disturbance, requests, hit, crash, wasDenied, wasSpared } = this.#runs.latest;
+    if (disturbance?.do === 'breakSource' && !wasSpared) context.saw(situations[disturbance.fault], line);
+    if (disturbance?.do === 'fillTemp' || disturbance?.do === 'restoreLate')
+      context.saw(situations[disturbance.do], line);
+    if (disturbance?.do === 'interrupt' && (crash ? crash.states > 0 : hit))
+      context.saw(situations.met(disturbance.fault), line);
+    if (wasDenied) context.saw(situations.met('outage'), line);
     if (requests.some(({ isTruncated }) => isTruncated)) context.saw(situations.pages, line);
     if (hit?.fault === 'refuse' && /\((part \d+|completion)\)$/.test(hit.text)) context.saw(situations.multipart, line);
     this.#outage = wasDenied && !this.#repository.hasLatest ? [...this.#outage, line] : [];
-    if (this.#outage.length >= outageRuns(this.promises)) context.saw(situations.outage, ...this.#outage);
+    if (this.#outage.length >= this.#repository.retention.outageRuns) context.saw(situations.outage, ...this.#outage);
   }
 }

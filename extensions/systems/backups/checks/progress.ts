@@ -4,6 +4,7 @@ import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
+import { Retention } from '../retention.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -40,16 +41,17 @@ export const progress: Checker = (context) => {
 
 /** SN-4, and after a fault SN-5: the store comes down to what may stay. */
 export const cleanUp =
-  ({ keep, keepAtMost = keep, keepDays }: Backups): Checker =>
+  (promises: Backups): Checker =>
   (context) => {
     const [runs, repository] = [context.view(Runs), context.view(Repository)];
-    const wanted = `at most ${counted(keepAtMost, 'snapshot')}${keepDays ? `, or those of ${counted(keepDays, 'day')}` : ''}`;
+    const { atMost, days, isTiered, horizonDays } = new Retention(promises);
+    const wanted = `at most ${counted(atMost, 'snapshot')}${days && !isTiered ? `, or those of ${counted(days, 'day')}` : ''}`;
     let isAfterFault = false;
     return (event, line) => {
       isAfterFault ||= event.type === 'fault' || observed.run.in(event)?.disturbance !== undefined;
       if (event.type !== 'waited' || event.for !== waits.cleanUp) return;
       const [property, kind] = isAfterFault ? ['SN-5', 'no clean-up after a fault'] : ['SN-4', 'old snapshots stay'];
-      if (!keepDays || repository.hasExpired) context.checked(property);
+      if (horizonDays === 0 || repository.hasExpired) context.checked(property);
       isAfterFault &&= repository.needsCleanUp;
       if (!repository.needsCleanUp) return;
       const { failure } = runs.latest;

@@ -3,6 +3,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { ComparedSnapshot } from '../driver.ts';
 import { contentsOf, observed } from '../observations.ts';
+import { dateOf, Retention, type Tier } from '../retention.ts';
 import { Runs } from './runs.ts';
 
 /** A snapshot that could once be restored. */
@@ -31,13 +32,16 @@ export class Repository implements View {
   line = 0;
   /** The line of the last listing that had a new snapshot. */
   grownAt = 0;
+  /** Whether the last listing differs from the one before. */
+  hasChanged = false;
   /** Whether a snapshot has gone when it was allowed to. */
   hasExpired = false;
   /** Those of all finished snapshots, in their order. */
   readonly ids: string[] = [];
-  readonly keep: number;
-  readonly keepAtMost: number;
-  readonly #keepDays: number;
+  /** Whether the job has saved an empty source, and may still list that snapshot. */
+  hasEmptySnapshots = false;
+  readonly retention: Retention;
+  readonly #firstDay: number;
   readonly #runs: Runs;
   readonly #finished = new Map<string | number, Finished>();
   /** Those that are there, or should be. */
@@ -49,25 +53,38 @@ export class Repository implements View {
   #last: readonly ComparedSnapshot[] = [];
 
   constructor(private readonly context: CheckContext) {
-    const { keep, keepAtMost = keep, keepDays = 0 } = context.header.driver;
-    [this.keep, this.keepAtMost, this.#keepDays] = [Number(keep), Number(keepAtMost), Number(keepDays)];
+    const { driver } = context.header;
+    const counts = ['keepAtMost', 'keepDays', 'keepDaily', 'keepWeekly', 'keepMonthly'].flatMap((name) =>
+      driver[name] === undefined ? [] : [[name, Number(driver[name])]],
+    );
+    this.retention = new Retention({
+      keep: Number(driver.keep),
+      keepsAll: driver.keepsAll === true,
+      ...Object.fromEntries(counts),
+    });
+    this.#firstDay = Number(driver.firstDay ?? 0);
     this.#runs = context.view(Runs);
   }
 
   readonly follow: Follower = (event, line) => {
     const listing = observed.listing.in(event);
     if (listing === undefined) return;
-    const [before, { disturbance, success, version, hit }] = [this.contents, this.#runs.latest];
+    const before = this.contents;
+    const { disturbance, success, version, hit } = this.#runs.latest;
     if (disturbance?.do === 'breakSource' && success === undefined) this.#admitted.add(version);
     if (hit) this.#disturbed.add(version);
-    [this.line, this.#last] = [line, listing.snapshots];
+    this.line = line;
+    this.#last = listing.snapshots;
+    this.hasEmptySnapshots ||= disturbance?.do === 'breakSource' && disturbance.fault === 'empty';
+    this.hasEmptySnapshots &&= this.#last.some(({ restorable, partial }) => !restorable && !partial);
     for (const snapshot of this.restorable) this.#add(snapshot);
     for (const [identity, gone] of this.#gone()) {
       if (this.#whyOwed(gone) !== undefined) continue;
       this.#owed.delete(identity);
       this.hasExpired = true;
     }
-    if (this.contents !== before) this.context.note('store', `holds ${this.contents}`);
+    this.hasChanged = this.contents !== before;
+    if (this.hasChanged) this.context.note('store', `holds ${this.contents}`);
   };
 
   /** How many snapshots have been finished so far. */
@@ -87,17 +104,18 @@ export class Repository implements View {
 
   /** Whether too much stays. By age, that is known only once the job has shown that it follows the kit's clock. */
   get needsCleanUp(): boolean {
-    if (this.#keepDays > 0 && !this.hasExpired) return false;
+    const { keepsAll, horizonDays, days, atMost, isTiered } = this.retention;
+    if (keepsAll || (horizonDays > 0 && !this.hasExpired)) return false;
     if (this.#last.some(({ partial }) => partial)) return true;
-    const ranks = withoutCopies(this.#last)
+    const ranks = withoutCopies(this.#last.filter(({ restorable }) => restorable || !this.hasEmptySnapshots))
       .map((each) => this.#rankOf(each))
       .sort((one, other) => other - one);
     // Tools round ages to whole days, in either direction.
-    if (this.#keepDays > 0) return ranks.slice(this.keepAtMost).some((rank) => this.#ageOf(rank) > this.#keepDays + 1);
-    if (ranks.length > this.keepAtMost) return true;
+    if (days > 0 && !isTiered) return ranks.slice(atMost).some((rank) => this.#ageOf(rank) > days + 1);
+    if (ranks.length > atMost) return true;
     // A job file promises only a number, so that it may keep weekly snapshots beside daily ones.
     if (this.#runs.latest.version !== undefined) return false;
-    const newest = [...this.#finished.values()].slice(-this.keepAtMost).map(({ rank }) => rank);
+    const newest = [...this.#finished.values()].slice(-atMost).map(({ rank }) => rank);
     return ranks.some((rank) => isExpired(rank, newest));
   }
 
@@ -134,11 +152,25 @@ export class Repository implements View {
   }
 
   #whyOwed({ rank }: Finished): string | undefined {
+    const { keep, keepsAll, days, tiers } = this.retention;
+    if (keepsAll) return 'although the job is declared never to delete';
     const newer = this.restorable.filter((each) => this.#rankOf(each) >= rank);
-    const shortage = `${counted(this.keep, 'newer snapshot')} could be restored`;
-    if (newer.length < this.keep) return shortage;
-    if (withoutCopies(newer, this.#disturbed).length < this.keep) return `${shortage} (copies count once)`;
-    return this.#ageOf(rank) < this.#keepDays ? `it was ${counted(this.#keepDays, 'day')} old` : undefined;
+    const shortage = `before ${counted(keep, 'newer snapshot')} could be restored`;
+    if (newer.length < keep) return shortage;
+    if (withoutCopies(newer, this.#disturbed).length < keep) return `${shortage} (copies count once)`;
+    if (this.#ageOf(rank) < days) return `before it was ${counted(days, 'day')} old`;
+    return tiers.flatMap((tier) => this.#whyTierNeeds(rank, tier) ?? [])[0];
+  }
+
+  /** A job may take any day for that of its week or month, so only a period with a snapshot of each day must keep one. */
+  #whyTierNeeds(version: number, { name, count, periodOf, earliestOn }: Tier): string | undefined {
+    const { first, last } = periodOf(this.#firstDay + version);
+    if (first < earliestOn(this.#firstDay + this.#runs.today)) return undefined;
+    const versions = Array.from({ length: last - first + 1 }, (_, nth) => first + nth - this.#firstDay);
+    if (!versions.every((each) => this.#finished.has(each) && !this.#disturbed.has(each))) return undefined;
+    if (this.restorable.some((each) => versions.includes(this.#rankOf(each)))) return undefined;
+    const today = dateOf(this.#firstDay + this.#runs.today);
+    return `on ${today}, as the last from ${dateOf(first)} to ${dateOf(last)}, although the job promises \`${name}: ${count}\``;
   }
 
   #lost(): readonly Violation[] {
@@ -147,15 +179,15 @@ export class Repository implements View {
     const loss =
       this.restorable.length === 0
         ? `no backup can be restored: snapshot ${gone.id} was lost`
-        : `snapshot ${gone.id} was lost before ${this.#whyOwed(gone)}`;
+        : `snapshot ${gone.id} was lost ${this.#whyOwed(gone)}`;
     const message = `${loss}, and the store holds ${this.contents}`;
     return [{ property: 'SN-2', kind: 'snapshot lost too early', message, lines: [gone.line, this.line] }];
   }
 
-  /** A job may save what it can read, if it reports the failure. Such a snapshot replaces no other. */
+  /** A job may save an empty source, and what it can read if it reports the failure. Such a snapshot replaces no other. */
   #damaged(): readonly Violation[] {
     const isAdmitted = ({ lacksUnreadable, version }: ComparedSnapshot) =>
-      lacksUnreadable && this.#admitted.has(version);
+      version === undefined ? this.hasEmptySnapshots : lacksUnreadable && this.#admitted.has(version);
     const damaged = this.#last.find((each) => !each.restorable && !each.partial && !isAdmitted(each));
     if (damaged === undefined) return [];
     const once = [...this.#finished.values()].findLast(({ id }) => id === damaged.id);

@@ -53,8 +53,9 @@ export const readability: Checker = (context) => {
 export const success: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
   return (event, line) => {
-    const { success: reported, hit } = runs.latest;
-    if (!observed.listing.in(event)?.isAtRest || reported === undefined || hit?.fault === 'kill') return;
+    const { success: reported, hit, crash, disturbance } = runs.latest;
+    if (!observed.listing.in(event)?.isAtRest || reported === undefined || hit?.fault === 'kill' || crash) return;
+    if (disturbance?.do === 'breakSource' && disturbance.fault === 'empty') return;
     context.checked('SN-25');
     if (repository.hasLatest) return;
     const message = `run ${runs.count} reports success, but has left no snapshot that can be restored; the store holds ${repository.contents}`;

@@ -1,18 +1,26 @@
 /** Makes a driver of a job file. */
-import { dirname, join, resolve } from 'node:path';
+import { availableParallelism } from 'node:os';
+import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
 import type { OpenSystem } from '../../driver.ts';
 import { Processes } from '../../support/processes.ts';
-import { S3Gate } from '../../support/s3Gate.ts';
-import type { Backups } from '../driver.ts';
-import { JobBucket, startStore } from './bucket.ts';
+import { type Backups, faultNames, type RetentionPromise } from '../driver.ts';
+import { Retention } from '../retention.ts';
 import { JobClock } from './clock.ts';
-import { CommandJob } from './commandJob.ts';
-import { FENCE_REMEDY, fenceAround } from './fence.ts';
-import { faultNames, type JobFile, jobFile } from './file.ts';
-import { Neighbours } from './neighbours.ts';
-import { JobShell, type LoadedJob } from './shell.ts';
-import { Source } from './source.ts';
+import { JobCommands } from './commands.ts';
+import { JobError } from './errors.ts';
+import { Workplace } from './fence/workplace.ts';
+import { hasDatabase, type JobFile, jobFile, type LoadedJob } from './file.ts';
+import { Listings } from './listings.ts';
+import { Nights } from './nights.ts';
+import { JobShell } from './shell.ts';
+import { DatabaseSource } from './sources/database.ts';
+import { FileSource } from './sources/files.ts';
+import { BucketStore } from './stores/bucketStore.ts';
+import { FolderStore } from './stores/folderStore.ts';
+import { installTimePrograms } from './timePrograms.ts';
+
+type Reasons = Readonly<Record<string, string>>;
 
 /**
  * The backup job in a YAML file, in the place of a driver's default export.
@@ -21,7 +29,8 @@ import { Source } from './source.ts';
  * @throws DataError with the place of what is wrong in it.
  */
 export function backupJob(path: string): OpenSystem<Backups> {
-  const [job, lines] = [readAs(jobFile, path), readTextFile(path).split('\n')];
+  const job = readAs(jobFile, path);
+  const lines = readTextFile(path).split('\n');
   const placeOf = (name: string) => `${path}:${1 + lines.findIndex((line) => line.startsWith(`${name}:`)) || 1}`;
   const warnings = new Set<string>();
   const warn = (warning: string): void => {
@@ -31,36 +40,45 @@ export function backupJob(path: string): OpenSystem<Backups> {
   return () => open({ job, folder: dirname(resolve(path)), placeOf }, warn);
 }
 
-async function open(loaded: LoadedJob, warn: (problem: string) => void): Promise<Backups> {
+async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise<Backups> {
   const { job } = loaded;
   const processes = new Processes();
   const whyUnmoved = await clockProblem(job, processes);
-  const clock = new JobClock(whyUnmoved === undefined);
-  const bucket = new JobBucket(await startStore(job, processes), clock, job.keepDays !== undefined);
-  const gate = new S3Gate(bucket);
-  const fence = await fenceAround(gate.server);
-  if (fence.problem) warn(`the job can reach this machine's network (${fence.problem}). ${FENCE_REMEDY}`);
-  const shell = new JobShell(loaded, processes, fence, clock);
-  if (shell.leftOut.length > 0)
-    warn(`the job's folder is too large to copy, so the job does not see ${shell.leftOut.slice(0, 5).join(', ')}`);
-  const source = new Source(join(processes.folder('data'), 'source'), job);
-  const commands = new CommandJob({ ...loaded, shell, clock, source, bucket, scratch: processes.folder('restored') });
-  const neighbours = new Neighbours(bucket, job.prefix);
-  await commands.renewSource(0);
+  const clock = new JobClock(whyUnmoved === undefined, new Retention(retentionOf(job)).horizonDays);
+  const place = await Workplace.open(loaded, processes);
+  place.warnings.forEach(warn);
+  if (clock.isMoved) await installTimePrograms(place, job.store === 'folder');
+  const shell = new JobShell(loaded, processes, place, clock);
+  const without = { ...(whyUnmoved && { clock: whyUnmoved }), ...(await limitsOf(loaded, place, shell)) };
+  const store = await (job.store === 'folder'
+    ? FolderStore.start(place, clock)
+    : BucketStore.start(job, place, processes, clock));
+  const source = hasDatabase(job)
+    ? await DatabaseSource.start(job, place, processes)
+    : new FileSource(job, place, shell);
+  shell.set({ ...store.variables, ...source.variables });
+  const commands = new JobCommands(loaded, shell, place, store);
+  const nights = new Nights({ commands, shell, clock, source, store });
+  const listings = new Listings(commands, source, store, place);
+  await nights.renewSource(0);
   await commands.run('setup');
-  const without = {
-    ...(fence.problem && { fence: fence.problem }),
-    ...(whyUnmoved && { clock: whyUnmoved }),
-    ...(!job.leftovers && { leftovers: 'add the command `leftovers`' }),
-    ...(!(await shell.canRestrict()) && { unreadable: 'root reads every file, and setpriv does not work here' }),
-  };
   return {
-    ...promisesOf(job, without),
-    ...gate.faults,
-    ...{ renewSource: commands.renewSource, backup: commands.backup, list: commands.list },
-    ...(job.unlock && { unlock: () => commands.run('unlock') }),
+    ...promisesOf(job, place, { ...without, ...store.without }),
+    ...store.members,
+    faults: [...store.faults, ...source.faults, 'full-tmp', 'late-restore'],
+    firstDay: clock.firstDay,
+    renewSource: nights.renewSource,
+    backup: nights.backup,
+    list: listings.list,
+    restoreAgain: listings.restoreAgain,
+    deletedByRestores: () => listings.deleted,
     sourceDamage: () => source.damage(),
-    neighbour: (on) => neighbours.set(on).finally(() => commands.restores.forget()),
+    hasSourceFaultStruck: () => source.hasFaultStruck,
+    async limitTemporaryFiles(bytes) {
+      if (bytes !== undefined) await source.grow(new Date(clock.nowMs));
+      await place.overlay?.leaveRoom(bytes);
+    },
+    ...(job.unlock && { unlock: () => commands.run('unlock') }),
     killRun: () => processes.stop('backup'),
     close: processes.close,
   };
@@ -74,16 +92,55 @@ async function clockProblem({ clock }: JobFile, processes: Processes): Promise<s
   );
 }
 
-function promisesOf(job: JobFile, without: Readonly<Record<string, string>>) {
-  const { keep = 1, keepAtMost, keepDays, overlaps = true, settleSeconds = 30, sweepSeconds, jobs = 1 } = job;
+/**
+ * What the job file or the machine keeps from being tried, with the reasons.
+ * @throws JobError if the machine cannot watch a folder.
+ */
+async function limitsOf({ job, placeOf }: LoadedJob, place: Workplace, shell: JobShell): Promise<Reasons> {
+  const changesFiles = job.consistent === true && !hasDatabase(job);
+  const noGate = job.store === 'folder' || changesFiles ? await shell.gateObstacle() : undefined;
+  if (noGate && job.store === 'folder')
+    throw new JobError(`\`store: folder\` (${placeOf('store')}) cannot be had: ${noGate}`);
+  const canRestrict = hasDatabase(job) || (await shell.canRestrict());
+  return {
+    ...(place.fenceProblem && { fence: place.fenceProblem }),
+    ...(place.overlayProblem && { 'full-tmp': place.overlayProblem }),
+    ...(!job.leftovers && { leftovers: 'add the command `leftovers`' }),
+    ...(!job.consistent && { changing: 'if the job promises a consistent copy, say `consistent: true`' }),
+    ...(noGate && { changing: noGate }),
+    ...(!canRestrict && { unreadable: 'root reads every file, and setpriv does not work here' }),
+  };
+}
+
+function retentionOf({
+  keep = 1,
+  keepAtMost,
+  keepDays,
+  keepDaily,
+  keepWeekly,
+  keepMonthly,
+}: JobFile): RetentionPromise {
+  if (keep === 'all') return { keep: 1, keepsAll: true };
+  const given = Object.entries({ keepAtMost, keepDays, keepDaily, keepWeekly, keepMonthly });
+  return { keep, ...Object.fromEntries(given.filter(([, count]) => count !== undefined)) };
+}
+
+/** Copies of a job share nothing but the machine's sockets, by which a job with a single file may feed a real database. */
+function usualJobs({ source }: JobFile, { overlay }: Workplace): number {
+  return overlay && source !== 'file' ? Math.min(2, availableParallelism()) : 1;
+}
+
+function promisesOf(job: JobFile, place: Workplace, without: Reasons) {
+  const { overlaps = true, settleSeconds = 30, sweepSeconds, jobs = usualJobs(job, place) } = job;
   const declared = (areFaults: boolean) =>
     Object.fromEntries(
-      Object.entries(job.notPromised ?? {}).filter(([name]) => faultNames.includes(name) === areFaults),
+      Object.entries(job.notPromised ?? {}).filter(([name]) => faultNames.some((each) => each === name) === areFaults),
     );
   return {
-    ...{ keep, overlaps, jobs, settleMs: 1000 * settleSeconds },
-    ...(keepAtMost && { keepAtMost }),
-    ...(keepDays && { keepDays }),
+    ...retentionOf(job),
+    overlaps,
+    jobs,
+    settleMs: 1000 * settleSeconds,
     ...(sweepSeconds && { sweepMs: 1000 * sweepSeconds }),
     ...(job.serverVersion && { serverVersion: job.serverVersion }),
     notPromised: declared(false),

@@ -1,46 +1,47 @@
-import { parameter } from '../../../server/s3/request.ts';
-import type { S3Message } from '../../support/s3Messages.ts';
 import type { ComparedSnapshot } from '../driver.ts';
-import type { Comparison } from './source.ts';
+import type { Comparison } from './sources/source.ts';
 
-/**
- * Restores the snapshots of each listing. A good restore is not repeated while nothing that it has read or listed has changed.
- * Since it may also depend on local files, the one that has waited longest is repeated whenever there is a new snapshot.
- */
+/** What a restore has given, and the prefixes of all that it has read or listed in the store. */
+export interface Restored {
+  readonly result: Comparison;
+  readonly prefixes: readonly string[];
+}
+
+/** A restore may also depend on local files, so one is repeated at the second new snapshot, and then after so many. */
+const REPEAT_EVERY = 8;
+
+/** Restores the snapshots of each listing. A good restore is not repeated while nothing that it has read has changed. */
 export class Restores {
-  readonly #good = new Map<string, { readonly result: Comparison; readonly prefixes: readonly string[] }>();
-  #read: string[] = [];
+  /** The one that has waited longest comes first. */
+  readonly #good = new Map<string, Restored>();
+  #growths = 0;
 
-  constructor(private readonly restore: (id: string) => Promise<Comparison>) {}
+  constructor(private readonly restore: (id: string) => Promise<Restored>) {}
 
-  /** Takes each request to the store. */
-  readonly watch = (message: S3Message): void => {
-    const { kind, keys } = message;
-    if (kind === 'list') this.#read.push(parameter(message, 'prefix') ?? '');
-    else if (kind === 'read') this.#read.push(...keys);
-    else
-      for (const [id, { prefixes }] of this.#good)
-        if (keys.some((key) => prefixes.some((prefix) => key.startsWith(prefix)))) this.#good.delete(id);
-  };
+  /** Takes the keys or files that have changed. */
+  notice(changed: readonly string[]): void {
+    for (const [id, { prefixes }] of this.#good)
+      if (changed.some((name) => prefixes.some((prefix) => name.startsWith(prefix)))) this.#good.delete(id);
+  }
 
-  /** For changes that were no request of the job. */
-  forget(): void {
-    this.#good.clear();
+  /** Has the snapshot restored again that has waited longest. */
+  repeatOne(): void {
+    const [longest = ''] = this.#good.keys();
+    this.#good.delete(longest);
   }
 
   async of(ids: readonly string[]): Promise<readonly ComparedSnapshot[]> {
     for (const id of this.#good.keys()) if (!ids.includes(id)) this.#good.delete(id);
-    const [longest] = this.#good.keys();
-    if (longest !== undefined && this.#good.size < ids.length) this.#good.delete(longest);
+    const hasGrown = this.#good.size > 0 && this.#good.size < ids.length;
+    if (hasGrown && this.#growths++ % REPEAT_EVERY === 0) this.repeatOne();
     const snapshots: ComparedSnapshot[] = [];
-    for (const id of ids) snapshots.push({ id, ...(this.#good.get(id)?.result ?? (await this.#restored(id))) });
+    for (const id of ids) snapshots.push({ id, ...(this.#good.get(id) ?? (await this.#restored(id))).result });
     return snapshots;
   }
 
-  async #restored(id: string): Promise<Comparison> {
-    this.#read = [];
-    const result = await this.restore(id);
-    if (result.restorable && this.#read.length > 0) this.#good.set(id, { result, prefixes: [...this.#read] });
-    return result;
+  async #restored(id: string): Promise<Restored> {
+    const restored = await this.restore(id);
+    if (restored.result.restorable && restored.prefixes.length > 0) this.#good.set(id, restored);
+    return restored;
   }
 }

@@ -1,27 +1,20 @@
 /** Runs the commands of a job file, in scratch folders and without the user's variables. */
-import { existsSync, lstatSync, lutimesSync, writeFileSync } from 'node:fs';
+import { existsSync, lutimesSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { locate } from '../../support/guard.ts';
 import type { Processes } from '../../support/processes.ts';
-import { DATE_SCRIPT, type JobClock } from './clock.ts';
-import type { Fence } from './fence.ts';
-import type { JobFile } from './file.ts';
-import { mirror, pathsIn } from './mirror.ts';
+import { CallGate } from './calls/gate.ts';
+import { isKnownMachine } from './calls/relay.ts';
+import type { JobClock } from './clock.ts';
+import { entryAt } from './fence/layout.ts';
+import { pathsIn } from './fence/mirror.ts';
+import type { Workplace } from './fence/workplace.ts';
+import type { LoadedJob } from './file.ts';
+import type { Variables } from './sources/source.ts';
 
 /** The members of a job file that are commands. */
-export type CommandName = 'setup' | 'backup' | 'list' | 'restore' | 'unlock' | 'leftovers';
-
-/** A job file that was read. */
-export interface LoadedJob {
-  readonly job: JobFile;
-  /** The absolute path of its folder. */
-  readonly folder: string;
-  /** Such as `job.yaml:3`. */
-  placeOf(command: CommandName): string;
-}
-
-type Variables = Readonly<Record<string, string | undefined>>;
+export type CommandName = 'setup' | 'backup' | 'list' | 'restore' | 'unlock' | 'leftovers' | 'writer';
 
 /** Root reads any file, also the root of a user namespace. */
 const WITHOUT_READING_ALL = [
@@ -30,78 +23,99 @@ const WITHOUT_READING_ALL = [
 ];
 const SHELL = existsSync('/bin/bash') ? '/bin/bash' : '/bin/sh';
 
-function storeVariables(port: number, bucket = 'backups'): Variables {
-  const [endpoint, region] = [`http://127.0.0.1:${port}`, 'us-east-1'];
-  return {
-    ...{ BUCKET: bucket, AWS_ENDPOINT_URL: endpoint, AWS_ENDPOINT_URL_S3: endpoint },
-    ...{ AWS_REGION: region, AWS_DEFAULT_REGION: region, AWS_EC2_METADATA_DISABLED: 'true' },
-    ...{ AWS_ACCESS_KEY_ID: 'any-access-key-will-do', AWS_SECRET_ACCESS_KEY: 'any-secret-key-will-do' },
-  };
-}
-
 /** One for each open job. */
 export class JobShell {
-  /** What the copy of the job's folder lacks. */
-  readonly leftOut: readonly string[];
-  readonly #variables: Variables;
-  readonly #cwd: string;
-  readonly #restriction: readonly string[];
+  /** The words that make a command obey the permissions of files. */
+  readonly wordsToObeyPermissions: readonly string[];
+  #variables: Variables;
 
   constructor(
     private readonly loaded: LoadedJob,
     private readonly processes: Processes,
-    private readonly fence: Fence,
+    private readonly place: Workplace,
     private readonly clock: JobClock,
   ) {
-    const copy = mirror(loaded.folder, processes.folder('work'));
-    this.#cwd = copy.path;
-    this.leftOut = copy.leftOut;
-    this.#restriction = fence.enter.length > 0 || process.getuid?.() === 0 ? WITHOUT_READING_ALL : [];
-    if (clock.isMoved) writeFileSync(join(processes.folder('bin'), 'date'), DATE_SCRIPT, { mode: 0o755 });
+    this.wordsToObeyPermissions = place.enter.length > 0 || process.getuid?.() === 0 ? WITHOUT_READING_ALL : [];
     this.#variables = {
-      ...storeVariables(fence.port, loaded.job.bucket),
-      ...{ HOME: processes.folder('home'), TMPDIR: processes.folder('tmp'), TZ: 'UTC', PWD: this.#cwd, USER: 'backup' },
-      ...{ PATH: process.env.PATH, TABLETPROOF_DATE: locate('date') },
+      HOME: place.home,
+      TMPDIR: place.tmp,
+      TZ: 'UTC',
+      PWD: place.cwd,
+      USER: 'backup',
+      PATH: process.env.PATH,
+      AWS_EC2_METADATA_DISABLED: 'true',
     };
+  }
+
+  /** Adds variables for all later commands. */
+  set(variables: Variables): void {
+    this.#variables = { ...this.#variables, ...variables };
   }
 
   /**
    * Gives the output of a command; none if the job lacks it. Rejects with its place and its last lines.
-   * @param isRestricted makes it obey the permissions of files.
+   * @param words go before the shell.
    */
-  async run(name: CommandName, more: Variables, isRestricted = false): Promise<string> {
-    const command = this.loaded.job[name];
+  async run(name: CommandName, more: Variables = {}, words: readonly string[] = []): Promise<string> {
+    const command = this.loaded.job[name] ?? (name === 'writer' ? '"$CHANGE"' : undefined);
     if (command === undefined) return '';
     try {
-      return await this.#spawn(name, command, this.#environment(more), isRestricted);
+      return await this.#spawn(name, command, this.#environment(more), words);
     } catch (error) {
       throw new Error(`${name} (${this.loaded.placeOf(name)}) ${messageOf(error).replace(/^\S+ /, '')}`);
     }
   }
 
+  /** The variables that a command of the job file uses, but that neither the kit, nor `env`, nor the command sets. */
+  unsetIn(name: CommandName, more: Variables): readonly string[] {
+    const command = this.loaded.job[name] ?? '';
+    const known = this.#environment(more);
+    const used = [...command.matchAll(/\$(?:([A-Z][A-Z\d_]+)|\{([A-Z][A-Z\d_]+)\})/g)].map(
+      ([, bare, braced]) => bare ?? braced ?? '',
+    );
+    const isOwn = (variable: string): boolean =>
+      /^(BASH.*|PIPESTATUS|RANDOM|OLDPWD|NF|SECONDS|HOSTNAME|E?UID|PPID)$/.test(variable) ||
+      new RegExp(`(?<![$\\w{])${variable}\\b`).test(command);
+    // A file that the command reads with `source` may set any variable.
+    if (/(^|[;&\n])\s*(source|\.) /.test(command)) return [];
+    return [...new Set(used)].filter((variable) => known[variable] === undefined && !isOwn(variable));
+  }
+
   /** Whether a file can be kept from a command. */
   canRestrict(): Promise<boolean> {
-    const probe = 'cd "$HOME" && : >probe && chmod 0 probe && ! cat probe';
-    return this.#spawn('probe', probe, {}, true).then(
+    const probe = 'cd "$HOME" && : >probe && chmod 0 probe && ! cat probe && rm -f probe';
+    return this.#spawn('probe', probe, { HOME: this.place.home }, this.wordsToObeyPermissions).then(
       () => true,
       () => false,
+    );
+  }
+
+  /** Why the kit cannot hold a command at its system calls, if it cannot. */
+  async gateObstacle(): Promise<string | undefined> {
+    const needs = 'it needs perl, and Linux 5.5 or later on x86-64 or ARM64';
+    if (!isKnownMachine) return needs;
+    const gate = new CallGate(join(this.place.folder('sockets'), 'probe'), { calls: ['write'] }, () => undefined);
+    return this.#spawn('probe', 'echo', {}, gate.words).then(
+      () => undefined,
+      (error: unknown) => `${needs}: ${messageOf(error).replace(/^\S+ /, '')}`,
     );
   }
 
   /** Sets the times of local locks, which a job may take for stale by their age. */
   dateLocks(time: Date): void {
     const visit = (path: string, depth: number): void => {
-      const entry = lstatSync(path, { throwIfNoEntry: false });
-      if (entry && depth > 0 && /lock|\bpid|running/i.test(basename(path))) lutimesSync(path, time, time);
-      if (entry?.isDirectory() && depth < 3) for (const child of pathsIn(path)) visit(child, depth + 1);
+      const entry = entryAt(path);
+      if (entry && depth > 0 && /lock|\bpid|running/i.test(basename(path))) redate(path, time);
+      const isSearched = entry?.isDirectory() && depth < 3 && !/\/(node_modules|\.git)$/.test(path);
+      if (isSearched) for (const child of pathsIn(path)) visit(child, depth + 1);
     };
-    if (this.clock.isMoved)
-      for (const root of [this.#cwd, this.processes.folder('home'), this.processes.folder('tmp')]) visit(root, 0);
+    const { cwd, home, tmp } = this.place;
+    if (this.clock.isMoved) for (const root of [cwd, home, tmp]) visit(this.place.outside(root), 0);
   }
 
-  #spawn(node: string, command: string, env: Variables, isRestricted: boolean): Promise<string> {
-    const shell = [SHELL, '-c', `cd "$1" || exit; shift; ${command}`, node, this.#cwd];
-    const [program = '', ...args] = [...this.fence.enter, ...(isRestricted ? this.#restriction : []), ...shell];
+  #spawn(node: string, command: string, env: Variables, words: readonly string[]): Promise<string> {
+    const shell = [SHELL, '-c', `cd "$1" || exit; shift; ${command}`, node, this.place.cwd];
+    const [program = '', ...args] = [...this.place.enter, ...words, ...shell];
     return this.processes.run(locate(program), args, { node, env });
   }
 
@@ -114,6 +128,14 @@ export class JobShell {
         name,
         `${value}`.replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare, braced) => all.get(bare ?? braced) ?? whole),
       );
-    return { ...Object.fromEntries(all), PATH: [this.processes.folder('bin'), all.get('PATH')].join(delimiter) };
+    return { ...Object.fromEntries(all), PATH: [this.place.folder('bin'), all.get('PATH')].join(delimiter) };
+  }
+}
+
+function redate(path: string, time: Date): void {
+  try {
+    lutimesSync(path, time, time);
+  } catch {
+    // The file belongs to another user, and so is no lock of the job.
   }
 }

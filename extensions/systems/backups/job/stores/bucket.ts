@@ -5,18 +5,18 @@ import {
   type PlainReply,
   type PlainRequest,
   sendSigned,
-} from '../../../../adapters/objects/signedRequest.ts';
-import { decodeChunks } from '../../../server/s3/chunked.ts';
-import { startObjectEndpoint } from '../../../server/s3/endpoint.ts';
-import { decodePart, parameter } from '../../../server/s3/request.ts';
-import { childText, readXml } from '../../../server/s3/xmlReader.ts';
-import type { Processes } from '../../support/processes.ts';
-import type { Upstream } from '../../support/s3Gate.ts';
-import type { S3Message } from '../../support/s3Messages.ts';
-import { Scope } from '../../support/scope.ts';
-import { accessTo, startSeaweed } from '../../support/seaweed.ts';
-import { DAY_MS, type JobClock } from './clock.ts';
-import type { JobFile } from './file.ts';
+} from '../../../../../adapters/objects/signedRequest.ts';
+import { decodeChunks } from '../../../../server/s3/chunked.ts';
+import { startObjectEndpoint } from '../../../../server/s3/endpoint.ts';
+import { decodePart, parameter } from '../../../../server/s3/request.ts';
+import { childText, readXml } from '../../../../server/s3/xmlReader.ts';
+import type { Processes } from '../../../support/processes.ts';
+import type { Upstream } from '../../../support/s3Gate.ts';
+import type { S3Message } from '../../../support/s3Messages.ts';
+import { Scope } from '../../../support/scope.ts';
+import { accessTo, startSeaweed } from '../../../support/seaweed.ts';
+import { DAY_MS, type JobClock } from '../clock.ts';
+import type { JobFile } from '../file.ts';
 
 /** Encryption, tags, storage classes and Object Lock change nothing that is checked, and not every store has them. */
 const passedHeaders =

@@ -1,5 +1,5 @@
 /** Other jobs in the same bucket: beside `db1/`, copies of its objects under `db10/` and `db1-old/`. */
-import { parameter } from '../../../server/s3/request.ts';
+import { parameter } from '../../../../server/s3/request.ts';
 import type { JobBucket } from './bucket.ts';
 
 /**

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
 import { mirror } from './mirror.ts';
 
 /** A project with these files, each of which holds the word "real". */

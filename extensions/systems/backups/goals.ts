@@ -1,0 +1,216 @@
+/** The fixed scenarios of a backup job, and the situations that they must bring about. */
+import type { FixedGoal } from '../checks.ts';
+import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
+import { daysToExpiry, Retention } from './retention.ts';
+import { type BackupStep, describeStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
+
+/** So many runs cross the end of a week and, by the clock of a job file, of a year. */
+export const NIGHTS = 12;
+
+/** What a history can show. */
+export const situations = {
+  rotation: 'a new snapshot was finished while the store held all that it keeps',
+  put: 'an upload was refused while deletions worked',
+  delete: 'a deletion was refused while uploads worked',
+  outage: 'uploads were refused in more runs in a row than snapshots are kept',
+  unreadable: 'the job ran while a file of its source could not be read',
+  missing: 'the job ran without its source',
+  empty: 'the job ran while its source was empty',
+  unreachable: 'the job ran while its database refused connections',
+  dying: 'the database died halfway through a dump, for which the rows must be sent without compression',
+  changing: 'the source changed when the job had read a part of it',
+  fillTemp: 'the job ran while the disk for its temporary files was full',
+  restoreLate: 'a backup was restored after months without a run',
+  pages: 'a listing came in several pages',
+  neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
+  source: 'the source was compared after a run',
+  expiry:
+    'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: real`)',
+  multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
+  nights: `${NIGHTS} snapshots were finished`,
+  digit: 'the ids had a counter, and it gained a digit',
+  met: (fault: string) => `the job met the fault "${fault}"`,
+  swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,
+} as const;
+
+type Goal = FixedGoal<Backups, BackupStep>;
+
+const backup = { do: 'backup' } as const;
+const only = (name: string, ...steps: readonly BackupStep[]): Goal['scenarios'] => [{ name, steps }];
+
+/** What a bad source or a bad disk can break. */
+const ofSnapshots = ['SN-2', 'SN-25', 'SP-3'];
+
+/** The faults at single requests, in the order in which they are tried. */
+const sweptFaults = ['kill', 'refuse', 'refuse-rest', 'lose-answer', 'full-disk', 'power', 'overlap'] as const;
+
+const sourceScenarios: Readonly<Record<SourceFault, string>> = {
+  unreadable: 'a file cannot be read',
+  missing: 'the source is missing',
+  empty: 'the source is empty',
+  unreachable: 'the database refuses connections',
+  dying: 'the database dies during the dump',
+  changing: 'the source changes during a run',
+};
+
+/** Whether the kit sees each request of each run. */
+export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolean(backup && intercept);
+
+/** One run with each fault, so that even a slow job has soon met them all. The later scenarios decide. */
+function firstTries(): readonly Goal[] {
+  const ofSource = sourceFaults.filter((fault) => fault !== 'changing' && fault !== 'empty');
+  const faults: readonly FirstFault[] = ['outage', ...ofSource, ...sweptFaults, 'empty'];
+  return faults.map((fault) => {
+    const step = { do: 'once', fault } as const;
+    const ofFault = sourceFaults.find((each) => each === fault);
+    const situation = ofFault ? situations[ofFault] : situations.met(fault);
+    return { properties: ofSnapshots, situation, isOptional: true, scenarios: only(describeStep(step), step) };
+  });
+}
+
+function withoutFaults(driver: Backups): readonly Goal[] {
+  const { horizonDays, isTiered } = new Retention(driver);
+  const rotation = only('a rotation', backup);
+  const nights = {
+    properties: ['SN-1', 'SN-2'],
+    isOptional: true,
+    scenarios: only('night after night', { do: 'nights', until: 3 }),
+  };
+  const calendar = only('weeks and months pass', { do: 'calendar' });
+  const hasCalendar = isTiered && daysToExpiry(driver) > 0;
+  return [
+    { properties: ['SN-1', 'SP-3'], situation: situations.rotation, scenarios: rotation },
+    ...(driver.sourceDamage ? [{ properties: ['SP-10'], situation: situations.source, scenarios: rotation }] : []),
+    hasCalendar
+      ? { properties: ['SN-4', 'SN-2'], situation: situations.expiry, scenarios: calendar }
+      : {
+          properties: ['SN-4'],
+          situation: horizonDays > 0 ? situations.expiry : situations.rotation,
+          scenarios: rotation,
+        },
+    { ...nights, situation: situations.rotation, proof: [situations.nights] },
+    { ...nights, situation: situations.digit },
+  ];
+}
+
+function outage(driver: Backups): Goal {
+  const times = driver.backup ? new Retention(driver).outageRuns : 2;
+  return {
+    properties: ['SN-1', 'SN-2', ...(driver.backup ? ['SN-25'] : [])],
+    situation: situations.put,
+    proof: [...(driver.backup ? [situations.outage] : []), ...(daysToExpiry(driver) > 0 ? [situations.expiry] : [])],
+    scenarios: only('uploads are denied', { do: 'deny', request: 'put' }, { ...backup, times }),
+  };
+}
+
+/** A job that overwrites its snapshots deletes nothing. Where all requests are seen, the sweeps decide instead. */
+function deniedDeletions(driver: Backups): readonly Goal[] {
+  if (driver.keepsAll || (driver.notPromised?.['SN-4'] && driver.notPromised['SN-5'] && isIntercepted(driver)))
+    return [];
+  const goal = (name: string, fault: BackupStep, times = 1): Goal => ({
+    properties: ['SN-5', 'SP-3'],
+    situation: situations.delete,
+    isOptional: isIntercepted(driver),
+    // A job that does not clean up in every run meets the fault only in the longer scenario.
+    scenarios: [
+      ...only(name, fault, { ...backup, times }),
+      ...only(`${name}, with five runs`, fault, { ...backup, times: 5 }),
+    ],
+  });
+  const some = { do: 'denySome', request: 'delete' } as const;
+  const all = goal('deletions are denied', { do: 'deny', request: 'delete' });
+  // A request can delete several objects, but a file operation only one file, so its sweeps have done the rest.
+  if (driver.storesFiles) return [all];
+  return [
+    all,
+    goal('one deletion is denied', { ...some, after: 0, count: 1 }),
+    goal('a deletion breaks off', { ...some, after: 1 }, 2),
+  ];
+}
+
+function surroundings(driver: Backups): readonly Goal[] {
+  const { outageRuns } = new Retention(driver);
+  const ofSource = (fault: SourceFault, step: BackupStep): Goal => ({
+    properties: ofSnapshots,
+    situation: situations[fault],
+    // A job may read its source in a way that leaves these faults no moment to strike.
+    isOptional: fault === 'dying' || fault === 'changing',
+    scenarios: only(sourceScenarios[fault], step),
+  });
+  const fullTemp = (name: string, bytes: number): Goal => ({
+    properties: ofSnapshots,
+    situation: situations.fillTemp,
+    scenarios: only(name, { do: 'fillTemp', bytes }),
+  });
+  return [
+    ...(['unreadable', 'dying', 'changing'] as const).map((fault) => ofSource(fault, { do: 'breakSource', fault })),
+    ...(['missing', 'unreachable', 'empty'] as const).map((fault) =>
+      ofSource(fault, { do: 'breakSource', fault, times: outageRuns }),
+    ),
+    fullTemp('temporary files run out of room', 4096),
+    fullTemp('temporary files have no room', 0),
+    {
+      properties: ['SN-2', 'SP-3'],
+      situation: situations.restoreLate,
+      scenarios: only('a restore comes months late', { do: 'restoreLate' }),
+    },
+    {
+      properties: ['SN-2', 'SP-3'],
+      situation: situations.pages,
+      isOptional: true,
+      scenarios: only('listings come in short pages', { do: 'shortPages' }),
+    },
+    {
+      properties: ['SP-10'],
+      situation: situations.neighbour,
+      isOptional: true,
+      scenarios: only('a neighbour has a similar prefix', { do: 'neighbour' }, { ...backup, times: outageRuns }),
+    },
+  ];
+}
+
+function sweeps(driver: Backups): readonly Goal[] {
+  const sweep = (fault: string, step: BackupStep, isOptional: boolean): Goal => ({
+    properties: ['SN-1', 'SN-2', 'SN-5', 'SP-3', ...(driver.backup ? ['SN-25'] : [])],
+    situation: situations.swept(fault),
+    isOptional,
+    ...(fault === 'refuse' && !driver.storesFiles && { proof: [situations.multipart] }),
+    scenarios: only(describeStep(step), step),
+  });
+  if (!isIntercepted(driver))
+    return storeRequests.map((request) => sweep(`deny ${request}`, { do: 'sweepObjects', request }, true));
+  // Only a run shows whether the job of a driver is a process that the kit can reach, and whether its disk can be recorded.
+  const isOptional = (fault: RequestFault): boolean =>
+    fault === 'power' || fault === 'full-disk' || ((fault === 'kill' || fault === 'overlap') && !driver.killRun);
+  return sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault)));
+}
+
+/** The properties about clean-up, if they cannot be decided for a job. */
+function undecidableFor(driver: Backups): readonly string[] {
+  const cannotAge = new Retention(driver).horizonDays > 0 && daysToExpiry(driver) === 0;
+  return driver.keepsAll || cannotAge ? ['SN-4', 'SN-5'] : [];
+}
+
+/** The goals for a job, in the order of their importance. Runs without a fault come last. */
+export function goalsOf(driver: Backups): readonly Goal[] {
+  const undecidable = undecidableFor(driver);
+  const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
+  const all = [
+    ...firstTries(),
+    outage(driver),
+    ...sweeps(driver),
+    ...surroundings(driver),
+    ...deniedDeletions(driver),
+    ...withoutFaults(driver),
+  ];
+  return all
+    .filter((goal) => !isAboutCleanUp(goal) && goal.scenarios[0]?.steps.every((step) => isOffered(step, driver)))
+    .map((goal) => ({ ...goal, properties: goal.properties.filter((id) => !undecidable.includes(id)) }));
+}
+
+/** The fault that a fixed scenario is about. */
+export function faultOf([step]: readonly BackupStep[]): string {
+  if (step === undefined) return '';
+  if ('request' in step) return step.request === 'put' ? 'outage' : 'denied deletions';
+  return 'fault' in step ? step.fault : (faultNameOf(step) ?? '');
+}

@@ -1,0 +1,9 @@
+import { DriverError } from '../../run.ts';
+
+/** The job does not work even without faults, so its file or the machine is more likely wrong than its design. */
+export class JobError extends DriverError {
+  constructor(problem: string) {
+    super('backup', problem);
+    this.message = `the job cannot be checked: ${problem}`;
+  }
+}

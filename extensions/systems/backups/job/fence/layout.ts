@@ -1,0 +1,71 @@
+/**
+ * Plans how the machine's files are shown to a job. An overlay covers one file system, and a user namespace may not
+ * cover a folder that has a mount below it. So such a folder is rebuilt entry by entry, down to folders without mounts.
+ */
+import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats } from 'node:fs';
+import { isWithin, pathsIn } from './mirror.ts';
+
+/** How one path of the machine is shown. */
+export interface Part {
+  readonly path: string;
+  readonly mode: number;
+  readonly how: 'overlay' | 'new folder' | 'link' | 'copy' | 'read-only' | 'as it is';
+}
+
+/** These hold no files of the user, and programs need them as they are. */
+const OF_THE_KERNEL = ['/dev', '/proc', '/sys'];
+/** Container engines keep thousands of mounts here, and a job has no business with them. */
+const OF_CONTAINERS = /^\/(var\/lib|run)\/(docker|containerd|containers|kubelet|netns)$/;
+const LARGEST_COPY = 2 ** 20;
+
+/**
+ * The parts of the job's root, each after the folder in which it lies.
+ * @param hidden folders that are shown empty, whatever the machine has there.
+ */
+export function partsOfRoot(hidden: readonly string[]): readonly Part[] {
+  const boundaries = [...mountPoints(), ...hidden];
+  const partsAt = (path: string): readonly Part[] => {
+    const entry = entryAt(path);
+    if (entry === undefined) return [];
+    const part = (how: Part['how']): Part => ({ path, mode: entry.mode & 0o7777, how });
+    if (entry.isSymbolicLink()) return [part('link')];
+    if (entry.isFile()) return [part(entry.size <= LARGEST_COPY ? 'copy' : 'read-only')];
+    if (!entry.isDirectory()) return [];
+    if (OF_THE_KERNEL.includes(path)) return [part('as it is')];
+    if (hidden.includes(path) || OF_CONTAINERS.test(path)) return [part('new folder')];
+    if (!boundaries.some((each) => each !== path && isWithin(each, path))) return [part('overlay')];
+    return [part('new folder'), ...pathsIn(path).flatMap(partsAt)];
+  };
+  return pathsIn('/').flatMap(partsAt);
+}
+
+/** The Unix sockets on which programs of this machine listen. An overlay shows a socket, but does not connect to it. */
+export function listeningSockets(): readonly string[] {
+  const networks = new Map<string, string>();
+  for (const id of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    try {
+      const network = readlinkSync(`/proc/${id}/ns/net`);
+      if (!networks.has(network)) networks.set(network, readFileSync(`/proc/${id}/net/unix`, 'utf8'));
+    } catch {
+      // The process has ended, or belongs to another user.
+    }
+  }
+  const paths = [...networks.values()].flatMap((table) => table.match(/(?<= )\/.*$/gm) ?? []);
+  return [...new Set(paths)].filter((path) => entryAt(path)?.isSocket());
+}
+
+function mountPoints(): readonly string[] {
+  const unescaped = (field: string): string =>
+    field.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)));
+  const lines = readFileSync('/proc/self/mountinfo', 'utf8').trim().split('\n');
+  return lines.map((line) => unescaped(line.split(' ')[4] ?? ''));
+}
+
+/** Undefined if there is none, or the user may not see it. */
+export function entryAt(path: string): Stats | undefined {
+  try {
+    return lstatSync(path, { throwIfNoEntry: false });
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,99 @@
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { closeServer, listen } from '../../../../../adapters/loopback.ts';
+import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
+import { allowsFence, jobOf, opened, outputOf } from '../../../testing/jobFiles.ts';
+
+/** A project with a job's folder, in which and above which there are files that say "real". */
+function project() {
+  const root = tempFolder();
+  const folder = join(root, 'conformance, a:b/backup');
+  mkdirSync(join(folder, 'dumps'), { recursive: true });
+  const files = [join(root, 'above'), join(folder, 'log'), join(folder, 'dumps/old')];
+  for (const file of files) writeFileSync(file, 'real');
+  return { root, folder, contents: () => files.map((file) => readFileSync(file, 'utf8')).join() };
+}
+
+function answeringServer() {
+  const server = createServer((_, response) => response.end('reached'));
+  onTestFinished(() => closeServer(server, new AbortController()));
+  return server;
+}
+
+describe.runIf(await allowsFence())('in a fence', { tags: 'long' }, () => {
+  test('a job reads real files, and changes none, wherever they are', async () => {
+    const { root, folder, contents } = project();
+    symlinkSync(root, join(folder, 'link'));
+    const script = `cat ../../above; rm -r dumps link/above; echo new | tee log ${root}/made; ls ${root}`;
+    expect(await outputOf(script, {}, folder)).toBe('realnew\nconformance, a:b\nmade\n');
+    expect([contents(), existsSync(join(root, 'made'))]).toEqual(['real,real,real', false]);
+  });
+
+  test('fixed paths hide what the machine has there', async () => {
+    const { root, folder, contents } = project();
+    const paths = { [`${root}/a/b`]: '$SOURCE', dumps: '$BACKUP_DIR', '~/c': 'scratch', [`${root}/above`]: 'job.yaml' };
+    const script = `for each in ${root}/a/b dumps ~/c; do ls $each; done; head -1 ../../above; [ "$SOURCE $BACKUP_DIR" = "${root}/a/b $PWD/dumps" ]`;
+    expect(await outputOf(script, { store: 'folder', paths }, folder)).toBe('constant.txt\ndb\nversion.txt\nkeep: 1\n');
+    expect([contents(), existsSync(join(root, 'a'))]).toEqual(['real,real,real', false]);
+  });
+
+  test('a source at a fixed path is a mount that can fail', async () => {
+    const path = join(tempFolder(), 'data');
+    mkdirSync(path);
+    writeFileSync(join(path, 'real'), '');
+    const unlock = `mountpoint -q $SOURCE && echo mounted; ls $SOURCE 2>/dev/null | wc -l; [ -d $SOURCE ] || echo gone`;
+    const job = await opened(
+      jobOf({ keep: 1, backup: ':', list: ':', restore: ':', unlock, paths: { [path]: '$SOURCE' } }),
+    );
+    const seen = [];
+    for (const fault of ['empty', 'missing', undefined] as const) {
+      await job.renewSource?.(1, fault);
+      seen.push(await job.unlock?.());
+    }
+    expect(seen).toEqual(['0\n', '0\ngone\n', 'mounted\n3\n']);
+    expect(existsSync(join(path, 'real'))).toBe(true);
+  });
+
+  test('a script with a PATH of its own has the clock of the job', async () => {
+    expect(await outputOf('PATH=/usr/bin:/bin date +%m-%d; /bin/date +%m-%d')).toBe('12-24\n12-24\n');
+  });
+
+  test('a job inherits no credentials and reaches no port, but still reaches a Unix socket', async () => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('AWS_PROFILE', 'production');
+    const socket = join(tempFolder(), 's');
+    await new Promise<void>((resolve) => answeringServer().listen(socket, resolve));
+    const port = await listen(answeringServer(), 0);
+    const script = `printf %s "$AWS_PROFILE"; curl -s 127.0.0.1:${port}; echo .; curl -s --unix-socket ${socket} localhost`;
+    expect(await outputOf(script)).toBe('.\nreached');
+  });
+});
+
+describe.runIf(process.platform === 'linux')('where namespaces are not allowed', { tags: 'long' }, () => {
+  function forbidNamespaces() {
+    const programs = tempFolder();
+    writeFileSync(join(programs, 'unshare'), '#!/bin/sh\necho not permitted >&2; exit 1', { mode: 0o755 });
+    vi.stubEnv('PATH', `${programs}:${process.env.PATH}`);
+    const warn = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      warn.mockRestore();
+    });
+    return warn;
+  }
+
+  test('a job changes only a copy of its folder, and the warning names the remedy', async () => {
+    const warn = forbidNamespaces();
+    const { folder, contents } = project();
+    expect(await outputOf('rm dumps/old && : >log; cat ../../above', {}, folder)).toBe('real');
+    expect(contents()).toBe('real,real,real');
+    expect(warn.mock.calls.join()).toMatch(/not permitted.*apparmor_restrict_unprivileged_userns=0/);
+  });
+
+  test.each([{ paths: { '/backup': 'scratch' } }, { source: 'postgres' }])('%j is refused', async (keys) => {
+    forbidNamespaces();
+    await expect(outputOf(':', keys)).rejects.toThrow(/job.yaml:6\) needs an overlay/);
+  });
+});

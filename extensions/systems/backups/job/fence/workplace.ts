@@ -1,0 +1,140 @@
+/** Where a job runs: with an overlay in a fence, or with as much of that as the machine allows. */
+import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
+import type { Server } from 'node:net';
+import { basename, dirname, join, resolve } from 'node:path';
+import { listen } from '../../../../../adapters/loopback.ts';
+import { messageOf } from '../../../../../fixtures/errors.ts';
+import type { Processes } from '../../../support/processes.ts';
+import { JobError } from '../errors.ts';
+import { hasDatabase, type LoadedJob, pathRoles } from '../file.ts';
+import { FENCE_REMEDY, Fence } from './fence.ts';
+import { mirror } from './mirror.ts';
+import { Overlay } from './overlay.ts';
+
+/** The folders and namespaces of one open job. */
+export class Workplace {
+  /** The folder in which commands start. */
+  cwd: string;
+  readonly home: string;
+  readonly tmp: string;
+  /** What the user must know of the protection that is missing. */
+  readonly warnings: string[] = [];
+  /** Why the job has the machine's network. */
+  fenceProblem: string | undefined;
+  /** Why the job has the machine's files. */
+  overlayProblem: string | undefined;
+  fence: Fence | undefined;
+  overlay: Overlay | undefined;
+  readonly #shared: string;
+
+  private constructor(
+    private readonly loaded: LoadedJob,
+    private readonly processes: Processes,
+  ) {
+    this.cwd = realpathSync(loaded.folder);
+    this.home = realpathSync(processes.folder('home'));
+    this.tmp = realpathSync(processes.folder('tmp'));
+    this.#shared = realpathSync(processes.folder('shared'));
+    // A database server may run as another user.
+    if (hasDatabase(loaded.job)) for (const folder of [processes.root, this.#shared]) chmodSync(folder, 0o711);
+  }
+
+  /** @throws JobError if the job needs an overlay, and the machine allows none. */
+  static async open(loaded: LoadedJob, processes: Processes): Promise<Workplace> {
+    const place = new Workplace(loaded, processes);
+    await place.#buildFence();
+    if (place.overlay === undefined) place.#doWithoutOverlay();
+    else await place.#attachPaths(place.overlay);
+    return place;
+  }
+
+  /** The words that go before each command. */
+  get enter(): readonly string[] {
+    return (this.overlay ?? this.fence)?.enter ?? [];
+  }
+
+  /** A folder that the kit and the job both see, created if need be. */
+  folder(name: string): string {
+    const folder = join(this.#shared, name);
+    mkdirSync(folder, { recursive: true });
+    return folder;
+  }
+
+  /** The path by which the kit reaches one of the job's own. */
+  outside(path: string): string {
+    return this.overlay?.outside(path) ?? path;
+  }
+
+  /** Lets a server listen on the job's loopback, and gives its port. */
+  listen(server: Server, port = 0): Promise<number> {
+    return this.fence?.listen(server, port) ?? listen(server, port);
+  }
+
+  /** The path at which the job file wants the source or the store, if it names one. */
+  fixedPathOf(role: string): string | undefined {
+    return this.#paths().find(({ target }) => target === role)?.path;
+  }
+
+  #paths(): readonly { readonly path: string; readonly target: string }[] {
+    return Object.entries(this.loaded.job.paths ?? {}).map(([path, target]) => ({
+      path: withoutLinks(resolve(this.cwd, path.replace(/^(~|\$HOME)(?=\/)/, this.home))),
+      target,
+    }));
+  }
+
+  async #buildFence(): Promise<void> {
+    const fence = await Fence.open();
+    if (typeof fence === 'string') {
+      this.fenceProblem = this.overlayProblem = fence;
+      this.warnings.push(`the job can reach this machine's network and change its files (${fence}). ${FENCE_REMEDY}`);
+      return;
+    }
+    this.fence = fence;
+    const source = this.fixedPathOf(pathRoles.source);
+    try {
+      this.overlay = await Overlay.build(fence, {
+        workshop: realpathSync(this.processes.folder('overlay')),
+        shared: this.#shared,
+        writable: [this.cwd, this.home, this.tmp, ...this.#paths().map(({ path }) => dirname(path))],
+        hidden: source === undefined ? [] : [source],
+        // A restore must never reach a real database by its usual socket.
+        keepsSockets: !hasDatabase(this.loaded.job),
+      });
+    } catch (error) {
+      this.overlayProblem = `no overlay: ${messageOf(error)}`;
+      this.warnings.push(`the job can change this machine's files outside its folder (${this.overlayProblem})`);
+    }
+  }
+
+  #doWithoutOverlay(): void {
+    const { job, folder, placeOf } = this.loaded;
+    const needing = hasDatabase(job) ? 'source' : job.paths && 'paths';
+    if (needing)
+      throw new JobError(
+        `${needing} (${placeOf(needing)}) needs an overlay, which keeps the job from your real data (${this.overlayProblem}). ${FENCE_REMEDY}`,
+      );
+    const { path, leftOut } = mirror(folder, this.processes.folder('work'));
+    this.cwd = path;
+    if (leftOut.length > 0)
+      this.warnings.push(
+        `the job's folder is too large to copy, so the job does not see ${leftOut.slice(0, 5).join(', ')}`,
+      );
+  }
+
+  /** The source and the store attach themselves. */
+  async #attachPaths(overlay: Overlay): Promise<void> {
+    for (const [nth, { path, target }] of this.#paths().entries()) {
+      if (target === pathRoles.source || target === pathRoles.store) continue;
+      const from = target === pathRoles.scratch ? join(this.tmp, `../fixed-${nth}`) : resolve(this.cwd, target);
+      if (target === pathRoles.scratch) mkdirSync(overlay.outside(from));
+      else if (!existsSync(from))
+        throw new JobError(`paths (${this.loaded.placeOf('paths')}) names ${target}, but there is no ${from}`);
+      await overlay.attach(from, path);
+    }
+  }
+}
+
+/** The real path of something that need not exist yet. */
+function withoutLinks(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(withoutLinks(dirname(path)), basename(path));
+}

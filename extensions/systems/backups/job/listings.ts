@@ -1,0 +1,116 @@
+/** Lists the backups of a job, and restores each. */
+import { rmSync } from 'node:fs';
+import { messageOf } from '../../../../fixtures/errors.ts';
+import type { ComparedSnapshot } from '../driver.ts';
+import type { JobCommands } from './commands.ts';
+import { JobError } from './errors.ts';
+import type { Workplace } from './fence/workplace.ts';
+import { type Restored, Restores } from './restores.ts';
+import type { JobSource, Variables } from './sources/source.ts';
+import type { JobStore } from './stores/store.ts';
+
+const MOST_SNAPSHOTS = 1000;
+
+const linesOf = (output: string): readonly string[] =>
+  [...new Set(output.split('\n').map((line) => line.trim()))].filter(Boolean);
+
+/** Runs `list`, `restore` and `leftovers`, but only as far as the store has changed. */
+export class Listings {
+  /** What the commands of the latest listing have deleted from the store. */
+  deleted: readonly string[] = [];
+  readonly #restores = new Restores((id) => this.#restore(id));
+  #last: readonly ComparedSnapshot[] | undefined;
+  #underWay: Promise<readonly ComparedSnapshot[]> | undefined;
+  #isSnapshotHonoured = false;
+
+  constructor(
+    private readonly commands: JobCommands,
+    private readonly source: JobSource,
+    private readonly store: JobStore,
+    private readonly place: Workplace,
+  ) {}
+
+  /** A listing that is overdue is joined: a second one would empty its destination. */
+  readonly list = (): Promise<readonly ComparedSnapshot[]> => {
+    this.#underWay ??= this.#listIfChanged().finally(() => {
+      this.#underWay = undefined;
+    });
+    return this.#underWay;
+  };
+
+  /** Has the next listing restore a snapshot, even if nothing has changed. */
+  readonly restoreAgain = (): void => {
+    this.#restores.repeatOne();
+    this.#last = undefined;
+  };
+
+  async #listIfChanged(): Promise<readonly ComparedSnapshot[]> {
+    this.deleted = [];
+    const { changed } = this.store.takeChanges();
+    if (changed.length === 0 && this.#last?.every(({ restorable, partial }) => restorable || partial))
+      return this.#last;
+    this.#last = undefined;
+    this.#restores.notice(changed);
+    let snapshots = await this.#list();
+    const ofRestores = this.store.takeChanges();
+    if (ofRestores.removed.length > 0) {
+      this.deleted = ofRestores.removed;
+      this.#restores.notice(ofRestores.changed);
+      snapshots = await this.#list();
+    }
+    this.#last = snapshots;
+    return snapshots;
+  }
+
+  async #list(): Promise<readonly ComparedSnapshot[]> {
+    const ids = linesOf(await this.commands.run('list', this.#withoutCache()));
+    if (ids.length > MOST_SNAPSHOTS)
+      throw new JobError(`list prints ${ids.length} lines, and the limit is ${MOST_SNAPSHOTS}`);
+    const snapshots = await this.#restores.of(ids);
+    this.commands.checkListing(snapshots);
+    await this.#expectChoice(snapshots);
+    // A search for leftovers may fail on a damaged snapshot, which is the finding.
+    const leftovers = snapshots.every(({ restorable }) => restorable) ? linesOf(await this.#leftovers()) : [];
+    return [...snapshots, ...leftovers.map((id) => ({ id, restorable: false, partial: true }))];
+  }
+
+  /** A restore that always takes the newest backup would make all others look lost. */
+  async #expectChoice(snapshots: readonly ComparedSnapshot[]): Promise<void> {
+    if (this.#isSnapshotHonoured || snapshots.length < 2 || !snapshots.every(({ restorable }) => restorable)) return;
+    const areAlike = new Set(snapshots.map(({ version }) => version)).size === 1;
+    // Copies such as `latest` are alike too, so an id that does not exist decides.
+    const probe = areAlike ? await this.#restore('no-such-backup').catch(() => undefined) : undefined;
+    if (probe?.result.restorable)
+      throw this.commands.mistakeIn(
+        'restore',
+        'ignores $SNAPSHOT: it gives the same backup for every id, even for one that does not exist',
+      );
+    this.#isSnapshotHonoured = true;
+  }
+
+  #leftovers(): Promise<string> {
+    return this.commands.run('leftovers').catch((error: unknown) => {
+      throw error instanceof JobError ? error : new JobError(messageOf(error));
+    });
+  }
+
+  /** A cache would hide that the store has lost something. */
+  #withoutCache(): Variables {
+    rmSync(this.place.folder('cache'), { recursive: true, force: true });
+    return { XDG_CACHE_HOME: this.place.folder('cache') };
+  }
+
+  async #restore(id: string): Promise<Restored> {
+    let prefixes: readonly string[] = [];
+    try {
+      const result = await this.source.restoreWith(async (place) => {
+        const variables = { ...this.#withoutCache(), ...place, SNAPSHOT: id };
+        prefixes = await this.store.watchReads((words) => this.commands.run('restore', variables, words));
+      });
+      return { result, prefixes };
+    } catch (error) {
+      if (error instanceof JobError) throw error;
+      return { result: { restorable: false, problem: messageOf(error) }, prefixes };
+    }
+  }
+}

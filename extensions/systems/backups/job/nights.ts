@@ -1,0 +1,68 @@
+/** Lets the days pass for a job, and makes its backups. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { SourceFault } from '../driver.ts';
+import { DAY_MS, type JobClock } from './clock.ts';
+import type { JobCommands } from './commands.ts';
+import type { JobShell } from './shell.ts';
+import type { JobSource } from './sources/source.ts';
+import type { JobStore } from './stores/store.ts';
+
+/** What a job runs in. */
+export interface Surroundings {
+  readonly commands: JobCommands;
+  readonly shell: JobShell;
+  readonly clock: JobClock;
+  readonly source: JobSource;
+  readonly store: JobStore;
+}
+
+/** The driver's `renewSource` and `backup`. */
+export class Nights {
+  #underWay = 0;
+  #fault: SourceFault | undefined;
+  #lastRequestMs = 0;
+
+  constructor(private readonly its: Surroundings) {
+    its.store.onRequest = () => {
+      this.#lastRequestMs = Date.now();
+    };
+  }
+
+  readonly renewSource = async (days: number, fault?: SourceFault): Promise<number> => {
+    const { clock, source, shell, store } = this.its;
+    await this.#nextSecond();
+    clock.advance(days);
+    store.age(days);
+    await source.write(clock.day, new Date(clock.nowMs), fault);
+    shell.dateLocks(new Date(Date.now() - days * DAY_MS));
+    this.#fault = fault;
+    return clock.day;
+  };
+
+  readonly backup = async (): Promise<void> => {
+    const { clock, commands, shell, source, store } = this.its;
+    commands.runs += 1;
+    if (this.#underWay > 0) {
+      this.#lastRequestMs = Date.now();
+      await this.#nextSecond();
+      clock.tick();
+      shell.dateLocks(new Date(clock.nowMs));
+    }
+    this.#underWay += 1;
+    try {
+      const ofSource = source.wordsForRun();
+      // A command can have only one gate, and a source that changes needs its own.
+      const hasOwnGate = this.#fault === 'changing' && ofSource.length > 0;
+      await store.backUp((ofStore) => commands.run('backup', {}, hasOwnGate ? ofSource : [...ofSource, ...ofStore]));
+    } finally {
+      this.#underWay -= 1;
+      await source.endRun();
+    }
+  };
+
+  /** Where the names of backups come from the real clock, each run gets a second of its own. */
+  async #nextSecond(): Promise<void> {
+    if (!this.its.clock.isMoved || this.its.commands.usesRealTime)
+      await sleep(Math.max(0, 1000 * Math.floor(this.#lastRequestMs / 1000) + 1020 - Date.now()));
+  }
+}

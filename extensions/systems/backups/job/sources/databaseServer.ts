@@ -1,0 +1,116 @@
+/** What differs between the database servers that a job can have as its source, and how one is started. */
+import { chownSync, existsSync, readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import type { SqlClient } from '../../../clients/sql.ts';
+import { locate } from '../../../support/guard.ts';
+import type { Processes } from '../../../support/processes.ts';
+import { JobError } from '../errors.ts';
+import type { Workplace } from '../fence/workplace.ts';
+import type { Variables } from './source.ts';
+
+/** The names under which a job finds its database. */
+export interface Login {
+  readonly database: string;
+  readonly user: string;
+  readonly password: string;
+}
+
+/** Runs a statement, and gives the rows that it selects. */
+export type Query = (statement: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
+
+/** A running server. */
+export interface DatabaseServer {
+  readonly port: number;
+  /** The Unix socket on which the server itself listens. The job reaches it only through the kit's proxy. */
+  readonly socket: string;
+  /** Where client programs look for a socket by default. */
+  readonly usualSockets: readonly string[];
+  /** The variables that client programs and container images read. */
+  readonly variables: Variables;
+  /** The type of a column for long texts. */
+  readonly textType: string;
+  /** Runs statements in the job's database. No connection stays, since a restore may drop that database. */
+  use<Result>(work: (query: Query) => Promise<Result>): Promise<Result>;
+  /** Leaves the job's database there, but without tables. */
+  clear(): Promise<void>;
+  /** One statement that appends a text to the column `tag` of two tables. */
+  appending(text: string, tables: readonly [string, string]): string;
+}
+
+/** Starts a server with the variables that the job file sets. */
+export type StartServer = (host: ServerHost, given: Readonly<Record<string, string>>) => Promise<DatabaseServer>;
+
+/** The password unless the job file sets one. It protects nothing: the server is unreachable from outside the fence. */
+export const USUAL_PASSWORD = 'any-password-will-do';
+/** The name of the one server to the built-in clients. */
+export const SERVER = 'database';
+const NOBODY = 65_534;
+
+/** Runs the programs of a server inside the job's fence. */
+export class ServerHost {
+  /** For the server's data and its socket. */
+  readonly folder: string;
+  readonly #words: readonly string[];
+
+  constructor(
+    readonly place: Workplace,
+    private readonly processes: Processes,
+  ) {
+    this.folder = place.folder('database');
+    // Servers refuse to run as root, which every user is inside the fence.
+    const isRoot = process.getuid?.() === 0;
+    if (isRoot) chownSync(this.folder, NOBODY, NOBODY);
+    const asNobody = isRoot
+      ? ['setpriv', `--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups']
+      : ['unshare', `--map-user=${NOBODY}`, `--map-group=${NOBODY}`];
+    this.#words = [...place.enter, ...asNobody];
+  }
+
+  /** Runs a program to its end. */
+  run(...command: readonly string[]): Promise<string> {
+    const [program = '', ...words] = [...this.#words, ...command];
+    return this.processes.run(program, words, { env: this.#environment });
+  }
+
+  /** Launches the server, and does not wait for it. */
+  start(...command: readonly string[]): void {
+    const [program = '', ...words] = [...this.#words, ...command];
+    this.processes.start(SERVER, program, words, { env: this.#environment });
+  }
+
+  get #environment(): Variables {
+    return { HOME: this.folder, TMPDIR: this.folder, LANG: 'C' };
+  }
+}
+
+/**
+ * The first of some programs that is on the PATH, or in a folder in which distributions hide it.
+ * @throws JobError that says what to install.
+ */
+export function serverProgram(programs: readonly string[], folders: readonly string[], advice: string): string {
+  const path = [process.env.PATH, ...folders].join(delimiter);
+  for (const program of programs) {
+    try {
+      return locate(program, path);
+    } catch {
+      // The next name may be installed.
+    }
+  }
+  throw new JobError(`${programs.join(' or ')} is not on the PATH. Install the server: ${advice}`);
+}
+
+/** The folders `bin` of the releases that are installed side by side in a folder, the newest first. */
+export function releaseFolders(parent: string, pattern: RegExp): readonly string[] {
+  const releases = existsSync(parent) ? readdirSync(parent).filter((name) => pattern.test(name)) : [];
+  const newestFirst = releases.sort((one, other) => other.localeCompare(one, 'en', { numeric: true }));
+  return newestFirst.map((name) => join(parent, name, 'bin'));
+}
+
+/** Lets work use a client, and then closes the client. */
+export async function withClient<Result>(
+  opening: Promise<SqlClient>,
+  work: (query: Query) => Promise<Result>,
+): Promise<Result> {
+  const client = await opening;
+  return work((statement) => client.query(SERVER, statement)).finally(() => client.close());
+}

@@ -1,0 +1,142 @@
+/** A source that is a folder or a single file. */
+import { chmodSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { quote } from 'shell-quote';
+import { messageOf } from '../../../../../fixtures/errors.ts';
+import { within } from '../../../run.ts';
+import type { SourceFault } from '../../driver.ts';
+import { type Call, CallGate } from '../calls/gate.ts';
+import { openedBy, openingCalls, readingCalls } from '../calls/operations.ts';
+import { JobError } from '../errors.ts';
+import type { Workplace } from '../fence/workplace.ts';
+import { type JobFile, pathRoles } from '../file.ts';
+import type { JobShell } from '../shell.ts';
+import { type Comparison, type JobSource, type Variables, WRITER_PATIENCE_MS } from './source.ts';
+import { type Files, filesIn, names, Versions } from './versions.ts';
+
+/** Writes each version as files, and compares the files that a restore gives. */
+export class FileSource implements JobSource {
+  readonly variables: Variables;
+  readonly faults: readonly SourceFault[];
+  hasFaultStruck = false;
+  readonly #versions: Versions;
+  /** Where the kit keeps the source, and where the job finds it. */
+  readonly #path: string;
+  readonly #shownPath: string;
+  #isAttached = false;
+  #fault: SourceFault | undefined;
+  #readsGate: CallGate | undefined;
+  /** The changing file that the present run has read first. */
+  #firstRead: string | undefined;
+  #change: Promise<unknown> | undefined;
+
+  constructor(
+    job: JobFile,
+    private readonly place: Workplace,
+    private readonly shell: JobShell,
+  ) {
+    this.#versions = new Versions(job);
+    this.#path = join(place.folder('data'), 'source');
+    this.#shownPath = place.fixedPathOf(pathRoles.source) ?? this.#path;
+    this.variables = { SOURCE: this.#shownPath };
+    // A failed mount leaves a folder empty, but a file missing.
+    this.faults = ['unreadable', 'missing', ...(this.#versions.isFile ? [] : ['empty' as const]), 'changing'];
+  }
+
+  async write(version: number, now: Date, fault?: SourceFault): Promise<void> {
+    this.#fault = fault;
+    this.#firstRead = undefined;
+    this.hasFaultStruck = fault !== 'changing';
+    if (fault === 'missing' || fault === 'empty') return this.#takeAway(fault);
+    writeChanged(this.#path, this.#versions.add(version), now);
+    if (fault === 'unreadable') chmodSync(join(this.#path, this.#versions.isFile ? '' : names.data), 0);
+    if (this.#shownPath === this.#path || this.#isAttached) return;
+    await this.place.overlay?.attach(this.#path, this.#shownPath);
+    this.#isAttached = true;
+  }
+
+  async grow(now: Date): Promise<void> {
+    writeChanged(this.#path, this.#versions.grow(), now);
+  }
+
+  wordsForRun(): readonly string[] {
+    if (this.#fault === 'unreadable') return this.shell.wordsToObeyPermissions;
+    if (this.#fault !== 'changing') return [];
+    const socket = join(this.place.folder('sockets'), 'reads');
+    // A folder changes between two files. tar notices only a change of the file that it has open.
+    const watched = this.#versions.isFile ? readingCalls : openingCalls;
+    this.#readsGate ??= new CallGate(socket, watched, (call) => this.#beforeRead(call));
+    return this.#readsGate.words;
+  }
+
+  async endRun(): Promise<void> {
+    const error = await this.#change;
+    this.#change = undefined;
+    if (error !== undefined) throw new JobError(messageOf(error));
+  }
+
+  async damage(): Promise<string | undefined> {
+    return this.#fault ? undefined : this.#versions.firstDifference(filesIn(this.#path));
+  }
+
+  async restoreWith(restore: (variables: Variables) => Promise<unknown>): Promise<Comparison> {
+    const destination = join(this.place.folder('restored'), 'destination');
+    rmSync(destination, { recursive: true, force: true });
+    if (!this.#versions.isFile) mkdirSync(destination);
+    await restore({ DESTINATION: destination });
+    return this.#versions.compare(filesIn(destination));
+  }
+
+  /** A source at a fixed path is a mount, and a job may ask whether it is there. So that mount really goes. */
+  async #takeAway(fault: 'missing' | 'empty'): Promise<void> {
+    const { overlay } = this.place;
+    if (overlay && this.#shownPath !== this.#path) {
+      if (!this.#isAttached) await overlay.attach(this.#path, this.#shownPath);
+      this.#isAttached = false;
+      return overlay.detach(this.#shownPath, fault === 'empty' ? 'empty' : 'nothing');
+    }
+    mkdirSync(this.#versions.isFile ? dirname(this.#path) : this.#path, { recursive: true });
+    const gone = fault === 'missing' ? [''] : readdirSync(this.#path);
+    for (const name of gone) rmSync(join(this.#path, name), { recursive: true, force: true });
+  }
+
+  /** Changes the source once the job has read a part of what changes, and is about to read more of it. */
+  async #beforeRead(call: Call): Promise<undefined> {
+    const { isFile } = this.#versions;
+    const file = isFile ? call.fileOf(0) : openedBy(call).path;
+    const changing = isFile ? [this.#shownPath] : Object.values(names).map((name) => join(this.#shownPath, name));
+    if (this.hasFaultStruck || !changing.includes(file)) return;
+    this.#firstRead ??= file;
+    if (isFile ? call.positionOf(0) === 0 : file === this.#firstRead) return;
+    this.hasFaultStruck = true;
+    const change = this.shell.run('writer', { CHANGE: this.#changeProgram() }).then(
+      () => undefined,
+      (error: unknown) => error,
+    );
+    this.#change = change;
+    await within(WRITER_PATIENCE_MS, () => change);
+  }
+
+  /** A program that overwrites the changing files in place, as a database does. */
+  #changeProgram(): string {
+    const staged = join(this.place.folder('change'), 'files');
+    const files = this.#versions.amend();
+    writeChanged(staged, files, new Date());
+    const copyOf = (name: string) => `cat ${quote([join(staged, name)])} 1<>${quote([join(this.#shownPath, name)])}`;
+    const program = join(this.place.folder('change'), 'change');
+    writeFileSync(program, ['#!/bin/sh -e', ...[...files.keys()].map(copyOf), ''].join('\n'), { mode: 0o755 });
+    return program;
+  }
+}
+
+/** Times change with the content, since tools look at those first. */
+function writeChanged(root: string, files: Files, now: Date): void {
+  for (const [name, content] of files) {
+    const file = join(root, name);
+    if (filesIn(file).get('')?.equals(content)) continue;
+    mkdirSync(dirname(file), { recursive: true });
+    rmSync(file, { force: true });
+    writeFileSync(file, content);
+    utimesSync(file, now, now);
+  }
+}

@@ -1,0 +1,129 @@
+/** The files of each version of a source, and their comparison with what a restore has given. */
+import { createHash } from 'node:crypto';
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JobFile } from '../file.ts';
+import { type Comparison, GROWTH_BYTES } from './source.ts';
+
+/** Contents by their paths. A source that is one file has the empty path. */
+export type Files = ReadonlyMap<string, Buffer>;
+
+/** The files of a folder that change with each version. */
+export const names = { data: 'db/data.bin', version: 'version.txt' };
+
+/** An archive of this size fills several pages, so that a full disk or a crash can leave a part of it. */
+const USUAL_BYTES = 9000;
+/** Programs read a file of this size in several calls, between which it can change. */
+const CHANGING_FILE_BYTES = 300_000;
+
+/**
+ * One line of text, or a folder in which two files change each time, one never, and two in turn without changing their size.
+ * A change that an incremental backup has missed is thus still missing from the next.
+ */
+export class Versions {
+  readonly isFile: boolean;
+  readonly #bytes: number;
+  readonly #written: number[] = [];
+  /** The versions that have changed once more while they were saved. A backup may have either state, but no mixture. */
+  readonly #amended = new Set<number>();
+  readonly #grown = new Set<number>();
+
+  constructor({ source, sourceMegabytes, consistent }: Pick<JobFile, 'source' | 'sourceMegabytes' | 'consistent'>) {
+    this.isFile = source === 'file';
+    const usual = this.isFile && consistent ? CHANGING_FILE_BYTES : USUAL_BYTES;
+    this.#bytes = sourceMegabytes ? sourceMegabytes * 2 ** 20 : usual;
+  }
+
+  /** The files of a new version. */
+  add(version: number): Files {
+    this.#written.push(version);
+    return this.#files(version, false);
+  }
+
+  /** The files of the latest version, which is larger from now on. */
+  grow(): Files {
+    const version = this.#written.at(-1) ?? 0;
+    this.#grown.add(version);
+    return this.#files(version, false);
+  }
+
+  /** The files that the latest version has after one more change, which keeps their sizes. */
+  amend(): Files {
+    const version = this.#written.at(-1) ?? 0;
+    this.#amended.add(version);
+    const before = this.#files(version, false);
+    return new Map([...this.#files(version, true)].filter(([name, content]) => !before.get(name)?.equals(content)));
+  }
+
+  /** How some files differ from the latest version. */
+  firstDifference(found: Files): string | undefined {
+    return differences(found, this.#files(this.#written.at(-1) ?? 0, false))[0];
+  }
+
+  /** Tools restore below the source's name or whole path, and may put files of their own beside it. */
+  compare(all: Files): Comparison {
+    const versionIn = (content?: Buffer) => /^version (\d{1,9}) /.exec(content?.toString('latin1', 0, 20) ?? '')?.[1];
+    const marker = [...all.keys()].find(
+      (name) => (this.isFile || name.endsWith(names.version)) && versionIn(all.get(name)),
+    );
+    if (marker === undefined) {
+      const found = [...all].slice(0, 4).map(([name, { length }]) => `${name || 'a file'} (${length} bytes)`);
+      return { restorable: false, problem: `the restore gives ${found.join(', ') || 'nothing'}, and not the source` };
+    }
+    const version = Number(versionIn(all.get(marker)));
+    const root = this.isFile ? marker : marker.slice(0, -names.version.length);
+    const below = [...all].filter(([name]) => name.startsWith(root));
+    const problem = this.#problemWith(
+      new Map(below.map(([name, content]) => [name.slice(root.length), content])),
+      version,
+    );
+    if (problem === '') return { restorable: true, version };
+    return { restorable: false, version, problem, lacksUnreadable: problem === `${names.data} is missing` };
+  }
+
+  #problemWith(found: Files, version: number): string {
+    const problem = differences(found, this.#files(version, false)).join(', ');
+    if (problem === '' || !this.#amended.has(version)) return problem;
+    if (differences(found, this.#files(version, true)).length === 0) return '';
+    return /missing|instead/.test(problem) ? problem : 'it mixes data from before and after the change';
+  }
+
+  #files(version: number, isAmended: boolean): Files {
+    const seed = `${version}${isAmended ? '+' : ''}`;
+    const noise = (outputLength: number) => createHash('shake128', { outputLength }).update(seed).digest();
+    const head = `version ${version} `;
+    const extra = version % 251;
+    const bytes = this.#bytes + (this.#grown.has(version) ? GROWTH_BYTES : 0);
+    if (this.isFile) return new Map([['', Buffer.from(head + noise(0.75 * bytes + 3 * extra).toString('base64url'))]]);
+    const inTurn = (turn: number) => this.#written.findLast((each, nth) => each <= version && nth % 2 === turn);
+    return new Map([
+      ['constant.txt', Buffer.from('This file is the same in every backup.\n')],
+      ...[0, 1].map((turn) => [`db/${turn}.log`, Buffer.from(`${inTurn(turn)}`.padEnd(9))] as const),
+      [names.data, noise(bytes + extra)],
+      [names.version, Buffer.from(`${head}${(isAmended ? '+' : '.').repeat(1 + extra)}\n`)],
+    ]);
+  }
+}
+
+function differences(found: Files, wanted: Files): readonly string[] {
+  return [...wanted].flatMap(([name, right]) => {
+    const content = found.get(name);
+    const file = name || 'the file';
+    if (content === undefined) return `${file} is missing`;
+    if (content.length !== right.length) return `${file} has ${content.length} bytes instead of ${right.length}`;
+    return content.equals(right) ? [] : `${file} has other content`;
+  });
+}
+
+/** The regular files at or below a path. A link, which may lead to the source itself, is no restored file. */
+export function filesIn(root: string, name = ''): Files {
+  const path = join(root, name);
+  try {
+    const entry = lstatSync(path);
+    if (entry.isDirectory())
+      return new Map(readdirSync(path).flatMap((child) => [...filesIn(root, join(name, child))]));
+    return new Map(entry.isFile() ? [[name, readFileSync(path)]] : []);
+  } catch {
+    return new Map();
+  }
+}

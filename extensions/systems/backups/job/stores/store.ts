@@ -1,0 +1,39 @@
+import type { Backups, FaultName, RequestFaults, StoreFaults } from '../../driver.ts';
+import type { Variables } from '../sources/source.ts';
+
+/** What has happened to the keys or files of a store. */
+export interface StoreChanges {
+  /** All that were written, renamed or removed. */
+  readonly changed: readonly string[];
+  /** Those that were there before, and have gone. */
+  readonly removed: readonly string[];
+}
+
+/** Runs a command with these words before it. */
+export type Launch<Result> = (words: readonly string[]) => Promise<Result>;
+
+/** Where a job keeps its backups: a bucket or a folder. */
+export interface JobStore {
+  /** What all commands get. */
+  readonly variables: Variables;
+  /** Those that apply to this sort of store. */
+  readonly faults: readonly FaultName[];
+  /** Those of them that this machine does not allow, with the reasons. */
+  readonly without: Readonly<Record<string, string>>;
+  /** What the store gives the driver. */
+  readonly members: StoreFaults & RequestFaults & Partial<Backups>;
+  /** Completes "has stored nothing in ...". */
+  readonly description: string;
+  /** The keys or files that the job has stored. */
+  readonly names: readonly string[];
+  /** Called at each request of a run. */
+  onRequest: () => void;
+  /** Makes a backup. Faults are for backups only, and not for the commands by which the kit looks. */
+  backUp(launch: Launch<unknown>): Promise<void>;
+  /** Runs a restore, and gives the prefixes of all the keys or files that it has read or listed. */
+  watchReads(launch: Launch<unknown>): Promise<readonly string[]>;
+  /** What has happened since the last call. */
+  takeChanges(): StoreChanges;
+  /** Makes all that it holds older. */
+  age(days: number): void;
+}

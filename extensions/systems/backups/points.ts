@@ -1,0 +1,70 @@
+/** The requests of a clean run as the points at which faults are tried, and the order in which to try them. */
+import { eachFormFirst } from '../sampling.ts';
+import type { RequestFault } from './driver.ts';
+import { formOf } from './interception.ts';
+import type { SeenRequest } from './observations.ts';
+import { END } from './steps.ts';
+
+/** A request of a clean run. */
+export interface Point extends Pick<SeenRequest, 'text' | 'kind' | 'needsRoom'> {
+  readonly row: number;
+  readonly like: string;
+  /** Its number among those of its form, which changes less from run to run than its row. */
+  readonly at: number;
+}
+
+/** The requests of a run as points, in their order. */
+export function pointsOf(requests: readonly SeenRequest[]): readonly Point[] {
+  const counts = new Map<string, number>();
+  return requests
+    .toSorted((one, other) => one.number - other.number)
+    .map(({ number: row, text, kind, needsRoom = false }) => {
+      const like = formOf(text);
+      const at = (counts.get(like) ?? 0) + 1;
+      counts.set(like, at);
+      return { row, text, like, at, kind, needsRoom };
+    });
+}
+
+/** The points at which a fault can happen. */
+export function pointsFor(fault: RequestFault, points: readonly Point[]): readonly Point[] {
+  if (fault === 'full-disk') return points.filter(({ needsRoom }) => needsRoom);
+  return fault === 'power' ? [...points, { row: points.length + 1, text: END, like: END, at: 1, kind: 'put' }] : points;
+}
+
+/** Where a fault that is tried only once most likely shows a flaw: at the end of the new backup's data. */
+export function mostTelling(points: readonly Point[]): Point | undefined {
+  return (
+    points.find(({ like }) => like === END) ??
+    points.findLast(({ needsRoom }) => needsRoom) ??
+    points.findLast(({ kind }) => kind === 'put') ??
+    points.at(-1)
+  );
+}
+
+/**
+ * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
+ * where a flaw most likely shows. Then comes one request of each form, then a second; changes before reads, and late before early.
+ */
+export function byPriority(points: readonly Point[], fault: RequestFault) {
+  const isChange = ({ kind }: Point): boolean => kind === 'put' || kind === 'delete';
+  const lastOfForm = new Map(points.map((point) => [point.like, point]));
+  const forms = [...lastOfForm.values()].sort(
+    (one, other) => Number(isChange(other)) - Number(isChange(one)) || other.row - one.row,
+  );
+  const likely =
+    fault === 'refuse'
+      ? forms.slice(0, 8)
+      : forms.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
+  const certain = new Set([...points.slice(-2), ...likely]);
+  return { certain, all: new Set([...certain, ...forms, ...eachFormFirst(points, ({ like }) => like)]) };
+}
+
+/**
+ * Without the requests for the times of listed objects. A tool such as rclone takes the real time for one that it cannot read.
+ * That is harmless in production, but by the job's moved clock a new backup would look old.
+ */
+export function withoutTimes(points: readonly Point[]): readonly Point[] {
+  const listing = points.findIndex(({ kind }) => kind === 'list');
+  return points.filter(({ text }, nth) => listing < 0 || nth < listing || !text.startsWith('HEAD'));
+}

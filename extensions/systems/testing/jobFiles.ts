@@ -1,0 +1,43 @@
+/** Job files for tests, and the ways to run them. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
+import type { Backups } from '../backups/driver.ts';
+import { Fence } from '../backups/job/fence/fence.ts';
+import { backupJob } from '../backups/job/open.ts';
+import { checkSystem } from '../check.ts';
+import type { OpenSystem } from '../driver.ts';
+import { Scope } from '../support/scope.ts';
+
+/** Writes a job file with one line for each key, and reads it. */
+export function jobOf(keys: object, folder = tempFolder()): OpenSystem<Backups> {
+  const lines = Object.entries(keys).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+  writeFileSync(join(folder, 'job.yaml'), lines.join('\n'));
+  return backupJob(join(folder, 'job.yaml'));
+}
+
+/** Opens a job, which is closed after the test. */
+export async function opened(open: OpenSystem<Backups>): Promise<Backups> {
+  return await closeAfterTest(new Scope()).run(open);
+}
+
+/** The output of a script that runs as a command of a job. */
+export async function outputOf(script: string, keys: object = {}, folder?: string): Promise<unknown> {
+  const job = await opened(jobOf({ keep: 1, backup: ':', list: ':', restore: ':', unlock: script, ...keys }, folder));
+  return job.unlock?.();
+}
+
+/** The message of the first finding in the fixed scenarios with this text in their names, or else the verdict. */
+export async function outcomeOf(keys: object, scenario: string): Promise<string> {
+  const options = { scenarios: [scenario], runs: 0, bail: true, shrink: 0, jobs: 1 };
+  const { findings, verdict, interrupted } = await checkSystem(jobOf(keys), options);
+  return findings[0]?.failure.message ?? interrupted?.message ?? verdict;
+}
+
+/** Whether this machine lets the tests have namespaces. */
+export async function allowsFence(): Promise<boolean> {
+  const scope = new Scope();
+  const fence = await scope.run(() => Fence.open());
+  await scope.close();
+  return typeof fence !== 'string';
+}
