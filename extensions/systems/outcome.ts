@@ -39,7 +39,7 @@ export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
 export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
   const { events, steps, crashes, logs, account, played = [], before = [] } = run;
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
-    ...{ ...violation, message: [message, ...crashes].join('; '), mustRecur: isLate },
+    ...{ ...violation, message: [message, ...(violation.steps ? [] : crashes)].join('; '), mustRecur: isLate },
     ...{
       events,
       logs,
@@ -51,7 +51,8 @@ export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: Syste
   // Of several alternatives, a sound system may be unable to show the situation in one.
   const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.name === name));
   const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation));
-  const obstacle = run.obstacle ?? (isInVain ? `"${name}" ended without showing its situation` : undefined);
+  const obstacle =
+    run.obstacle ?? (isInVain ? (run.doubt ?? `"${name}" ended without showing its situation`) : undefined);
   const hasPassed = account !== undefined && run.obstacle === undefined && failures.length === 0;
   const evidence = hasPassed
     ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))

@@ -1,4 +1,5 @@
 import type { Replicated } from '../driver.ts';
+import { cutPower } from '../nemesis/powerLoss.ts';
 import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';
 import {
   countCopies,
@@ -28,13 +29,7 @@ async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
 const supply: Supply = {
   equipment: 'disks',
   methods: (machine) => ({
-    async cutPower(nodes) {
-      await Promise.all(nodes.map((node) => machine.member(node).processes.stop(node)));
-      const haveData = nodes.every((node) => machine.dataOf(node).length > 0);
-      const losses = await Promise.all(nodes.map((node) => machine.member(node).disk?.cutPower()));
-      const proof = `an unsynced test write is gone from the disk of ${nodes.join(', ')}`;
-      return haveData && losses.every(Boolean) ? proof : undefined;
-    },
+    cutPower: (nodes) => cutPower(machine, nodes),
     async syncDisks(nodes) {
       for (const node of nodes) machine.member(node).disk?.sync();
     },

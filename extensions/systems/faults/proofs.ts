@@ -21,6 +21,9 @@ export const proofs: Checker = (context) => {
       const { fault, nodes, text } = asProof(event.value);
       context.saw(tookEffect(fault), ...(data.newest ? [data.newest.due] : []));
       context.note(nodes[0] ?? 'client', text);
+    } else if (event.type === 'observed' && event.what === 'doubt') {
+      const { fault, text } = asProof(event.value);
+      context.doubts(`the fault ${fault} proves nothing: ${text}`);
     } else if (event.type === 'exited' || (data.written && data.written.answer !== 'ok')) {
       const [first] = outages.all;
       const isAlone = first && outages.links.length === 0 && outages.disturbed.size === outages.all.length;

@@ -10,6 +10,8 @@ export interface Violation {
   readonly message: string;
   /** A missed deadline. The machine may be at fault, so it counts only if it recurs on a fresh system. */
   readonly isLate?: boolean;
+  /** It is reported, but does not decide the verdict. */
+  readonly isNote?: boolean;
   /** The events that prove it, such as the acknowledgement of a write and the read that lacks it. */
   readonly lines?: readonly number[];
   /** All acknowledged writes that are gone. */
@@ -53,6 +55,8 @@ export interface CheckContext {
   checked(property: string): void;
   /** These events, and the current one, show the situation of a goal. */
   saw(situation: string, ...lines: readonly number[]): void;
+  /** Says why a situation was not seen. It is told if the scenario ends without showing its own. */
+  doubts(reason: string): void;
   /** Puts a fact into the certificate, if this is a fixed scenario and it passes. Say only what these events show. */
   state(fact: string, ...lines: readonly number[]): void;
   /** Says how often a fault has hit a target on this system so far. It counts if the scenario passes. */

@@ -22,6 +22,8 @@ export interface Observations {
   readonly violations: (Violation & { readonly step: number })[];
   /** Each with the lines that show it. */
   readonly situations: Map<string, readonly number[]>;
+  /** Why a situation was not seen. */
+  doubt?: string;
   /** How often each property was checked. */
   readonly checks: Map<string, number>;
   readonly cells: Map<string, GridCell>;
@@ -139,6 +141,11 @@ export class Checking implements CheckContext {
 
   saw(situation: string, ...lines: readonly number[]): void {
     if (!this.#seen.situations.has(situation)) this.#seen.situations.set(situation, inOrder([...lines, this.line]));
+  }
+
+  doubts(reason: string): void {
+    this.#seen.doubt = reason;
+    this.state(reason);
   }
 
   state(fact: string, ...lines: readonly number[]): void {

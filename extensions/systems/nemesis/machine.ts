@@ -7,6 +7,7 @@ import type { Host, HostedProcesses, Launching, Nemesis, Program } from '../supp
 import { isRunning } from '../support/output.ts';
 import { treeOf } from '../support/processTree.ts';
 import { dataFiles } from './damage.ts';
+import { RecentWrites, type WritableFile, writableFiles } from './dataPlace.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 
@@ -45,6 +46,7 @@ export class Machine implements Host {
   /** While it is set, it gives the command behind which a program is started. */
   wrapperFor: ((name: string, program: Program) => readonly string[] | undefined) | undefined;
   readonly network: Network | undefined;
+  readonly recentWrites = new RecentWrites();
   readonly #members = new Map<string, Member>();
 
   constructor(
@@ -107,6 +109,11 @@ export class Machine implements Host {
   dataOf(node: string): readonly string[] {
     const { folder, periods } = this.member(node);
     return dataFiles(folder, (ms) => periods.some(({ fromMs, toMs }) => fromMs <= ms && ms <= toMs));
+  }
+
+  /** What the running server of a node has open for writing. */
+  writableFilesOf(node: string): readonly WritableFile[] {
+    return writableFiles(this.#processesOf(node));
   }
 
   #processesOf(name: string): readonly number[] {

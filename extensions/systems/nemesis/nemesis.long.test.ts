@@ -120,14 +120,26 @@ describe.runIf(hasDisks)('with disks', () => {
   // Any program on the machine that calls sync() saves the careless file.
   test('a power loss keeps what was synced or prepared, and nothing else', { retry: 2 }, async () => {
     const { call } = await opened('asking');
-    for (const name of ['synced', 'careless']) await call('ask', 'a', `save/${name}`);
-    expect(await call('cutPower', ['a'])).toContain('is gone');
+    for (const name of ['synced', 'careless']) await call('write', 'w10', `save/${name}`);
+    expect(await call('cutPower', ['a'])).toMatch(/is gone .* the acknowledged w10 was in a\//);
     await call('start', 'a');
     const found = await Promise.all(['settings', 'synced', 'careless'].map((name) => call('ask', 'a', `load/${name}`)));
     expect(found).toEqual(['of the driver', 'w10', expect.not.stringContaining('w10')]);
-    expect(await call('cutPower', ['b']), 'b has no data on its disk').toBeUndefined();
+    expect(await call('cutPower', ['b']), 'b has no data on its disk').toEqual({ doubt: expect.any(String) });
     await call('hold', 'a');
     await expect(call('cutPower', ['a'])).rejects.toThrow('keep no file open');
+  });
+
+  test('a power loss proves nothing if the writes lie elsewhere, and names what O_DIRECT hides', async () => {
+    const { call, driver } = await opened('asking');
+    await call('ask', 'a', 'save/unrelated');
+    await call('write', 'w10', `open/${encodeURIComponent(`${driver.root}/elsewhere`)}`);
+    expect(await call('cutPower', ['a'])).toEqual({ doubt: expect.stringContaining('elsewhere, outside') });
+    await call('start', 'a');
+    await call('write', 'w10', 'save/synced');
+    await call('ask', 'a', 'direct/log');
+    expect(await call('cutPower', ['a'])).toContain('a/log is written with O_DIRECT');
+    expect(driver.notes).toEqual([expect.stringMatching(/vm.dirty_expire_centisecs=\d/)]);
   });
 
   test('a full disk refuses writes until it is freed, and a wiped one is empty', async () => {

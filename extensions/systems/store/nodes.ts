@@ -1,4 +1,5 @@
 /** Stops and starts the nodes of a store, and records its faults. */
+import { isObject } from '../../../model/util/json.ts';
 import type { Store } from '../driver.ts';
 import type { Effect, FaultEvent } from '../history/events.ts';
 import type { Run } from '../run.ts';
@@ -42,9 +43,11 @@ export class Nodes {
     return this.#end((each) => each.effect === effect && among.includes(each.node), text);
   }
 
-  /** Records what a driver's method has returned as proof that a fault took effect, if that is a sentence. */
+  /** Records what a driver's method has returned as proof that a fault took effect, if that is a sentence or a doubt. */
   proves(fault: string, nodes: readonly string[], text: unknown): void {
     if (typeof text === 'string' && text !== '') this.run.observe('proof', { fault, nodes, text });
+    else if (isObject(text) && typeof text.doubt === 'string')
+      this.run.observe('doubt', { fault, nodes, text: text.doubt });
   }
 
   /** A frozen node is resumed first, because a driver may crash it by a signal that it has to handle. */

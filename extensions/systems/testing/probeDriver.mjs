@@ -10,6 +10,8 @@ const server = `
     send: (text, to) => udp.send(text, Number(to), '127.0.0.1'),
     dial: (ms, to) => fetch('http://127.0.0.1:' + to + '/heard', { signal: AbortSignal.timeout(Number(ms)) }).then(({ ok }) => ok, () => false),
     save: (name) => fs.writeFileSync(name, 'w10', { flush: name === 'synced' }),
+    open: (path) => void fs.writeSync(fs.openSync(decodeURIComponent(path), 'w'), 'w10'),
+    direct: (name) => void fs.openSync(name, fs.constants.O_CREAT | fs.constants.O_WRONLY | fs.constants.O_DIRECT),
     load: (name) => fs.readFileSync(name, 'utf8'),
     exit: () => process.exit(3),
     regroup: () => process.setgid(60200),
@@ -33,6 +35,7 @@ async function cluster(size = 2, options = {}, further = []) {
   return {
     ...{ nodes, settleMs: 60_000, ask, start, stop: processes.stop, wipe: processes.wipe, close: processes.close },
     ...{ network: readlinkSync('/proc/self/ns/net'), root: processes.root },
+    write: (_id, action) => ask('a', action).then(() => 'ok'),
     hold: (node) => openSync(`${processes.folder(node)}/settings`),
     fail: () => Promise.reject(new Error('denied', { cause: secret('made-inside') })),
     die: () => process.exit(7),
