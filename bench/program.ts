@@ -7,6 +7,7 @@ import { progressLine } from '../cli/progress.ts';
 import { type Format, integerValue, seedValue } from '../cli/values.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { backendRate } from './backends.ts';
+import { stateCost } from './crashStates.ts';
 import { documentOf } from './document.ts';
 import { type GateCost, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
@@ -29,6 +30,7 @@ interface Options {
   readonly gateBase?: string;
   readonly backend?: string;
   readonly system?: string;
+  readonly crashStates?: string;
   readonly events?: number;
   readonly gateSeconds: number;
   readonly history?: string;
@@ -49,6 +51,7 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
     const options = command.opts<Options>();
     if (options.backend !== undefined) return measureBackends(options.backend, options, io);
     if (options.system !== undefined) return await measureWrites(options.system, options, io);
+    if (options.crashStates !== undefined) return await measureStates(options.crashStates, options, io);
     if (options.events !== undefined) return measureEvents(options.events, options, io);
     if (options.history !== undefined) return scoreHistory(options.history, options, io);
     return await (options.gate === undefined ? measureAndPrint(options, io) : measureGate(options.gate, options, io));
@@ -78,6 +81,7 @@ function commandFor(io: Io): Command {
     .option('--gate-suite <suites>', 'the suites of that gate, such as snapshot,restore')
     .option('--gate-base <folder>', 'that gate is a comparison with this frontend')
     .option('--system <file>', "only compares the kit's write rate with a bare loop over this driver")
+    .option('--crash-states <file>', "only compares the check of a crash state with this driver's start and read")
     .option(
       '--events <n>',
       'only times the check of stored histories with up to so many events',
@@ -86,7 +90,7 @@ function commandFor(io: Io): Command {
     .option('--backend <folder>', 'only counts the operations that are checked on these backends in --gate-seconds')
     .option(
       '--gate-seconds <n>',
-      'how long that gate runs, and each run of --history',
+      'how long that gate runs, each run of --history, and the search of --crash-states',
       integerValue('--gate-seconds', 1, 86_400),
       300,
     )
@@ -145,6 +149,17 @@ async function measureWrites(driver: string, { format, repeats }: Options, io: I
     ({ bare, kit }) => `bare loop ${bare} writes/s, kit ${kit}: ${Math.round((100 * kit) / bare)} %`,
   );
   print(io, format, rounds, () => lines.join('\n'));
+  return exits.conforms;
+}
+
+async function measureStates(driver: string, { format, gateSeconds }: Options, io: Io): Promise<number> {
+  const cost = await stateCost(driver, gateSeconds);
+  const { states, bareMs, stateMs, memory } = cost;
+  const lines = [
+    `start and read ${bareMs.toFixed(1)} ms, each of ${states} states ${stateMs.toFixed(1)} ms: ${(stateMs / bareMs).toFixed(2)} times`,
+    ...memory.map((each) => `${each.mb} MB after ${each.states} states`),
+  ];
+  print(io, format, cost, () => lines.join('\n'));
   return exits.conforms;
 }
 
