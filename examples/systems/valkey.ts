@@ -30,7 +30,10 @@ export default async function open(size = 3, moreSettings = (_node: string): str
     clusterSizes: [3, 5],
     quorum: 2,
     monotonicReads: true,
-    notPromised: { 'CL-1': 'a replica that restarts from its append-only file needs a full resync' },
+    notPromised: {
+      'CL-1': 'a replica that restarts from its append-only file needs a full resync',
+      'CP-3': 'an append-only file with a gap must be repaired with valkey-check-aof',
+    },
     settleMs: 20_000,
     jobs: 3,
     start,

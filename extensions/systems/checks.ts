@@ -39,6 +39,8 @@ export interface Exemption {
 export interface Check<Driver, S extends Step> {
   /** Every violation of these counts, in whichever scenario it shows. Reporting any other id is an error. */
   readonly properties: readonly SystemProperty[];
+  /** The fault without which the properties are not tried. A run that leaves it out does not list them. */
+  readonly fault?: string;
   /** It gets the driver's values, and may ask which methods the driver has, but calls none. */
   checker(promises: Driver): Checker;
   /** What must have happened before the properties pass. Without goals, they pass once the checker has counted a check. */

@@ -1,4 +1,5 @@
 /** What users implement. The kit does all waiting, retrying and timing out. */
+import type { CallCrashPoints } from './crashPoints/protocol.ts';
 import type { Link } from './history/events.ts';
 
 /** What every driver has. */
@@ -42,6 +43,8 @@ export interface MachineFaults {
   damageFile?(node: string, how: 'flip' | 'truncate', pick: number): Promise<unknown>;
   /** Asks a node to shut down, and waits until it has. `stop` is then called. */
   stopGracefully?(node: string): Promise<unknown>;
+  /** Records and rebuilds the folders of the nodes. Only the kit supplies it. */
+  readonly crashPoints?: CallCrashPoints;
 }
 
 /** A cluster that stores a set of ids. */
@@ -70,6 +73,10 @@ export interface Store extends SystemDriver, MachineFaults {
   replace?(node: string): Promise<unknown>;
   /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
   repair?(): Promise<unknown>;
+  /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
+  readonly crashPointsMs?: number;
+  /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
+  readonly strictPosix?: boolean;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
   /** Sets a key, apart from the ids. No two calls for one key overlap. */

@@ -33,6 +33,7 @@ export interface PlayOptions {
   /** The ids of the properties that were selected and are promised. */
   readonly checked: readonly string[];
   readonly onEvent?: Recorder['onEvent'];
+  readonly out?: Recorder['out'];
   /** The factor on the driver's `settleMs`. */
   readonly slack: number;
   isOver(): boolean;
@@ -150,9 +151,9 @@ export class Instance {
     return this.#closing;
   }
 
-  #attach({ slack, checked, onEvent }: PlayOptions): Attached {
+  #attach({ slack, checked, onEvent, out }: PlayOptions): Attached {
     const header = headerOf(this.kind, this.driver, { checked, settleMs: slack * this.driver.settleMs });
-    const run = new Run(checkingFor(header), { onEvent, redact: (text) => this.scope.redact(text) });
+    const run = new Run(checkingFor(header), { onEvent, out, redact: (text) => this.scope.redact(text) });
     return { run, session: this.scope.run(() => this.kind.attach(this.driver, run)) };
   }
 

@@ -7,7 +7,7 @@ import { failedMethods, membersIn } from './adapted.ts';
 import { adviceFor } from './advice.ts';
 import type { Exemption, SystemProperty } from './checks.ts';
 import type { SystemDriver } from './driver.ts';
-import { namesIn, strayName, unusedFaults } from './faults/selection.ts';
+import { namesIn, offeredBy, strayName, unusedFaults } from './faults/selection.ts';
 import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from './kind.ts';
 import { nearMisses, validated } from './validate.ts';
 
@@ -73,6 +73,14 @@ function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoa
   const groups = [...grouped(goals, ({ scenarios }) => kind.faultOf?.(scenarios[0]?.steps ?? []) ?? '').values()];
   const rounds = Math.max(0, ...groups.map(({ length }) => length));
   return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
+}
+
+/** The properties of the checks whose fault the run leaves out. The report lists that fault as not tried. */
+function propertiesWithoutFault(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
+  const names = offeredBy(offered, kind.faults ?? []).map(({ name }) => name);
+  return kind.checks.flatMap(({ fault, properties }) =>
+    fault === undefined || names.includes(fault) ? [] : properties,
+  );
 }
 
 function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly string[] {
@@ -151,8 +159,9 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
   const goals = breadthFirst(kind, selectedGoals(allGoals, selection));
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
+  const unlisted = propertiesWithoutFault(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
   const chosen = selectedProperties(kind, selection).filter(
-    ({ id }) => !selection.scenarios?.length || isDecidedBy(goals, id),
+    (each) => !unlisted.includes(each) && (!selection.scenarios?.length || isDecidedBy(goals, each.id)),
   );
   const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
   const omitted = chosen.flatMap((property) => {
@@ -169,7 +178,9 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
     offered,
     properties,
     omitted,
-    notSelected: propertiesOf(kind).filter((each) => !chosen.includes(each) || isDecidedBy(skipped, each.id)),
+    notSelected: propertiesOf(kind).filter(
+      (each) => !unlisted.includes(each) && (!chosen.includes(each) || isDecidedBy(skipped, each.id)),
+    ),
     notTried: [
       ...(skipped.length > 0 ? [`${counted(namesOf(skipped).size, 'other fixed scenario')} (see --scenario)`] : []),
       ...notTried,

@@ -75,7 +75,13 @@ export class RecordedSystem {
     this.#journal ??= new Journal(files.begin());
     const [journal, previous] = [this.#journal, this.#played.at(-1)];
     const onEvent = (event: HistoryEvent): void => this.#take(journal, event);
-    const options = { checked, onEvent, isOver: playing.isOver, slack: slackFor(playing.purpose) };
+    const options = {
+      checked,
+      onEvent,
+      out: files.place.out,
+      isOver: playing.isOver,
+      slack: slackFor(playing.purpose),
+    };
     const played = await this.instance.play(scenario, options).catch((error: unknown) => {
       strays.push({ scenario, run: this.#told(journal, unplayed('the driver has failed')) });
       throw error;

@@ -77,6 +77,8 @@ export interface Request<T> extends Omit<Call, 'type'> {
 /** Where a history goes, beside its checkers. */
 export interface Recorder {
   readonly redact: Redact;
+  /** Where the run's report goes, if it has one. */
+  readonly out?: string | undefined;
   /** Gets each event, without secrets. */
   readonly onEvent?: ((event: HistoryEvent, line: number) => void) | undefined;
 }
@@ -120,6 +122,11 @@ export class Run {
   /** That of the latest event. */
   get line(): number {
     return this.checking.line;
+  }
+
+  /** Where a finding may leave files. */
+  get reportFolder(): string | undefined {
+    return this.recorder.out;
   }
 
   /** Whether the property was selected, and is promised. */

@@ -40,3 +40,15 @@ export function spread<Item>(items: readonly Item[], offset = 0): Item[] {
 export function eachFormFirst<Point>(points: readonly Point[], formOf: (point: Point) => string, offset = 0): Point[] {
   return inTurns([...grouped(points, formOf).values()].map((form) => spread(form, offset)));
 }
+
+/** How many of some ascending numbers are less than a bound. */
+export function countBelow(ascending: readonly number[], bound: number): number {
+  let low = 0;
+  let high = ascending.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((ascending[middle] ?? bound) < bound) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,19 +1,6 @@
 /** What the history of a backup job has beside calls and faults. */
-import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
-import {
-  flag,
-  listOf,
-  natural,
-  oneOf,
-  open,
-  optional,
-  record,
-  type SchemaOf,
-  texts,
-  words,
-} from '../../../model/util/schema.ts';
-import type { HistoryEvent } from '../history/events.ts';
-import type { Run } from '../run.ts';
+import { flag, listOf, natural, oneOf, open, optional, record, texts, words } from '../../../model/util/schema.ts';
+import { observation } from '../history/observation.ts';
 import {
   type ComparedSnapshot,
   type DiskCrash,
@@ -48,20 +35,6 @@ export function contentsOf(snapshots: readonly ComparedSnapshot[]): string {
   });
   const more = told.length > 10 ? ` and ${told.length - 10} more` : '';
   return told.sort().slice(0, 10).join(', ') + more || 'nothing';
-}
-
-function observation<T>(what: string, schema: SchemaOf<T>, inWords?: (value: T) => string) {
-  const validate = validatorOf(schema, what);
-  return {
-    record: (run: Run, value: T): void => run.observe(what, value, inWords?.(value)),
-    /** @throws RangeError for a value of another form. */
-    in(event: HistoryEvent): T | undefined {
-      if (event.type !== 'observed' || event.what !== what) return undefined;
-      const checked = validate(event.value);
-      if ('value' in checked) return checked.value;
-      throw new RangeError(checked.malformed);
-    },
-  };
 }
 
 const snapshotsSchema = listOf(

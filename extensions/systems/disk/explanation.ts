@@ -13,7 +13,6 @@ export interface Explanation {
 }
 
 const SHOWN = { before: 20, after: 3, earlierLost: 5 };
-const ALL_THREE = 'ext4, XFS and btrfs';
 
 const ruleTexts: Record<Loss['rule'], string> = {
   nothing: 'a killed process leaves its files as they are',
@@ -26,22 +25,26 @@ const ruleTexts: Record<Loss['rule'], string> = {
   'torn write': 'a write of several pages may reach the disk in part',
 };
 
+/** Whether a file has replaced another by a rename that survives, although data that it had before is lost. */
+function isReplacedWithoutData(model: DiskModel, crash: Crash): boolean {
+  const lost = new Set(model.lostIn(crash));
+  const incomplete = new Set<number>();
+  for (const operation of model.recording.operations.slice(0, crash.after)) {
+    if (operation.kind === 'write' && lost.has(operation)) incomplete.add(operation.inode);
+    const replaces = operation.kind === 'names' && operation.replaces && !lost.has(operation);
+    if (replaces && incomplete.has(operation.inode)) return true;
+  }
+  return false;
+}
+
 /** The file systems on which a loss can happen. */
 export function fileSystemsOf(model: DiskModel, crash: Crash): string {
   const { rule } = crash.loss;
   if (rule === 'nothing') return 'any file system';
   if (model.rules === 'posix') return 'strict POSIX';
-  if (rule === 'everything' || rule === 'one page') return ALL_THREE;
-  if (rule === 'all names' || rule === 'torn write') return 'ext4 and XFS';
-  // ext4 and btrfs write a file's data before they commit a rename by which it replaces another.
-  const lost = new Set(model.lostIn(crash));
-  const done = model.recording.operations.slice(0, crash.after);
-  const emptied = new Set<number>();
-  for (const operation of done) {
-    if (operation.kind === 'write' && lost.has(operation)) emptied.add(operation.inode);
-    if (operation.kind === 'names' && operation.replaces && emptied.has(operation.inode)) return 'XFS';
-  }
-  return ALL_THREE;
+  // ext4 and btrfs write a file's data before they commit such a rename.
+  if (isReplacedWithoutData(model, crash)) return 'XFS';
+  return rule === 'all names' || rule === 'torn write' ? 'ext4 and XFS' : 'ext4, XFS and btrfs';
 }
 
 function listOfPaths(operations: readonly Operation[]): string {

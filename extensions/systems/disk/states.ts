@@ -5,12 +5,14 @@
  * random-looking tag, and a set of changes is known by the XOR of its tags. So one pass finds all states without
  * building any of them.
  */
-import { formOfText } from '../sampling.ts';
+import { countBelow, formOfText } from '../sampling.ts';
 import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
 import { type Operation, pagesOf } from './recording.ts';
 
 /** A state, by the last crash that leaves it. By then the program has acknowledged the most. */
 export interface CrashState extends Crash {
+  /** When the state first becomes possible. */
+  readonly sinceMs: number;
   /** The state is possible until this time, when the next operation ends. Infinite after the last operation. */
   readonly untilMs: number;
   /** The same for states that arise in the same way, at another offset or in a file with another number. */
@@ -206,36 +208,27 @@ export interface CrashStates {
   at(ms: number, rule: 'nothing' | 'everything'): Crash & { readonly key: bigint };
 }
 
-/** How many operations have ended before a time. */
-export function countBefore(operations: readonly Operation[], ms: number): number {
-  let low = 0;
-  let high = operations.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((operations[middle]?.endedMs ?? ms) < ms) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /** Enumerates the states. To try them, order them with `eachFormFirst`, and build each with `model.imageAfter`. */
 export function crashStates(model: DiskModel): CrashStates {
   const { operations } = model.recording;
   const unsafe = new UnsafeChanges(model);
   const states = new Map<bigint, CrashState>();
   const keys: Record<'nothing' | 'everything', bigint[]> = { nothing: [], everything: [] };
+  const endsMs = operations.map(({ endedMs }) => endedMs);
   let lastChange = 'the start';
   for (let after = 0; after <= operations.length; after += 1) {
     const next = operations[after];
     const untilMs = next?.endedMs ?? Number.POSITIVE_INFINITY;
+    const moment = `${lastChange} and ${next?.place.call ?? 'the end'}`;
     for (const { loss, tags, path } of unsafe.options()) {
       const key = unsafe.done ^ tags;
       if (loss.rule === 'nothing' || loss.rule === 'everything') keys[loss.rule].push(key);
       const known = states.get(key);
       // A state keeps the mildest explanation of its last moment.
       if (known?.after === after || (known && loss.rule === 'one page' && known.loss.rule !== 'one page')) continue;
-      const form = known?.form ?? `${loss.rule}${path ? ` of ${formOfText(path)}` : ''} lost after ${lastChange}`;
-      states.set(key, { after, loss, untilMs, form, key });
+      const form = known?.form ?? `${loss.rule}${path ? ` of ${formOfText(path)}` : ''} lost between ${moment}`;
+      const sinceMs = known?.sinceMs ?? operations[after - 1]?.endedMs ?? 0;
+      states.set(key, { after, loss, sinceMs, untilMs, form, key });
     }
     if (next === undefined) break;
     unsafe.take(next);
@@ -244,7 +237,7 @@ export function crashStates(model: DiskModel): CrashStates {
   return {
     all: [...states.values()],
     at(ms, rule) {
-      const after = countBefore(operations, ms);
+      const after = countBelow(endsMs, ms);
       return { after, loss: { rule }, key: keys[rule][after] ?? 0n };
     },
   };

@@ -19,6 +19,8 @@ export interface Cluster {
   write(): Promise<void>;
   /** Ends all faults, waits until the cluster is at rest, and has its data checked. */
   settle(): Promise<void>;
+  /** The same, and ends the load too. */
+  quiesce(): Promise<void>;
   /** Makes the cluster choose its leaders anew, as far as that loses no data. */
   failOver(): Promise<void>;
   /** Whether the design survives the loss of this node's disk in a cluster at rest. */
@@ -57,6 +59,10 @@ export interface Action<Parameters extends object = object> {
 export interface Supply {
   /** Without it, the driver gets no namespaces. */
   readonly equipment?: Equipment;
+  /** What this machine must install or allow beside that, if anything. */
+  obstacle?(): Promise<string | undefined>;
+  /** The values that a driver gets where the fault is asked for by name, unless it has its own. */
+  readonly whenNamed?: Partial<Store>;
   /** The methods that the driver gets, unless it has the fault's first one. */
   methods(machine: Machine, driver: Pick<Store, 'nodes' | 'settleMs'>): MachineFaults;
 }
@@ -78,8 +84,12 @@ export interface Fault {
   readonly needs: readonly (keyof Store)[];
   /** It does not begin on a node that has one of these faults. */
   readonly conflicts?: readonly string[];
+  /** A driver that does not promise to survive that other fault does not promise this one either. */
+  readonly promisedWith?: string;
   readonly supply?: Supply;
   readonly actions: readonly Action[];
+  /** For a fault that is not mixed with others: the one step of its random scenarios, or undefined if it has none. */
+  aloneAtRandom?(driver: Store): fc.Arbitrary<FaultStep> | undefined;
   /** Ends it wherever it is in force. */
   end?(nodes: Nodes): Promise<void>;
   /** Why this design cannot be given the fault, although its driver has the methods. */

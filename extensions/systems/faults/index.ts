@@ -1,5 +1,6 @@
 import { corruption } from './corruption.ts';
 import { crash } from './crash.ts';
+import { crashPoints } from './crashPoints.ts';
 import { diskFull } from './diskFull.ts';
 import type { Fault } from './fault.ts';
 import { freeze } from './freeze.ts';
@@ -11,4 +12,13 @@ import { rollingRestart } from './rollingRestart.ts';
  * Every fault. Those that most often lose data come first, and are tried first. Faults are ended in the reverse order,
  * so that `crash` starts the nodes which the others have left stopped.
  */
-export const faults: readonly Fault[] = [crash, power, partition, freeze, diskFull, corruption, rollingRestart];
+export const faults: readonly Fault[] = [
+  crash,
+  power,
+  partition,
+  freeze,
+  diskFull,
+  corruption,
+  rollingRestart,
+  crashPoints,
+];

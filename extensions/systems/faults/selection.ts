@@ -48,7 +48,7 @@ export function offeredBy(driver: SystemDriver, faults: readonly Fault[]): reado
 
 function reasonAgainst(fault: Fault, driver: SystemDriver, names: readonly string[]): string | undefined {
   const { name, needs } = fault;
-  const declared = driver.notPromised?.[name];
+  const declared = driver.notPromised?.[name] ?? driver.notPromised?.[fault.promisedWith ?? name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
   if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;

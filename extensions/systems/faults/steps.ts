@@ -2,6 +2,8 @@
 import * as fc from 'fast-check';
 import type { AnyMembers, SchemaOf } from '../../../model/util/schema.ts';
 import type { Step } from '../checks.ts';
+import type { Store } from '../driver.ts';
+import type { DrawnScenario } from '../kind.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
@@ -46,6 +48,26 @@ export function randomStep(
   return fc
     .tuple(aim, parameters?.arbitrary ?? fc.constant({}))
     .map(([nodes, drawn]) => ({ do: name, nodes: nodes.slice(0, most), ...drawn }));
+}
+
+/** The actions that random scenarios mix. */
+export function mixedActions(offered: readonly Fault[]): readonly Action[] {
+  return offered.flatMap(({ actions, aloneAtRandom }) => (aloneAtRandom ? [] : actions));
+}
+
+/** Gives two thirds of the random scenarios to the faults that run alone, if there are any. */
+export function besideLoneFaults<S extends Step>(
+  mixed: fc.Arbitrary<DrawnScenario<S>>,
+  offered: readonly Fault[],
+  driver: Store,
+): fc.Arbitrary<DrawnScenario<S | FaultStep>> {
+  const lone = offered.flatMap((fault) => fault.aloneAtRandom?.(driver) ?? []);
+  return lone.length === 0
+    ? mixed
+    : fc.oneof(
+        { weight: 1, arbitrary: mixed },
+        { weight: 2, arbitrary: fc.oneof(...lone).map((step) => ({ steps: [step] })) },
+      );
 }
 
 /** Ends these faults. With `crash` among them, that also starts all nodes. */

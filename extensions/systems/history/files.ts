@@ -33,7 +33,7 @@ export class HistoryFiles {
   #count = 0;
 
   constructor(
-    private readonly place: HistoryPlace,
+    readonly place: HistoryPlace,
     private readonly mostSpareBytes = MOST_SPARE_BYTES,
   ) {}
 

@@ -16,6 +16,7 @@ import {
   supplied,
   supplies,
   type Wanted,
+  withNamedFaults,
 } from './supply.ts';
 
 type Open = (size?: number) => unknown;
@@ -97,9 +98,11 @@ async function trial(open: Open, size: Size) {
  */
 export function withNemesis(open: Open, nemesis: Nemesis | undefined, file?: DriverFile): Open {
   let decided: Open | undefined;
+  let asked = nemesis;
 
   async function openDeclared(declared: Nemesis, size: Size): Promise<unknown> {
-    const wanted = await wantedBy(nemesis ?? declared, file);
+    asked ??= declared;
+    const wanted = await wantedBy(asked, file);
     if (nemesis === undefined) expectDeclared(declared, Object.fromEntries(wanted));
     decided = opener(open, wanted, file);
     const driver = await decided(...size);
@@ -122,5 +125,5 @@ export function withNemesis(open: Open, nemesis: Nemesis | undefined, file?: Dri
     return decided(...size);
   }
 
-  return (...size) => (decided ?? openFirst)(...size);
+  return async (...size) => withNamedFaults(await (decided ?? openFirst)(...size), namesIn(asked));
 }

@@ -1,8 +1,11 @@
 /** The faults that the kit adds to a driver whose servers run under `Processes`. */
+import { isObject } from '../../../model/util/json.ts';
+import { FAULT as CRASH_POINTS } from '../crashPoints/step.ts';
 import { faults } from '../faults/index.ts';
 import { Disk } from './disk.ts';
 import { type Equipment, type Machine, nodeOf } from './machine.ts';
 import { Network } from './network.ts';
+import { writebackNote } from './writeback.ts';
 
 /** The values and bound methods of a driver that has not been validated yet. */
 export type Members = Readonly<Record<string, unknown>>;
@@ -19,18 +22,44 @@ export const supplies = new Map(
   ),
 );
 
-const probes = new Map<Equipment, Promise<string | undefined>>();
+/** By what was probed: an equipment, or a fault's own needs. */
+const probes = new Map<string, Promise<string | undefined>>();
+
+function probed(name: string, probe: () => Promise<string | undefined>): Promise<string | undefined> {
+  const known = probes.get(name) ?? probe();
+  probes.set(name, known);
+  return known;
+}
 
 /** What this machine must install or allow for a fault, if anything. */
 export async function machineObstacle(fault: string): Promise<string | undefined> {
-  const needed = supplies.get(fault)?.equipment;
-  if (needed && !probes.has(needed)) probes.set(needed, { network: Network, disks: Disk }[needed].obstacle());
-  return needed && probes.get(needed);
+  const { equipment, obstacle } = supplies.get(fault) ?? {};
+  if (obstacle !== undefined) return probed(fault, obstacle);
+  return equipment && probed(equipment, () => ({ network: Network, disks: Disk })[equipment].obstacle());
+}
+
+/** The driver with the values that faults give it where they are asked for by name. */
+export function withNamedFaults(driver: unknown, names: readonly string[]): unknown {
+  const defaults = names.flatMap((name) => supplies.get(name)?.whenNamed ?? []);
+  const isStore = isObject(driver) && Array.isArray(driver.nodes);
+  return defaults.length === 0 || !isStore ? driver : Object.assign({}, ...defaults, membersIn(driver));
+}
+
+/** No driver can record its servers itself, and a server that is not set back with the nodes would remember their future. */
+function crashPointsObstacle(nodes: readonly string[], machine: Machine): string | undefined {
+  const { outside, servers } = machine;
+  if (outside !== undefined) return `the driver uses ${outside}, and only servers under Processes can be recorded`;
+  if (!nodes.every((node) => servers.includes(node))) return 'start each node under its own name with Processes';
+  const stray = servers.find((server) => !nodes.includes(nodeOf(server, nodes)) && machine.dataOf(server).length > 0);
+  return stray && `the server ${stray} keeps data, but belongs to no node; name it after one, as in ${nodes[0]}-more`;
 }
 
 /** What keeps the kit from adding a fault to this open driver, if anything. */
-export function driverObstacle(fault: string, driver: Members, { outside, servers }: Machine): string | undefined {
-  const [advice, nodes] = [`add ${supplies.get(fault)?.method} to the driver`, nodesOf(driver)];
+export function driverObstacle(fault: string, driver: Members, machine: Machine): string | undefined {
+  const { outside, servers } = machine;
+  const nodes = nodesOf(driver);
+  if (fault === CRASH_POINTS) return crashPointsObstacle(nodes, machine);
+  const advice = `add ${supplies.get(fault)?.method} to the driver`;
   if (outside !== undefined) return `${advice}, since it uses ${outside}`;
   if (!nodes.every((node) => servers.includes(node)))
     return `${advice}, or start each node under its own name with Processes`;
@@ -65,5 +94,14 @@ export function supplied(driver: Members, machine: Machine, wanted: Wanted): Mem
     if (obstacle === undefined) Object.assign(added, methods(machine, values));
     else unavailable[fault] = obstacle;
   }
-  return { ...driver, ...added, unavailable };
+  if (!('cutPower' in added)) return { ...driver, ...added, unavailable };
+  const { write, notes = [] } = driver;
+  const watched = typeof write === 'function' && { write: machine.recentWrites.watching((...args) => write(...args)) };
+  return {
+    ...driver,
+    ...added,
+    ...watched,
+    unavailable,
+    notes: Array.isArray(notes) ? [...notes, writebackNote()] : notes,
+  };
 }

@@ -106,6 +106,12 @@ export class ReplicatedCluster implements Cluster {
     this.#mayBeRefilling = false;
   }
 
+  async quiesce(): Promise<void> {
+    if (this.#load.isRunning || this.nodes.outages.disturbed.size > 0) await this.heal();
+    if (!this.run.isReusable || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
+    await this.awaitRefill();
+  }
+
   async settle(): Promise<void> {
     if (this.nodes.outages.disturbed.size === 0) return;
     const wasLoaded = this.#load.isRunning;

@@ -32,7 +32,8 @@ describe('faults of the machines', () => {
 
   test('each has a mutant', () => {
     expect(mutants.map(([, fault]) => fault).sort()).toEqual(
-      faults.flatMap(({ name, title }) => (title ? name : [])).sort(),
+      // Crash points need real files, and have their mutants in their own folder.
+      faults.flatMap(({ name, title }) => (title && name !== 'crash-points' ? name : [])).sort(),
     );
   });
 

@@ -7,7 +7,7 @@ import type { Replicated } from '../driver.ts';
 import type { FaultStep } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
 import { offeredBy } from '../faults/selection.ts';
-import { actionOf, randomStep } from '../faults/steps.ts';
+import { actionOf, besideLoneFaults, mixedActions, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
 import { canSeeRefill, isDynamic } from './quorum.ts';
 import { heal, rolesOf } from './scenario.ts';
@@ -86,13 +86,13 @@ function stepsOf(
 
 /** Scenarios of at most `length` steps under load, with the faults that the driver has. */
 export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnScenario<ReplicatedStep>> {
-  const offered = offeredBy(driver, faults).flatMap(({ actions }) => actions);
+  const offered = mixedActions(offeredBy(driver, faults));
   const actions = fc.array(weighted(...offered.map((action) => [action.weight, fc.constant(action)] as const)), {
     minLength: 1,
     maxLength: 3,
   });
   const mustRest = isDynamic(driver) && driver.restoreQuorum === undefined;
-  return fc.constantFrom(driver.nodes.length, ...(driver.clusterSizes ?? [])).chain((size) => {
+  const mixed = fc.constantFrom(driver.nodes.length, ...(driver.clusterSizes ?? [])).chain((size) => {
     const roles = [...rolesOf({ nodes: { length: size } })];
     return fc
       .tuple(actions, fc.subarray(aimsAt(roles, driver), { minLength: 2 }))
@@ -103,4 +103,5 @@ export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnSce
         steps: [{ do: 'startWriters' } as const, ...stepsOf(episodes, roles, mustRest).slice(0, length)],
       }));
   });
+  return besideLoneFaults(mixed, offeredBy(driver, faults), driver);
 }

@@ -126,6 +126,10 @@ export class ShardedCluster implements Cluster {
     return (await liveness.contents()) && isComplete && isStable;
   }
 
+  async quiesce(): Promise<void> {
+    if (this.load.isRunning || this.nodes.outages.disturbed.size > 0 || this.layout.empty) await this.heal();
+  }
+
   async settle(): Promise<void> {
     if (this.nodes.outages.disturbed.size === 0 && this.layout.empty === undefined) return;
     const wasLoaded = this.load.isRunning;

@@ -126,7 +126,9 @@ test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
 });
 
 test('every property has a mutant', () => {
-  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(propertiesOf(sharded).map(({ id }) => id)));
+  // Crash points need real files, and have their mutants in their own folder.
+  const inMemory = propertiesOf(sharded).filter(({ id }) => !id.startsWith('CP-'));
+  expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(inMemory.map(({ id }) => id)));
 });
 
 test.for(freedoms)('a sound cluster conforms (%#)', { tags: 'long' }, async (traits) => {

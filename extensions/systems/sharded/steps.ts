@@ -4,7 +4,7 @@ import type { Action, Fault } from '../faults/fault.ts';
 import { placesOf } from '../faults/goals.ts';
 import { faults } from '../faults/index.ts';
 import { lackingFor, offeredBy } from '../faults/selection.ts';
-import { actionOf, faultCases, randomStep } from '../faults/steps.ts';
+import { actionOf, besideLoneFaults, faultCases, mixedActions, randomStep } from '../faults/steps.ts';
 import type { DrawnScenario } from '../kind.ts';
 import type { Sharded } from './driver.ts';
 import type { OwnStep, ShardStep } from './step.ts';
@@ -90,12 +90,14 @@ export function randomScenario(driver: Sharded, length: number): fc.Arbitrary<Dr
   const plain = fc.record({ do: fc.constantFrom('write', 'start', 'settle', ...slow) });
   const stops = fc.constantFrom('crash', ...(driver.replace ? (['lose'] as const) : []));
   const stop = fc.record({ do: stops, node: fc.integer({ min: 1, max: driver.nodes.length }) });
-  const machines = faultsOf(driver)
-    .flatMap(({ actions }) => actions)
-    .map((action) => ({ weight: action.weight, arbitrary: episodeOf(action, placesOf(driver)) }));
+  const machines = mixedActions(faultsOf(driver)).map((action) => ({
+    weight: action.weight,
+    arbitrary: episodeOf(action, placesOf(driver)),
+  }));
   const fault: fc.Arbitrary<ShardStep[]> = fc.oneof({ weight: 8, arbitrary: fc.tuple(stop) }, ...machines);
   const rest = fc.array(fc.oneof(fault, fc.tuple(plain)), { minLength: length, maxLength: length });
-  return fc
+  const mixed = fc
     .tuple(fault, rest)
     .map((drawn) => ({ steps: [{ do: 'startWriters' } as const, ...drawn.flat(2)].slice(0, length) }));
+  return besideLoneFaults(mixed, faultsOf(driver), driver);
 }

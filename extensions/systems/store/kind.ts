@@ -28,6 +28,8 @@ export const storeMembers: MemberTypes<Store> = {
   deleteKey: 'function?',
   readKeys: 'function?',
   syncDisks: 'function?',
+  crashPointsMs: 'count?',
+  strictPosix: 'boolean?',
 };
 
 /** The methods without which a run on any store can go on. */

@@ -1,4 +1,5 @@
 /** Turns system calls into the operations on one folder. */
+import { grouped } from '../../../../model/util/lists.ts';
 import type { Change, Image, Operation, Recording } from '../recording.ts';
 import { type Call, cloneCalls, textOf, writeCalls } from './calls.ts';
 import { type OpenFile, Threads } from './threads.ts';
@@ -16,7 +17,10 @@ export interface Setting {
 
 /** A recording, with what it could not see. */
 export interface Trace extends Recording {
-  /** The files that were mapped and shared, and for each whether the program has synced it. */
+  /**
+   * The files that were mapped and shared, and for each whether the program has synced the mapping or its descriptor.
+   * Any other sync may be that of a server which syncs its whole folder when it starts.
+   */
   readonly mapped: ReadonlyMap<string, { readonly isSynced: boolean }>;
   /** The paths of the calls in which a thread was killed. Such a call may have taken effect. */
   readonly inDoubt: readonly string[];
@@ -47,9 +51,8 @@ class Interpreter {
   readonly #tree: Tree;
   readonly #threads: Threads;
   readonly #operations: Operation[] = [];
-  readonly #mappings: { readonly inode: number; readonly path: string; readonly from: number; readonly to: number }[] =
-    [];
-  readonly #syncedInodes = new Set<number>();
+  readonly #mappings: (Described & { readonly from: number; readonly to: number })[] = [];
+  readonly #syncedFiles = new Set<OpenFile>();
   readonly #inDoubt = new Set<string>();
   readonly #writtenElsewhere = new Set<string>();
   readonly #syncedElsewhere = new Set<string>();
@@ -64,7 +67,12 @@ class Interpreter {
     return {
       before: this.#tree.inodes,
       operations: this.#operations,
-      mapped: new Map(this.#mappings.map(({ path, inode }) => [path, { isSynced: this.#syncedInodes.has(inode) }])),
+      mapped: new Map(
+        [...grouped(this.#mappings, ({ path }) => path)].map(([path, all]) => [
+          path,
+          { isSynced: all.some(({ file }) => this.#syncedFiles.has(file)) },
+        ]),
+      ),
       inDoubt: [...this.#inDoubt],
       syncedElsewhere: [...this.#syncedElsewhere],
       strayFailures: this.#strayFailures,
@@ -187,7 +195,7 @@ class Interpreter {
   #sync(call: Call): void {
     const described = this.#described(call);
     if (described !== undefined) {
-      this.#syncedInodes.add(described.inode);
+      this.#syncedFiles.add(described.file);
       this.#add(call, described.path, described.path, { kind: 'sync', inode: described.inode });
     } else if (this.#writtenElsewhere.has(call.place.path)) this.#syncedElsewhere.add(call.place.path);
   }
@@ -198,13 +206,12 @@ class Interpreter {
     if (call.name === 'mmap') {
       const described = sharing.includes('MAP_SHARED') ? this.#described(call, descriptor) : undefined;
       const from = Number.parseInt(call.result, 16);
-      if (described)
-        this.#mappings.push({ inode: described.inode, path: described.path, from, to: from + Number(length) });
+      if (described) this.#mappings.push({ ...described, from, to: from + Number(length) });
       return;
     }
     const mapping = this.#mappings.findLast(({ from, to }) => from <= Number(address) && Number(address) < to);
     if (mapping === undefined || !flags.includes('MS_SYNC')) return;
-    this.#syncedInodes.add(mapping.inode);
+    this.#syncedFiles.add(mapping.file);
     this.#add(call, mapping.path, mapping.path, { kind: 'sync', inode: mapping.inode });
   }
 

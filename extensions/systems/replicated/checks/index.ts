@@ -1,3 +1,4 @@
+import { crashStates } from '../../crashPoints/check.ts';
 import { observers } from '../../store/kind.ts';
 import type { ReplicatedCheck } from '../scenario.ts';
 import { acknowledgements } from './acknowledgements.ts';
@@ -19,4 +20,5 @@ export const checks: readonly ReplicatedCheck[] = [
   convergence,
   fullCopies,
   coverage,
+  crashStates,
 ];

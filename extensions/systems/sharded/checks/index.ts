@@ -1,3 +1,4 @@
+import { crashStates } from '../../crashPoints/check.ts';
 import { observers } from '../../store/kind.ts';
 import type { ShardCheck } from '../scenarios.ts';
 import { catchUp } from './catchUp.ts';
@@ -16,4 +17,5 @@ export const checks: readonly ShardCheck[] = [
   catchUp,
   moves,
   slots,
+  crashStates,
 ];

@@ -1,0 +1,43 @@
+/** The step of crash points, as fixtures store it. */
+import type { Search } from './observations.ts';
+
+/** The name of the fault and of its step. */
+export const FAULT = 'crash-points';
+
+/** The largest `pick` of a step. */
+export const LARGEST_PICK = 9999;
+
+/** The ids that a search writes. They are long enough to be recognised in the bytes of a file. */
+export const OWN_ID = /w9\d{6}/g;
+
+/** The members of the step beside `do` and `nodes`. */
+export interface SearchParameters {
+  /** `writes` when absent. */
+  readonly during?: Search;
+  /** For how long states are tried. When absent, the driver's `crashPointsMs`. */
+  readonly ms?: number;
+  /** Chooses the follower that returns, and the sample of a long recording. */
+  readonly pick?: number;
+  /** States or calls of this form are tried first. */
+  readonly form?: string;
+  /** When absent, the driver's `strictPosix`. */
+  readonly strictPosix?: boolean;
+  /** If the store cannot be recorded, the step only says so. Otherwise that leaves the fault without a verdict. */
+  readonly optional?: boolean;
+}
+
+/** A search stops all nodes, whichever the step names. */
+export interface CrashPointsStep extends SearchParameters {
+  readonly do: typeof FAULT;
+  readonly nodes: readonly string[];
+}
+
+/** The parameters of a step, with their defaults filled in. */
+export interface SearchOptions {
+  readonly search: Search;
+  readonly ms: number;
+  readonly pick: number;
+  readonly form: string | undefined;
+  readonly isStrict: boolean;
+  readonly isOptional: boolean;
+}

@@ -1,0 +1,20 @@
+/** Events that are no calls, with a schema by which checkers validate them. */
+import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
+import type { SchemaOf } from '../../../model/util/schema.ts';
+import type { Run } from '../run.ts';
+import type { HistoryEvent } from './events.ts';
+
+/** How one sort of observation is recorded, and recognised in a history. */
+export function observation<T>(what: string, schema: SchemaOf<T>, inWords?: (value: T) => string) {
+  const validate = validatorOf(schema, what);
+  return {
+    record: (run: Run, value: T): void => run.observe(what, value, inWords?.(value)),
+    /** @throws RangeError for a value of another form. */
+    in(event: HistoryEvent): T | undefined {
+      if (event.type !== 'observed' || event.what !== what) return undefined;
+      const checked = validate(event.value);
+      if ('value' in checked) return checked.value;
+      throw new RangeError(checked.malformed);
+    },
+  };
+}

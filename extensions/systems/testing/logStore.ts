@@ -1,0 +1,40 @@
+/** A store in real files, for the tests of crash points. `logStore.py` is its server, and lists its flaws. */
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import type { Replicated } from '../driver.ts';
+import { Processes, ports } from '../support/index.ts';
+
+const server = fileURLToPath(new URL('logStore.py', import.meta.url));
+
+/** One node for each flaw, or for `none`. The client sends each write to all of them, and reads from the first. */
+export async function logStore(...flaws: readonly string[]): Promise<Replicated> {
+  const processes = new Processes();
+  const nodes = [...'abc'].slice(0, flaws.length);
+  const port = await ports(nodes);
+  const start = async (node: string) =>
+    processes.start(node, 'python3', ['-S', server, flaws[nodes.indexOf(node)] ?? '', `${port[node]}`]);
+  async function ask(node: string, line: string): Promise<readonly string[]> {
+    const [status, ...words] = (await text(connect(port[node] ?? 0, '127.0.0.1').end(line))).split(' ');
+    return status === 'ok' ? words : Promise.reject(new Error(`${node} gave no answer`));
+  }
+  const askAll = async (line: string): Promise<void> => {
+    for (const node of nodes) await ask(node, line);
+  };
+
+  await Promise.all(nodes.map(start));
+  return {
+    nodes,
+    quorum: nodes.length,
+    fixedLeader: 'a',
+    lazyRepair: true,
+    settleMs: 10_000,
+    write: (id) => askAll(`put ${id}`).then(() => 'ok'),
+    read: () => ask('a', 'get'),
+    readNode: (node) => ask(node, 'get'),
+    compact: () => askAll('compact'),
+    start,
+    stop: processes.stop,
+    close: processes.close,
+  };
+}
