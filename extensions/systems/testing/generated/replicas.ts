@@ -1,0 +1,163 @@
+/**
+ * A sound store in which every node holds each write, or one shard of it. A node's data is a set of changes that only
+ * grows, so catching up and elections merge sets. Every change is on the disk before it is acknowledged.
+ */
+import type { Answer } from '../../driver.ts';
+import type { Link } from '../../history/events.ts';
+import { never, pause } from '../memoryCluster.ts';
+import { type Design, hasLeader } from './design.ts';
+
+/** A write. Of the changes of one key, that with the highest number counts. */
+export interface Change {
+  readonly number: number;
+  readonly isId: boolean;
+  readonly key: string;
+  /** Undefined for a deletion. */
+  readonly value: string | undefined;
+}
+
+/** One node. */
+export interface Replica {
+  readonly name: string;
+  readonly changes: Set<Change>;
+  isStopped: boolean;
+  isFrozen: boolean;
+  isFull: boolean;
+  /** It does not run, since it has found that a checksum is wrong. */
+  isDamaged: boolean;
+  /** When it has finished starting. */
+  upAtMs: number;
+}
+
+/** The nodes of one store, and what they do together. */
+export class Replicas {
+  readonly all: readonly Replica[];
+  readonly quorum: number;
+  /** Each id that was sent to any node, with its change. */
+  readonly ids = new Map<string, Change>();
+  links: readonly Link[] = [];
+  /** How many holders it takes to read a change: the data shards of an erasure code, or else one copy. */
+  readonly #needed: number;
+  #leader: Replica | undefined;
+  /** When the election that is under way has begun. */
+  #electingSinceMs: number | undefined;
+  #changes = 0;
+  #calls = 0;
+
+  constructor(private readonly design: Design) {
+    this.all = [...'abcdef'.slice(0, design.size)].map((name) => ({
+      name,
+      changes: new Set(),
+      isStopped: false,
+      isFrozen: false,
+      isFull: false,
+      isDamaged: false,
+      upAtMs: 0,
+    }));
+    this.quorum = Math.floor(design.size / 2) + 1;
+    this.#needed = design.layout === 'erasure-coded' ? design.size / 2 : 1;
+    this.#leader = this.all[0];
+  }
+
+  named(name: string): Replica {
+    const found = this.all.find((each) => each.name === name);
+    if (found === undefined) throw new Error(`there is no node ${name}`);
+    return found;
+  }
+
+  /** Whether the node accepts connections. A frozen one does, but answers nothing. */
+  listens({ isStopped, isDamaged, upAtMs }: Replica): boolean {
+    return !isStopped && !isDamaged && upAtMs <= performance.now();
+  }
+
+  /** The leader, once an election that is needed has had its time. The winner first collects what its voters hold. */
+  leader(): Replica | undefined {
+    if (this.design.layout !== 'failover' || (this.#leader && this.#hasQuorum(this.#leader))) return this.#leader;
+    const winner = this.all.findLast((each) => this.#hasQuorum(each));
+    this.#leader = undefined;
+    this.#electingSinceMs = winner && (this.#electingSinceMs ?? performance.now());
+    if (winner === undefined || performance.now() < (this.#electingSinceMs ?? 0) + this.design.recoveryMs)
+      return undefined;
+    for (const change of this.#readable(this.#peersOf(winner))) winner.changes.add(change);
+    this.#electingSinceMs = undefined;
+    this.#leader = winner;
+    return winner;
+  }
+
+  async write(isId: boolean, key: string, value: string | undefined): Promise<Answer> {
+    const entry = await this.#entry();
+    if (entry === undefined || entry.isFull) return 'failed';
+    const holders = this.#peersOf(entry).filter(({ isFull }) => !isFull);
+    const { withoutQuorum } = this.design;
+    if (holders.length < this.quorum && withoutQuorum === 'fails') return 'failed';
+    this.#changes += 1;
+    const change = { number: this.#changes, isId, key, value };
+    if (isId) this.ids.set(key, change);
+    for (const { changes } of holders) changes.add(change);
+    if (holders.length >= this.quorum) return 'ok';
+    if (withoutQuorum === 'throws') throw new Error('no quorum');
+    return withoutQuorum === 'hangs' ? never() : pause(1000).then(() => 'unknown');
+  }
+
+  /** The nodes from which the application's read gets its answer. */
+  async sources(): Promise<readonly Replica[]> {
+    const entry = await this.#entry();
+    const peers = entry === undefined ? [] : this.#peersOf(entry);
+    if (entry !== undefined && hasLeader(this.design)) return [entry];
+    // Any quorum has one holder of each acknowledged write, but an erasure code needs more of them.
+    const enough = this.#needed + this.all.length - this.quorum;
+    if (peers.length < enough) throw new Error('too few nodes answer');
+    return this.#needed === 1 ? peers.slice(-enough) : peers;
+  }
+
+  /** The changes that can be read from these nodes together. */
+  contents(sources: readonly Replica[]): Iterable<Change> {
+    return sources.length === 1 && sources[0] ? sources[0].changes : this.#readable(sources);
+  }
+
+  /** Whether a change can be read from these nodes together. */
+  canRead(change: Change, sources: readonly Replica[]): boolean {
+    return sources.filter(({ changes }) => changes.has(change)).length >= this.#needed;
+  }
+
+  /** Each node takes what it lacks from those that it reaches. Shards that can never be read again are removed. */
+  repair(): void {
+    for (const replica of this.all.filter((each) => this.#runs(each) && !each.isFull)) {
+      const peers = this.#peersOf(replica);
+      const readable = this.#readable(peers);
+      if (peers.length === this.all.length) replica.changes.clear();
+      for (const change of readable) replica.changes.add(change);
+    }
+  }
+
+  #runs(replica: Replica): boolean {
+    return this.listens(replica) && !replica.isFrozen;
+  }
+
+  /** The running nodes that talk with this one in both directions, itself included. */
+  #peersOf(replica: Replica): readonly Replica[] {
+    const isCut = ({ name }: Replica) => this.links.some((link) => link.includes(name) && link.includes(replica.name));
+    return this.#runs(replica) ? this.all.filter((each) => each === replica || (this.#runs(each) && !isCut(each))) : [];
+  }
+
+  #hasQuorum(replica: Replica): boolean {
+    return this.#peersOf(replica).length >= this.quorum;
+  }
+
+  #readable(sources: readonly Replica[]): readonly Change[] {
+    const held = new Set<Change>();
+    for (const { changes } of sources) for (const change of changes) held.add(change);
+    return this.#needed === 1 ? [...held] : [...held].filter((change) => this.canRead(change, sources));
+  }
+
+  /** The node that takes the client's next call. A call to a frozen one waits until it is resumed. */
+  async #entry(): Promise<Replica | undefined> {
+    await pause(this.design.callMs);
+    const listening = this.all.filter((each) => this.listens(each));
+    this.#calls += 1;
+    const place = this.design.client === 'sticky' ? 0 : this.#calls % listening.length;
+    const entry = hasLeader(this.design) ? this.leader() : listening[place];
+    while (entry?.isFrozen) await pause(1000);
+    return entry && this.#runs(entry) ? entry : undefined;
+  }
+}

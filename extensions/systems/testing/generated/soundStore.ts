@@ -1,0 +1,134 @@
+/** The driver of a sound store in memory, for any design. It has every fault. */
+import type { MachineFaults, Replicated } from '../../driver.ts';
+import type { Sharded } from '../../sharded/driver.ts';
+import { never, pause } from '../memoryCluster.ts';
+import { MemoryShards } from '../memoryShards.ts';
+import { type Design, repairsLazily } from './design.ts';
+import { type Change, type Replica, Replicas } from './replicas.ts';
+
+const SETTLE_MS = 20_000;
+
+/** A driver of either kind, as a plain object whose members can be replaced. */
+export type GeneratedDriver = Replicated | Sharded;
+
+function idsIn(changes: Iterable<Change>): readonly string[] {
+  return [...changes].filter(({ isId }) => isId).map(({ key }) => key);
+}
+
+function keysIn(changes: Iterable<Change>): Record<string, string> {
+  const latest = new Map<string, Change>();
+  for (const change of changes)
+    if (!change.isId && change.number > (latest.get(change.key)?.number ?? 0)) latest.set(change.key, change);
+  const keys: Record<string, string> = {};
+  for (const { key, value } of latest.values()) if (value !== undefined) keys[key] = value;
+  return keys;
+}
+
+/** The methods that begin and end faults. A design that repairs at once does so shortly after each of them. */
+function faultsOf(replicas: Replicas, { repair, recoveryMs }: Design) {
+  const afterwards = (): string => {
+    if (repair === 'at once') setTimeout(() => replicas.repair(), 2 * recoveryMs);
+    return 'it took effect';
+  };
+  const change = async (nodes: readonly string[], to: Partial<Replica>): Promise<string> => {
+    for (const node of nodes) Object.assign(replicas.named(node), to);
+    // The leader may be gone, and an election takes its time from the moment at which that is noticed.
+    replicas.leader();
+    return afterwards();
+  };
+  const start = (node: string) => change([node], { isStopped: false, upAtMs: performance.now() + recoveryMs });
+  const machines: MachineFaults = {
+    async cutLinks(links) {
+      replicas.links = links;
+      return change([], {});
+    },
+    cutPower: (nodes) => change(nodes, { isStopped: true }),
+    fillDisk: (node, isFull) => change([node], { isFull }),
+    damageFile: (node) => change([node], { isDamaged: true }),
+    stopGracefully: (node) => change([node], { isStopped: true }),
+  };
+  return {
+    ...machines,
+    start,
+    stop: (node: string) => change([node], { isStopped: true }),
+    freeze: (node: string, isFrozen: boolean) => change([node], { isFrozen }),
+    async replace(node: string) {
+      Object.assign(replicas.named(node), { isDamaged: false }).changes.clear();
+      await start(node);
+    },
+  };
+}
+
+function replicatedStore(design: Design): Replicated {
+  const replicas = new Replicas(design);
+  const contents = async (node?: string): Promise<Iterable<Change>> => {
+    if (node === undefined) return replicas.contents(await replicas.sources());
+    await pause(design.callMs / 4);
+    const replica = replicas.named(node);
+    if (!replicas.listens(replica)) throw new Error('connection refused');
+    return replica.isFrozen ? never() : replica.changes;
+  };
+  const readValue = async (id: string): Promise<string | undefined> => {
+    const sources = await replicas.sources();
+    const change = replicas.ids.get(id);
+    return change && replicas.canRead(change, sources) ? change.value : undefined;
+  };
+  const repair = async (): Promise<void> => {
+    await pause(design.recoveryMs + 1000);
+    replicas.repair();
+  };
+  return {
+    ...faultsOf(replicas, design),
+    nodes: replicas.all.map(({ name }) => name),
+    quorum: replicas.quorum,
+    settleMs: SETTLE_MS,
+    dynamicQuorum: false,
+    ...(design.layout === 'fixed leader' && { fixedLeader: 'a' }),
+    ...(design.layout === 'failover' && { leader: async () => replicas.leader()?.name }),
+    ...(repairsLazily(design) && { lazyRepair: true }),
+    ...(design.repair.endsWith('on demand') && { repair }),
+    write: (id, value = '') => replicas.write(true, id, value),
+    read: () => contents().then(idsIn),
+    ...(design.hasLocalRead && { readNode: (node: string) => contents(node).then(idsIn) }),
+    ...(design.hasValues && { readValue, valueBytes: 16 }),
+    ...(design.hasKeys && {
+      putKey: (key: string, value: string) => replicas.write(false, key, value),
+      deleteKey: (key: string) => replicas.write(false, key, undefined),
+      readKeys: (node?: string) => contents(node).then(keysIn),
+    }),
+    close: async () => {},
+  };
+}
+
+function shardedStore({ size, recoveryMs, callMs, hasLocalRead, hasKeys }: Design): Sharded {
+  const shards = new MemoryShards(
+    ...(size === 5 ? (['five nodes', 'three replicas'] as const) : []),
+    ...(recoveryMs > 10 ? (['slow start'] as const) : []),
+    ...(recoveryMs > 1000 ? (['slow failover'] as const) : []),
+  );
+  const { putKey, deleteKey, readKeys, readNode, ...others } = shards.withMachines();
+  const slowly =
+    <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
+    (...args: Args) =>
+      pause(callMs).then(() => call(...args));
+  return {
+    ...others,
+    write: slowly(shards.write),
+    read: slowly(shards.read),
+    stop: (node) => shards.stop(node),
+    start: (node) => shards.start(node),
+    replace: (node) => shards.replace(node),
+    forget: (node) => shards.forget(node),
+    throttle: (on) => shards.throttle(on),
+    ...(hasLocalRead && readNode && { readNode }),
+    ...(hasKeys &&
+      putKey &&
+      deleteKey &&
+      readKeys && { putKey: slowly(putKey), deleteKey: slowly(deleteKey), readKeys: slowly(readKeys) }),
+  };
+}
+
+/** Opens a new store of this design. */
+export function soundStore(design: Design): GeneratedDriver {
+  return design.layout === 'sharded' ? shardedStore(design) : replicatedStore(design);
+}

@@ -1,0 +1,156 @@
+/** Tells a generated flaw when it strikes: under which fault, on which role, idle or under load, and from which time on. */
+import type { Link } from '../../history/events.ts';
+import { pause } from '../memoryCluster.ts';
+import type { GeneratedDriver } from './soundStore.ts';
+
+/** The faults under which a flaw can strike. A power loss and a shutdown also end the process, and so count as a crash too. */
+export const triggerFaults = [
+  'crash',
+  'freeze',
+  'partition',
+  'power',
+  'disk-full',
+  'corruption',
+  'rolling-restart',
+  'empty disk',
+] as const;
+
+type TriggerFault = (typeof triggerFaults)[number];
+
+/** What the fault must hit. `one node` is for designs without a leader. */
+export const roles = ['the leader', 'a follower', 'one node', 'a majority', 'all nodes'] as const;
+
+/** When a flaw strikes. */
+export interface Condition {
+  readonly fault: TriggerFault;
+  readonly role: (typeof roles)[number];
+  readonly load: 'always' | 'idle' | 'under load';
+  /** It strikes from the nth time on at which all of the above holds, on one store. */
+  readonly nth: number;
+}
+
+/** How long an empty disk counts as a fault. */
+const REFILL_MS = 3000;
+
+/** The smaller side of a partition: the nodes that have lost most of the others. */
+function sideOf(links: readonly Link[], nodes: readonly string[]): readonly string[] {
+  const lostBy = (node: string) =>
+    nodes.filter((other) => other !== node && links.some((link) => link.includes(node) && link.includes(other)));
+  return nodes.filter((node) => 2 * lostBy(node).length > nodes.length);
+}
+
+/** Watches the calls of a driver. */
+export class Trigger {
+  /** Whether the condition holds now. */
+  isActive = false;
+  /** The nodes that have the fault. */
+  readonly hit = new Set<string>();
+  /** The nodes that are stopped or frozen. */
+  readonly down = new Set<string>();
+  /** The node that led when the fault began. */
+  leader: string | undefined;
+  /** Called each time that the condition begins to hold. */
+  onStrike = (): void => {};
+  #matches = false;
+  #times = 0;
+  #writing = 0;
+
+  constructor(
+    private readonly condition: Condition,
+    private readonly sound: GeneratedDriver,
+  ) {}
+
+  /** The members of the sound driver that begin and end faults, and `write`, which tells load from idleness. */
+  watched(): Partial<GeneratedDriver> {
+    const { sound } = this;
+    const stop = (node: string) =>
+      this.#during('crash', [node], () => sound.stop(node)).finally(() => this.down.add(node));
+    const start = (node: string) => {
+      this.down.delete(node);
+      this.#end(['crash', 'power', 'rolling-restart'], [node]);
+    };
+    return {
+      stop,
+      start: async (node) => {
+        start(node);
+        return sound.start(node);
+      },
+      replace: async (node) => {
+        start(node);
+        this.#end(['corruption'], [node]);
+        setTimeout(() => this.#end(['empty disk'], [node]), REFILL_MS);
+        return this.#during('empty disk', [node], async () => sound.replace?.(node));
+      },
+      ...(sound.freeze && {
+        freeze: (node: string, on: boolean) => {
+          if (on) this.down.add(node);
+          else this.down.delete(node);
+          return this.#toggle('freeze', node, on, async () => sound.freeze?.(node, on));
+        },
+      }),
+      fillDisk: (node, on) => this.#toggle('disk-full', node, on, async () => sound.fillDisk?.(node, on)),
+      cutLinks: (links) => {
+        this.#end(['partition'], sound.nodes);
+        return this.#during('partition', sideOf(links, sound.nodes), async () => sound.cutLinks?.(links));
+      },
+      cutPower: (nodes) => this.#during('power', nodes, async () => sound.cutPower?.(nodes)),
+      damageFile: (node, ...how) => this.#during('corruption', [node], async () => sound.damageFile?.(node, ...how)),
+      stopGracefully: (node) => this.#during('rolling-restart', [node], async () => sound.stopGracefully?.(node)),
+    };
+  }
+
+  /** Counts a write as load while it is under way, but not for longer than a healthy write can take. */
+  noteWrite(ms: number): void {
+    this.#writing += 1;
+    setTimeout(() => {
+      this.#writing -= 1;
+    }, ms);
+  }
+
+  #toggle(fault: TriggerFault, node: string, on: boolean, call: () => Promise<unknown>): Promise<unknown> {
+    if (!on) this.#end([fault], [node]);
+    return this.#during(fault, on ? [node] : [], call);
+  }
+
+  /** The condition is looked at a moment later, when the calls for the other nodes of the same step have come too. */
+  async #during(fault: TriggerFault, nodes: readonly string[], call: () => Promise<unknown>): Promise<unknown> {
+    if (fault !== this.condition.fault || nodes.length === 0) return call();
+    const { sound } = this;
+    const isFirst = this.hit.size === 0;
+    for (const node of nodes) this.hit.add(node);
+    if (isFirst && 'quorum' in sound) this.leader = sound.fixedLeader ?? (await sound.leader?.());
+    await pause(1);
+    const proof = await call();
+    const matches = this.#role === this.condition.role;
+    const begins = matches && !this.#matches && this.#hasWantedLoad;
+    this.#matches = matches;
+    this.isActive &&= matches;
+    this.#times += Number(begins);
+    if (begins && this.#times >= this.condition.nth) {
+      this.isActive = true;
+      this.onStrike();
+    }
+    return proof;
+  }
+
+  #end(faults: readonly TriggerFault[], nodes: readonly string[]): void {
+    if (!faults.includes(this.condition.fault)) return;
+    for (const node of nodes) this.hit.delete(node);
+    this.#matches &&= this.#role === this.condition.role;
+    this.isActive &&= this.#matches;
+  }
+
+  get #role(): Condition['role'] | undefined {
+    const { size } = this.hit;
+    const all = this.sound.nodes.length;
+    if (size === 0) return undefined;
+    if (2 * size > all) return size === all ? 'all nodes' : 'a majority';
+    if (this.condition.role === 'one node') return 'one node';
+    return this.hit.has(this.leader ?? '') ? 'the leader' : 'a follower';
+  }
+
+  get #hasWantedLoad(): boolean {
+    const { load } = this.condition;
+    return load === 'always' || this.#writing >= 2 === (load === 'under load');
+  }
+}
