@@ -9,6 +9,7 @@ export {
   type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
+  EXTRA_NOT_RUN,
   emptyResult,
   type FindingStatus,
   failedFirst,

@@ -1,5 +1,6 @@
 /** Drivers as the kit uses them: without the optional methods that have never worked, and without secrets in their names. */
 import { isObject } from '../../model/util/json.ts';
+import { adviceFor, hasFailed } from './advice.ts';
 import type { SystemDriver } from './driver.ts';
 import type { AnyKind } from './kind.ts';
 import { redact } from './support/secrets.ts';
@@ -30,8 +31,8 @@ export function withoutMethods(
 }
 
 /** The problems of the methods that were taken from this driver. */
-export function failedMethods(kind: AnyKind, { unavailable = {} }: SystemDriver): readonly string[] {
-  return (kind.dispensable ?? []).flatMap((name) => unavailable[name] ?? []);
+export function failedMethods(kind: AnyKind, driver: SystemDriver): readonly string[] {
+  return (kind.dispensable ?? []).flatMap((name) => (hasFailed(name, driver) ? adviceFor([name], driver) : []));
 }
 
 /** Replaces whole strings, however deep they lie in arrays and plain objects. */

@@ -1,7 +1,15 @@
+/** What a run says about the optional members that a driver lacks. */
 import type { SystemDriver } from './driver.ts';
 
-/** What to do about members that a driver lacks, or why it no longer has one of them. */
-export function adviceFor(lacking: readonly string[], { unavailable = {} }: SystemDriver): string {
-  const failed = lacking.filter((name) => unavailable[name] !== undefined);
-  return failed.length > 0 ? `${failed.join('() and ')}() does not work` : `add ${lacking.join(' and ')} to the driver`;
+type Reasons = Pick<SystemDriver, 'unavailable'>;
+
+/** Why a driver lacks these members, if it or the kit has given a reason. Otherwise the advice to add them. */
+export function adviceFor(lacking: readonly string[], { unavailable = {} }: Reasons): string {
+  const reasons = new Set(lacking.flatMap((name) => unavailable[name] ?? []));
+  return reasons.size > 0 ? [...reasons].join('; ') : `add ${lacking.join(' and ')} to the driver`;
+}
+
+/** Whether the kit has taken a method from the driver because it never worked. The reason is then the method's error. */
+export function hasFailed(method: string, { unavailable = {} }: Reasons): boolean {
+  return unavailable[method]?.startsWith(`the driver's ${method}()`) === true;
 }

@@ -23,9 +23,11 @@ export interface FixedGoal<Driver, S extends Step> {
   readonly proof?: readonly string[];
   /** A sound system may be unable to show the situation. Its scenarios must run, but only once. */
   readonly isOptional?: boolean;
+  /** It is optional, comes after all others, and runs only if there is time. A slow system thus still gets its verdict. */
+  readonly isExtra?: boolean;
   /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are not checked. */
   readonly needs?: readonly (keyof Driver & string)[];
-  /** Alternatives of at most six steps, tried in order until one shows the situation. */
+  /** Alternatives, tried in order until one shows the situation. They should be short, since they are not shrunk. */
   readonly scenarios: readonly { readonly name: string; readonly steps: readonly S[] }[];
 }
 

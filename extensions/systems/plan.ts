@@ -65,7 +65,11 @@ function selectedGoals(goals: readonly AnyGoal[], { scenarios: texts = [] }: Sel
     scenarios.filter(({ name }) => some.some((text) => name.toLowerCase().includes(text.toLowerCase())));
   const stray = texts.find((text) => goals.every((goal) => matching(goal, [text]).length === 0));
   if (stray !== undefined) throw new SelectionError(`no fixed scenario has "${stray}" in its name; --list shows them`);
-  return goals.map((goal) => ({ ...goal, scenarios: matching(goal, texts) })).filter(({ scenarios }) => scenarios[0]);
+  // A scenario that was asked for is no extra.
+  return goals
+    .map((goal) => ({ ...goal, scenarios: matching(goal, texts) }))
+    .filter(({ scenarios }) => scenarios.length > 0)
+    .map((goal) => (goal.isExtra ? { ...goal, isExtra: false, isOptional: true } : goal));
 }
 
 /** The first goal of each fault, then the second of each, and so on. A run that is short of time has then met them all. */
@@ -127,7 +131,9 @@ function exemptionOf(
   const check = kind.checks.find(({ properties }) => properties.some((each) => each.id === id));
   const exemption = check?.exemption?.(driver, id);
   if (exemption !== undefined) return exemption;
-  const required = goals.filter(({ properties, isOptional }) => properties.includes(id) && !isOptional);
+  const required = goals.filter(
+    ({ properties, isOptional, isExtra }) => properties.includes(id) && !isOptional && !isExtra,
+  );
   const lacking = lackingFor(required, driver);
   const isRequired = isAskedFor || (subjects.includes(kind.mainSubject) && lacking.some((name) => name !== 'readNode'));
   return lacking.length === 0 || isRequired ? undefined : { status: 'not checked', reason: adviceFor(lacking, driver) };
@@ -139,7 +145,8 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
     situation: goal.situation,
     family: JSON.stringify([goal.situation, goal.scenarios.map(({ steps }) => steps.map((step) => step.do))]),
     ...(goal.proof && { proof: goal.proof }),
-    ...(goal.isOptional && { isOptional: true }),
+    ...((goal.isOptional || goal.isExtra) && { isOptional: true }),
+    ...(goal.isExtra && { isExtra: true }),
     decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
     cases: goal.scenarios.map(({ name, steps }) => ({
       name,
@@ -157,7 +164,13 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const { offered, notTried } = faultsFor(kind, driver, selection);
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
   const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
-  const goals = breadthFirst(kind, selectedGoals(allGoals, selection));
+  const selected = selectedGoals(allGoals, selection);
+  const goals = [false, true].flatMap((extra) =>
+    breadthFirst(
+      kind,
+      selected.filter(({ isExtra = false }) => isExtra === extra),
+    ),
+  );
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
   const unlisted = propertiesWithoutFault(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
   const chosen = selectedProperties(kind, selection).filter(

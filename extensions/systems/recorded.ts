@@ -65,6 +65,11 @@ export class RecordedSystem {
     return this.instance.isReusable && !isFull && slackFor(this.#playing?.purpose ?? purpose) === slackFor(purpose);
   }
 
+  /** Whether it has played this very scenario, and no other. */
+  hasOnlyPlayed({ steps }: SystemScenario): boolean {
+    return this.#played.length > 0 && this.#played.every((each) => each.steps === steps);
+  }
+
   /**
    * Gives undefined if a late answer to the last scenario had broken a promise, so that this one did not begin.
    * @throws DriverError

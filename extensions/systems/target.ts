@@ -194,10 +194,15 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
     const nodes = sizeToOpen(scenario, this.#prepared.driver);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
-    const needsFresh = options.purpose === 'confirm' || options.purpose === 'replay' || scenario.earlier !== undefined;
-    const lane = this.#freeLane(
-      ({ system }) => system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh,
-    );
+    // A missed deadline may need its fault more than once, so the attempts to confirm it share one fresh system.
+    const isConfirming = ({ system }: Lane): boolean =>
+      options.purpose === 'confirm' && system?.serves('confirm') === true && system.hasOnlyPlayed(scenario);
+    const confirming = this.#lanes.find((each) => each.running === undefined && isConfirming(each));
+    const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
+    const needsFresh = (isRerun && confirming === undefined) || scenario.earlier !== undefined;
+    const isPreferred = ({ system }: Lane) =>
+      system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh;
+    const lane = confirming ?? this.#freeLane(isPreferred);
     lane.running = this.#playAll(lane, scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
       if (!(error instanceof DriverError)) throw error;
       if (isOver()) return unplayed(ENDED_FIRST);

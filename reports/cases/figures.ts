@@ -1,6 +1,6 @@
 /** What the histories of a run add up to, in words. */
 import type { CaseResult, Citation, Totals, UnprovenClaim } from '../../engine/search/index.ts';
-import { NOT_BROUGHT_ABOUT } from '../../engine/search/index.ts';
+import { EXTRA_NOT_RUN, NOT_BROUGHT_ABOUT } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { counted } from '../text.ts';
 import { missedTargets } from './hits.ts';
@@ -63,11 +63,13 @@ export function faultLine({ faults }: Totals): string {
 /** What the target says that no case tries, and the faults and outages that the histories lack. */
 export function notTriedIn(
   { notTried = [], faults = [] }: Pick<CaseRecord, 'notTried' | 'faults'>,
-  { totals }: CaseResult,
+  { totals, goals }: CaseResult,
 ): readonly string[] {
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
   const ms = totals?.longestOutageMs;
+  const extras = goals.filter(({ obstacle }) => obstacle === EXTRA_NOT_RUN).length;
   return [
+    ...(extras > 0 ? [`${counted(extras, 'extra scenario')}, since the run ended first (see --time)`] : []),
     ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
     ...missedTargets(faults, totals?.hits),
     ...notTried,

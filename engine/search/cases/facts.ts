@@ -1,6 +1,6 @@
 /** What a certificate states: only what happened in its scenarios, and what they were meant to show but did not. */
 import { distinctBy } from '../../../model/util/lists.ts';
-import type { CaseGoalResult, CaseResult } from './result.ts';
+import { type CaseGoalResult, type CaseResult, EXTRA_NOT_RUN } from './result.ts';
 import type { Evidence } from './summary.ts';
 
 /** What one fixed scenario has shown. */
@@ -41,7 +41,7 @@ export function unseenIn({ goals, evidence = [] }: CaseResult, passed: readonly 
   const missingFor = ({ obstacle, situation, proof = [] }: CaseGoalResult): readonly string[] =>
     obstacle === undefined ? proof.filter((each) => !isShown(each)) : [situation];
   const unseen = goals
-    .filter(({ decides }) => decides.every((id) => passed.includes(id)))
+    .filter(({ decides, obstacle }) => obstacle !== EXTRA_NOT_RUN && decides.every((id) => passed.includes(id)))
     .map((goal) => ({ bug: goal.name ?? goal.situation, missing: missingFor(goal), obstacle: goal.obstacle }))
     .filter(({ missing }) => missing.length > 0);
   return distinctBy(unseen, ({ bug, missing }) => [bug, ...missing].join());

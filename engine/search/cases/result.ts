@@ -29,7 +29,7 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 }
 
 /** What became of a goal. It was reached unless it has an obstacle. */
-export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family'> {
+export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra'> {
   /** That of its first case. Released shards lack it. */
   readonly name?: string | undefined;
   readonly evidence?: Evidence;
@@ -38,13 +38,14 @@ export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family'> {
 }
 
 /** A goal without its cases, as results keep it. */
-export function goalResult({ cases, family: _, ...goal }: Goal<unknown>): CaseGoalResult {
+export function goalResult({ cases, family: _, isExtra: __, ...goal }: Goal<unknown>): CaseGoalResult {
   return { ...goal, name: cases[0]?.name };
 }
 
 /** The result of a goal before any of its cases has run. */
 export function pendingGoal(goal: Goal<unknown>, obstacle: string): CaseGoalResult {
-  return goal.obstacle === undefined ? { ...goalResult(goal), obstacle, isPending: true } : goalResult(goal);
+  if (goal.obstacle !== undefined) return goalResult(goal);
+  return { ...goalResult(goal), ...(goal.isExtra ? { obstacle: EXTRA_NOT_RUN } : { obstacle, isPending: true }) };
 }
 
 /** The result of a goal if this run of one of its cases has shown its situation. */
@@ -53,6 +54,9 @@ export function reachedGoal(goal: Goal<unknown>, checked: Checked<unknown>): Cas
   const evidence = checked.evidence?.find(({ situation }) => situation === goal.situation);
   return { ...goalResult(goal), ...(evidence && { evidence }) };
 }
+
+/** The obstacle of an extra goal whose cases have not run. */
+export const EXTRA_NOT_RUN = 'there was no time for this extra scenario';
 
 /** The obstacle of a goal for whose cases there was no time. */
 export const OUT_OF_TIME = 'the run ended first (see --time)';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TargetError } from '../../../adapters/adapter.ts';
 import type { CaseOptions, CasePlace } from './context.ts';
-import { mergeResults } from './result.ts';
+import { EXTRA_NOT_RUN, mergeResults } from './result.ts';
 import { searchCases } from './searchCases.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
 import { caseVerdict } from './verdict.ts';
@@ -242,7 +242,7 @@ describe('where each run takes ten seconds', () => {
     }
   });
 
-  test('an optional case that had no time forbids a certificate', async () => {
+  test('an optional case that had no time forbids a certificate, and an extra one does not', async () => {
     const { target } = slow(sound);
     const goal = (number: number) => ({
       situation: 'zero was stored',
@@ -252,6 +252,10 @@ describe('where each run takes ten seconds', () => {
     });
     const within = (timeLimitMs: number) => searched({ ...target, goals: [goal(0), goal(1)] }, { timeLimitMs });
     expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
+    const goals = [goal(0), ...[1, 2, 3, 4, 5, 6, 7, 8].map((number) => ({ ...goal(number), isExtra: true }))];
+    const result = await searched({ ...target, goals }, { timeLimitMs: 100_000, runs: 2 });
+    expect(result).toMatchObject({ verdict: 'conforms', runs: 2 });
+    expect(result.goals.at(-1)?.obstacle).toBe(EXTRA_NOT_RUN);
   });
 
   test('bail leaves half a minute for shrinking', async () => {

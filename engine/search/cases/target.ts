@@ -44,6 +44,8 @@ export interface Goal<Case> {
   readonly proof?: readonly string[];
   /** Its cases must run, but only once, and need not show the situation. */
   readonly isOptional?: boolean;
+  /** It is optional, and runs only if there is time. The report lists it as not tried otherwise, and the verdict does not wait for it. */
+  readonly isExtra?: boolean;
   /** Goals of one family have alike alternatives. The alternative that has worked for one is tried first for the others. */
   readonly family?: string;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */

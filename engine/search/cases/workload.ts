@@ -95,6 +95,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #context: CaseContext<Case, Run, F>;
   readonly #attempts: number;
   readonly #placeOf: Numbering;
+  readonly #beganMs = performance.now();
   /** The runs of each case, by its name. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
   /** For each family of goals, the place of the alternative that has last shown its situation. */
@@ -125,6 +126,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   *#pursueAll(group: readonly Goal<Case>[], all: readonly Goal<Case>[]): Trials<Case> {
     const { budget, result } = this.#context;
     for (const goal of group) {
+      if (goal.isExtra && !this.#hasTimeForExtra()) continue;
       const outcome = yield* this.#pursue(goal);
       if (outcome.obstacle === undefined || !budget.isSearchOver) result.goals[all.indexOf(goal)] = outcome;
     }
@@ -152,6 +154,14 @@ class FixedCases<Case, Run, F extends CaseFailure> {
           return { ...goalResult(goal), obstacle };
       }
     return { ...goalResult(goal), obstacle };
+  }
+
+  /** Extra cases leave the generated ones the time that those are likely to need, but at most half of all. */
+  #hasTimeForExtra(): boolean {
+    const { budget, options } = this.#context;
+    const meanMs = (performance.now() - this.#beganMs) / Math.max(1, this.#runs.size);
+    const generatedMs = Math.min(options.runs * (meanMs + 1), (options.timeLimitMs ?? 0) / 2);
+    return performance.now() + meanMs + generatedMs < budget.searchEndMs;
   }
 
   /** Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed. */

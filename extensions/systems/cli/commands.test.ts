@@ -148,7 +148,7 @@ test('doctor says what to add', { tags: 'long' }, async () => {
 
 test('generate writes valid fixtures', async () => {
   const to = join(folder, 'generated');
-  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '7 fixtures'));
+  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '9 fixtures'));
   expect((await cli('validate', ...readdirSync(to).map((name) => join(to, name)))).code).toBe(0);
 });
 

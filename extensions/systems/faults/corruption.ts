@@ -3,6 +3,7 @@ import { between, oneOf, optional } from '../../../model/util/schema.ts';
 import { damage } from '../nemesis/damage.ts';
 import { canLoseDisk, cannotRefill } from '../replicated/quorum.ts';
 import { write, writers } from '../replicated/scenario.ts';
+import { stayIdle } from '../sharded/scenarios.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 import { placesOf, stepsOf, survives } from './goals.ts';
 
@@ -67,7 +68,6 @@ export const corruption: Fault = {
   },
   actions: [action],
   obstacle: cannotRefill,
-  canHit: (driver, role) => canLoseDisk(driver) && (role === 'follower' || driver.fixedLeader === undefined),
   replicatedGoals(driver) {
     if (!canLoseDisk(driver)) return [];
     return [
@@ -76,7 +76,18 @@ export const corruption: Fault = {
     ];
   },
   shardedGoals(driver) {
-    const last = damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? '');
-    return driver.replicas > 1 ? [survives(name, 'a bit flips in a file of one node', last)] : [];
+    const flipped = survives(
+      name,
+      'a bit flips in a file of one node',
+      damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? ''),
+    );
+    const truncated = survives(
+      name,
+      'a file of one node is truncated, idle',
+      stayIdle,
+      write,
+      damaged({ how: 'truncate', pick: 3000 }, 'node1'),
+    );
+    return driver.replicas > 1 ? [flipped, { ...truncated, isExtra: true }] : [];
   },
 };

@@ -1,4 +1,6 @@
-import { heal, hold, rolesOf, write, writers } from '../replicated/scenario.ts';
+import type { Replicated } from '../driver.ts';
+import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';
+import { heal, hold, type ReplicatedGoal, rolesOf, stop, write, writers } from '../replicated/scenario.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 import { placesOf, stepsOf, survives, wasMet } from './goals.ts';
@@ -19,9 +21,15 @@ async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
 }
 
 /** A server may exit on a full disk, or refuse writes until it is restarted. So each is left stopped, to be started again. */
-async function end(nodes: Nodes): Promise<void> {
-  await nodes.stop(nodes.outages.under(name));
-  await Promise.all(nodes.ends(name, 'its disk has room').map((node) => fill(nodes, node, false)));
+async function end(nodes: Nodes, among = nodes.driver.nodes): Promise<void> {
+  await nodes.stop(nodes.outages.under(name).filter((node) => among.includes(node)));
+  await Promise.all(nodes.ends(name, 'its disk has room', among).map((node) => fill(nodes, node, false)));
+}
+
+async function makeRoom(step: FaultStep, { nodes }: Cluster): Promise<void> {
+  const hit = nodes.outages.under(name).filter((node) => step.nodes.includes(node));
+  await end(nodes, hit);
+  await nodes.start(hit);
 }
 
 const supply: Supply = {
@@ -39,6 +47,18 @@ const supply: Supply = {
 const full = stepsOf(name);
 const proof = [wasMet(name)];
 
+/** Followers may confirm what they could not store. That shows only if they have to go on without the others. */
+function withoutTheOthers(driver: Replicated): readonly ReplicatedGoal[] {
+  if (driver.fixedLeader !== undefined || isDynamic(driver) || toleratedOutages(driver) === 0) return [];
+  const roles = rolesOf(driver);
+  const most = roles.slice(0, roles.length - toleratedOutages(driver));
+  const steps = [full(...most), write, stop(...roles.slice(most.length)), stepsOf('make-room')(...most), write];
+  return [
+    { ...survives(name, 'only nodes whose disks were full go on, idle', write, ...steps), isExtra: true },
+    { ...survives(name, 'only nodes whose disks were full go on, under load', writers, ...steps), isExtra: true },
+  ];
+}
+
 /** The disks of nodes have no room left. */
 export const diskFull: Fault = {
   name,
@@ -54,9 +74,17 @@ export const diskFull: Fault = {
       description: 'Fills the disks of nodes. Healing crashes the nodes, makes room, and starts them.',
       weight: 2,
       hits: 'any',
-      endedBy: 'heal',
+      endedBy: 'make-room',
       describe: (nodes) => `fill the disk of ${nodes}`,
       apply,
+    },
+    {
+      name: 'make-room',
+      description: 'Crashes those of the nodes whose disks are full, makes room, and starts them.',
+      weight: 0,
+      hits: 'any',
+      describe: (nodes) => `make room on ${nodes}`,
+      apply: makeRoom,
     },
   ],
   end,
@@ -64,7 +92,7 @@ export const diskFull: Fault = {
     // A server first uses up the files that it has allocated in advance.
     const wait = hold(driver, 1000);
     const steps = [writers, full('leader'), wait, heal, full(...rolesOf(driver)), wait];
-    return [{ ...survives(name, 'disks are full', ...steps), proof }];
+    return [{ ...survives(name, 'disks are full', ...steps), proof }, ...withoutTheOthers(driver)];
   },
   shardedGoals(driver) {
     const all = placesOf(driver);

@@ -76,8 +76,8 @@ export interface Fault {
   /** Completes "b was ..." in a certificate. A fault of links uses the text of its events instead. */
   readonly state?: string;
   /**
-   * How many nodes it can hit at once. A replicated store gets it on each such target, under load and idle, by its first
-   * action, unless a fixed scenario does that already. Without a reach, it gets only the fault's own scenarios.
+   * How many nodes it can hit at once. The report names the targets within that reach which it has not hit. If its first
+   * action outlasts the step, the kinds' grids bring it to each of them, under load and idle.
    */
   readonly reach?: 'minority' | 'all';
   /** The driver's methods that it calls. The first injects it, and returns the proof. */
@@ -94,8 +94,6 @@ export interface Fault {
   end?(nodes: Nodes): Promise<void>;
   /** Why this design cannot be given the fault, although its driver has the methods. */
   obstacle?(driver: Store): string | undefined;
-  /** Whether a replicated store can be given the fault on a node in this role. True when absent. */
-  canHit?(driver: Replicated, role: 'leader' | 'follower'): boolean;
   /** Its fixed scenarios for a replicated store. The first should be quick, since it runs before the other faults' second. */
   replicatedGoals?(driver: Replicated): readonly FixedGoal<Replicated, ReplicatedStep>[];
   /** Its fixed scenarios for a sharded store. They should be few, since such nodes tend to start slowly. */

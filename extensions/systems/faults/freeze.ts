@@ -1,7 +1,5 @@
-import { freeze as freezeStep, rolesOf, scenario, write, writers } from '../replicated/scenario.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Fault } from './fault.ts';
-import { wasInForce } from './goals.ts';
 
 const name = 'freeze';
 
@@ -38,9 +36,4 @@ export const freeze: Fault = {
     },
   ],
   end: (nodes) => nodes.resume(nodes.outages.nodes('frozen')),
-  replicatedGoals(driver) {
-    const all = freezeStep(...rolesOf(driver));
-    const scenarios = scenario('all nodes freeze under load', writers, all, write);
-    return [{ properties: ['DU-1', 'WQ-3', 'WQ-6'], situation: wasInForce(name), isOptional: true, scenarios }];
-  },
 };

@@ -20,7 +20,7 @@ export type Target = keyof typeof targets;
 /** What a fault can hit in a cluster of this size. */
 export function targetsIn({ reach }: Fault, size: number, hasLeader: boolean): readonly Target[] {
   if (reach === undefined) return [];
-  if (size === 1) return ['all'];
+  if (size === 1) return reach === 'all' ? ['all'] : [];
   const single: readonly Target[] = hasLeader ? ['follower', 'leader'] : ['node'];
   if (reach === 'minority') return single;
   return size === 2 ? [...single, 'all'] : [...single, 'majority', 'all'];
@@ -38,8 +38,9 @@ class Hits {
   readonly #times = new Map<string, number>();
   #loadStep = -1;
   #isLoadRecorded = false;
-  /** Whether a fault of this scenario may have caused an election. */
-  #mayHaveElected = false;
+  /** The line of the last fault of this scenario that may have caused an election. */
+  #unsettledAt = 0;
+  #line = 0;
   readonly #membership: Membership;
   readonly #outages: Outages;
 
@@ -48,13 +49,14 @@ class Hits {
     this.#outages = context.view(Outages);
   }
 
-  readonly follow: Follower = (event) => {
+  readonly follow: Follower = (event, line) => {
+    this.#line = line;
     if (event.type === 'fault' && event.edge === 'begins') this.#spread(event);
     else if (event.type === 'fault' || event.type === 'step') this.#count();
     else if (event.type === 'observed' && event.what === 'load') this.#isLoadRecorded = event.value === true;
     else if (event.type === 'scenario') {
       this.#loadStep = event.steps.findIndex((step) => step.do === 'startWriters');
-      this.#mayHaveElected = false;
+      this.#unsettledAt = 0;
     }
   };
 
@@ -66,7 +68,7 @@ class Hits {
     const isIdle = !this.#isLoadRecorded && (this.#loadStep < 0 || this.#loadStep > this.context.step);
     for (const [fault, nodes] of this.#spreading) {
       const target = this.#targetOf(nodes);
-      this.#mayHaveElected ||= target !== 'follower';
+      if (target !== 'follower') this.#unsettledAt = this.#line;
       if (target === undefined) continue;
       const key = `${fault} ${target} ${isIdle}`;
       const times = (this.#times.get(key) ?? 0) + 1;
@@ -78,11 +80,13 @@ class Hits {
 
   /** Undefined for a minority whose role is not known. */
   #targetOf(hit: readonly string[]): Target | undefined {
-    const { nodes, hasLeader, leader } = this.#membership;
+    const { nodes, hasLeader, leader, named } = this.#membership;
     const group = groupOf(hit.length, nodes.length);
     if (group !== undefined || !hasLeader) return group ?? 'node';
-    if (this.#mayHaveElected && this.context.header.driver.fixedLeader === undefined) return undefined;
-    return hit.some((node) => node === leader) ? 'leader' : 'follower';
+    const isUnchanged = this.#unsettledAt === 0 || this.context.header.driver.fixedLeader !== undefined;
+    const current = isUnchanged ? leader : named.line > this.#unsettledAt && named.node;
+    if (!current) return undefined;
+    return hit.some((node) => node === current) ? 'leader' : 'follower';
   }
 }
 

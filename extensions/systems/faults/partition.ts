@@ -6,9 +6,9 @@ import { nodeOf } from '../nemesis/machine.ts';
 import { toleratedOutages } from '../replicated/quorum.ts';
 import {
   countCopies,
+  followersOf,
   heal,
   hold,
-  inTurn,
   patientWrite,
   type ReplicatedGoal,
   rolesOf,
@@ -16,6 +16,7 @@ import {
   write,
   writers,
 } from '../replicated/scenario.ts';
+import { settle, stayIdle } from '../sharded/scenarios.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 import { placesOf, stepsOf, survives } from './goals.ts';
@@ -116,7 +117,8 @@ function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
   if (driver.nodes.length === 1) return [];
   // Idle links carry little, and a system needs time to act on their silence.
   const wait = hold(driver, 2000);
-  const followers = survives(name, 'followers are cut off in turn', writers, ...inTurn(driver, stepsOf(name)));
+  const spare = followersOf(driver).slice(0, Math.max(1, toleratedOutages(driver)));
+  const followers = survives(name, 'followers are cut off', writers, cut('apart', ...spare), write);
   const bridged = survives(name, 'one node bridges a partition', writers, cut('bridge', 'leader'), wait, write);
   const oneWay = [writers, cut('incoming', 'leader'), wait, heal, cut('outgoing', 'leader'), wait];
   return [
@@ -136,17 +138,12 @@ export const partition: Fault = {
   supply,
   actions: [cutLinks, reconnect],
   end,
-  canHit: ({ nodes }) => nodes.length > 1,
   replicatedGoals,
   shardedGoals(driver) {
     const all = placesOf(driver);
-    const steps = [
-      cut('apart', ...all.slice(0, 1)),
-      write,
-      { do: 'settle' } as const,
-      cut('apart', ...all.slice(-1)),
-      write,
-    ];
-    return driver.replicas > 1 ? [survives(name, 'a node is cut off', ...steps)] : [];
+    const first = cut('apart', ...all.slice(0, 1));
+    const steps = [first, write, settle, cut('apart', ...all.slice(-1)), write];
+    const idle = survives(name, 'a node is cut off, idle', stayIdle, write, ...steps, settle, first, write);
+    return driver.replicas > 1 ? [survives(name, 'a node is cut off', ...steps), { ...idle, isExtra: true }] : [];
   },
 };

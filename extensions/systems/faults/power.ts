@@ -1,16 +1,7 @@
 import type { Replicated } from '../driver.ts';
 import { cutPower } from '../nemesis/powerLoss.ts';
 import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';
-import {
-  countCopies,
-  followersOf,
-  heal,
-  type ReplicatedGoal,
-  rolesOf,
-  start,
-  write,
-  writers,
-} from '../replicated/scenario.ts';
+import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from '../replicated/scenario.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 import { placesOf, stepsOf, survives } from './goals.ts';
 
@@ -36,26 +27,14 @@ const supply: Supply = {
   }),
 };
 
-/** The leader's disk must not hide that the followers do not sync, so they are read before it returns. */
-function withoutTheLeader(driver: Replicated): readonly ReplicatedGoal[] {
-  if (toleratedOutages(driver) === 0 || driver.quorum === 1) return [];
-  const outage = [cut(...rolesOf(driver)), start(...followersOf(driver))];
-  if (driver.fixedLeader === undefined)
-    return isDynamic(driver)
-      ? []
-      : [survives(name, 'only the followers return from a power loss', writers, ...outage, write)];
-  const counted = survives(name, 'the followers are read after a power loss', write, ...outage, countCopies);
-  return driver.readNode ? [{ ...counted, properties: ['WQ-3'] }] : [];
-}
-
 function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
-  const roles = rolesOf(driver);
-  const all = cut(...roles);
-  const majority = cut(...roles.slice(-Math.floor(roles.length / 2) - 1));
+  const all = cut(...rolesOf(driver));
+  const canFailOver = driver.fixedLeader === undefined && !isDynamic(driver) && toleratedOutages(driver) > 0;
+  // The leader's disk must not hide that the followers do not sync, so they are read before it returns.
+  const withoutLeader = [writers, all, start(...followersOf(driver)), write];
   return [
     survives(name, 'all nodes lose power under load', writers, all, heal, all),
-    ...withoutTheLeader(driver),
-    survives(name, 'the leader loses power, and then a majority', writers, cut('leader'), write, heal, majority),
+    ...(canFailOver ? [survives(name, 'only the followers return from a power loss', ...withoutLeader)] : []),
   ];
 }
 

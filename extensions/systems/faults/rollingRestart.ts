@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { flag, optional } from '../../../model/util/schema.ts';
 import type { Replicated } from '../driver.ts';
 import { type ReplicatedGoal, rolesOf, write, writers } from '../replicated/scenario.ts';
+import { stayIdle } from '../sharded/scenarios.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 import { placesOf, stepsOf, survives } from './goals.ts';
 
@@ -38,9 +39,11 @@ const action: Action<Pace> = {
   apply,
 };
 
+const patiently = stepsOf<Pace>(name, { patient: true });
+
 function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
-  const slowly = stepsOf<Pace>(name, { patient: true })(...rolesOf(driver).slice(-2));
-  const served = { properties: ['DU-1', 'WQ-12', 'RD-1'] };
+  const slowly = patiently(...rolesOf(driver));
+  const served = { properties: ['DU-1', 'WQ-12', 'RD-1'], isExtra: true };
   return [
     survives(name, IN_TURN, writers, stepsOf(name)(...rolesOf(driver))),
     { ...survives(name, 'nodes are shut down for a while, idle', write, slowly), ...served },
@@ -63,5 +66,11 @@ export const rollingRestart: Fault = {
   },
   actions: [action],
   replicatedGoals,
-  shardedGoals: (driver) => [survives(name, IN_TURN, stepsOf(name)(...placesOf(driver)))],
+  shardedGoals: (driver) => [
+    survives(name, IN_TURN, stepsOf(name)(...placesOf(driver))),
+    {
+      ...survives(name, 'nodes are shut down for a while, idle', stayIdle, write, patiently(...placesOf(driver))),
+      isExtra: true,
+    },
+  ],
 };

@@ -59,7 +59,9 @@ export class ReplicatedCluster implements Cluster {
     this.#load.start(4 * this.liveness.patienceMs);
     if (!this.hasQuorum || !(await this.liveness.write())) return;
     await this.#load.advance(WRITES.atLeast, this.run.settleMs / 4);
-    await this.#load.advance(WRITES.toWarmUp - WRITES.atLeast, Math.min(1000, this.run.settleMs / 10));
+    // A store with little data may never have flushed or rotated a file.
+    const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
+    await this.#load.advance(lacking, Math.min(1000, this.run.settleMs / 10));
   }
 
   async write(): Promise<void> {
@@ -67,10 +69,10 @@ export class ReplicatedCluster implements Cluster {
     if (this.hasQuorum) {
       if (!(await liveness.write())) return;
       await this.#probes.expectCrashes();
-      await this.#load.advance(WRITES.inAStep, liveness.patienceMs);
+      await this.#load.advance(WRITES.inAStep, liveness.glanceMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
-      await Promise.all([client.write(liveness.patienceMs), liveness.read()]);
+      await Promise.all([client.write(liveness.glanceMs), liveness.read(liveness.glanceMs)]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
   }

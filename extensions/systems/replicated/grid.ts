@@ -1,10 +1,13 @@
-/** Gives each fault to each target, under load and idle, unless a written scenario does that already. */
+/**
+ * Gives each fault that outlasts its step to each target, under load and idle. The fault comes three times in a
+ * scenario, since a flaw may need more than one: once on a cluster at rest, and then twice in quick succession.
+ */
 import type { Replicated } from '../driver.ts';
-import type { Fault, FaultStep } from '../faults/fault.ts';
+import type { Fault } from '../faults/fault.ts';
 import { stepsOf, wasInForce } from '../faults/goals.ts';
-import { groupOf, type Target, targets, targetsIn } from '../faults/hits.ts';
-import { isLeaderless, toleratedOutages } from './quorum.ts';
-import { inTurn, type ReplicatedGoal, rolesOf, write, writers } from './scenario.ts';
+import { type Target, targets, targetsIn } from '../faults/hits.ts';
+import { isDynamic, isLeaderless, toleratedOutages } from './quorum.ts';
+import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from './scenario.ts';
 import type { NodeRef, ReplicatedStep } from './step.ts';
 
 /** What a fault can hit on this driver. */
@@ -12,79 +15,69 @@ export function targetsOf(fault: Fault, driver: Replicated): readonly Target[] {
   return targetsIn(fault, driver.nodes.length, !isLeaderless(driver));
 }
 
-/** A majority spares the leader, which is then the node that may go on alone. */
-function rolesFor(target: Target, driver: Replicated): readonly NodeRef[] {
+/**
+ * The nodes that are hit first, and those that are hit afterwards. They differ, because a client may be stuck on one
+ * node but not on two. The first majority spares the leader, which is then the node that may go on alone.
+ */
+function nodesFor(target: Target, driver: Replicated): readonly [first: readonly NodeRef[], later: readonly NodeRef[]] {
   const roles = rolesOf(driver);
-  if (target === 'all') return roles;
-  if (target === 'majority') return roles.slice(0, Math.floor(roles.length / 2) + 1);
-  return target === 'follower' ? roles.slice(0, 1) : ['leader'];
-}
-
-/** What a step hits. A fault that reaches only a minority hits the nodes of a longer list in turn. */
-function hitBy({ nodes }: FaultStep, { reach }: Fault, driver: Replicated): readonly Target[] {
-  const group = reach === 'all' ? groupOf(nodes.length, driver.nodes.length) : undefined;
-  if (group !== undefined) return [group];
-  if (isLeaderless(driver)) return ['node'];
-  if (reach === 'all') return [nodes.includes('leader') ? 'leader' : 'follower'];
-  return nodes.map((node) => (node === 'leader' ? 'leader' : 'follower'));
-}
-
-/** Whether a scenario begins with this fault on this target, and tries the store under it. */
-function covers(
-  steps: readonly ReplicatedStep[],
-  fault: Fault,
-  target: Target,
-  isIdle: boolean,
-  driver: Replicated,
-): boolean {
-  const place = steps.findIndex((step) => 'nodes' in step);
-  const step = steps[place];
-  const [action] = fault.actions;
-  if (step === undefined || !('nodes' in step) || step.do !== action?.name) return false;
-  const isTried = action.endedBy === undefined || target === 'all' || steps[place + 1]?.do === 'write';
-  return isTried && isIdle === (steps[0]?.do !== 'startWriters') && hitBy(step, fault, driver).includes(target);
+  const followers = followersOf(driver);
+  const majority = Math.floor(roles.length / 2) + 1;
+  switch (target) {
+    case 'all':
+      return [roles, roles];
+    case 'majority':
+      return [roles.slice(0, majority), roles.slice(-majority)];
+    case 'leader':
+      return [['leader'], [driver.leader ? 'newLeader' : 'leader']];
+    case 'follower':
+      return [followers.slice(0, 1), followers.slice(-1)];
+    case 'node':
+      return [roles.slice(0, 1), roles.slice(-1)];
+  }
 }
 
 function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly ReplicatedStep[] {
   const [action] = fault.actions;
-  const on = stepsOf(action?.name ?? '');
-  if (action?.endedBy === undefined) return [on(...rolesFor(target, driver))];
-  // Without a fixed leader, a node that hangs but does not refuse may be the one that the client is stuck on.
-  const mayTrapClient = driver.fixedLeader === undefined && action.endedBy !== 'start' && action.endedBy !== 'heal';
-  const isSpare = (target === 'follower' || target === 'node') && toleratedOutages(driver) > 0;
-  return mayTrapClient && isSpare ? inTurn(driver, on) : [on(...rolesFor(target, driver)), write];
+  if (action?.endedBy === undefined) return [];
+  const hit = stepsOf(action.name);
+  const [first, later] = nodesFor(target, driver);
+  // A node counts for a dynamic quorum only once it has rejoined, so such a cluster comes to rest between faults.
+  if (isDynamic(driver)) return [hit(...first), write, heal, hit(...later), write, heal, hit(...later), write];
+  const end = stepsOf(action.endedBy)(...rolesOf(driver));
+  const steps = [hit(...first), write, end, write, hit(...later), end, hit(...later)];
+  // The leader's disk must not hide what the followers have lost, so they are read before it returns.
+  const canFailOver = driver.fixedLeader === undefined && toleratedOutages(driver) > 0;
+  const followersFirst = target === 'all' && action.endedBy === 'start' && canFailOver;
+  return [...steps, ...(followersFirst ? [start(...followersOf(driver))] : []), write];
 }
 
-function goalFor(fault: Fault, target: Target, isIdle: boolean, driver: Replicated): ReplicatedGoal {
-  const name = `${fault.name} of ${targets[target]}, ${isIdle ? 'idle' : 'under load'}`;
-  const isMinority = target !== 'majority' && target !== 'all';
-  return {
-    properties: ['DU-1', 'WQ-3', 'WQ-6', 'WQ-13', 'SC-24', ...(isMinority ? ['WQ-12', 'RD-1'] : [])],
-    situation: wasInForce(fault.name),
-    isOptional: true,
-    // The load would use up whatever a store acknowledges ahead of its replicas, before the fault is recorded.
-    scenarios: [{ name, steps: [isIdle ? write : writers, ...stepsFor(fault, target, driver)] }],
+/** The goals of the grid. An idle cluster matters, since the load uses up what a store acknowledges ahead of its replicas. */
+export function gridGoals(faults: readonly Fault[], driver: Replicated): readonly ReplicatedGoal[] {
+  const goalFor = (fault: Fault, target: Target, isIdle: boolean): readonly ReplicatedGoal[] => {
+    const steps = stepsFor(fault, target, driver);
+    const name = `${fault.name} of ${targets[target]}, ${isIdle ? 'idle' : 'under load'}`;
+    const goal = {
+      properties: [
+        'DU-1',
+        'WQ-3',
+        'WQ-6',
+        'WQ-12',
+        'WQ-13',
+        'SC-24',
+        ...(target === 'majority' || target === 'all' ? [] : ['RD-1']),
+      ],
+      situation: wasInForce(fault.name),
+      isExtra: true,
+      scenarios: [{ name, steps: [isIdle ? write : writers, ...steps] }],
+    };
+    return steps.length === 0 ? [] : [goal];
   };
-}
-
-/** @param written the other goals. Only those count that always run. */
-export function gridGoals(
-  faults: readonly Fault[],
-  driver: Replicated,
-  written: readonly ReplicatedGoal[],
-): readonly ReplicatedGoal[] {
-  const certain = written.flatMap(({ scenarios, needs = [] }) =>
-    scenarios.length === 1 && needs.every((name) => driver[name]) ? scenarios : [],
-  );
-  return faults.flatMap((fault) => {
-    const possible = targetsOf(fault, driver).filter(
-      (target) => fault.canHit?.(driver, target === 'leader' ? 'leader' : 'follower') !== false,
-    );
-    return [true, false].flatMap((isIdle) =>
-      possible
+  return faults.flatMap((fault) =>
+    [true, false].flatMap((isIdle) =>
+      targetsOf(fault, driver)
         .toReversed()
-        .filter((target) => !certain.some(({ steps }) => covers(steps, fault, target, isIdle, driver)))
-        .map((target) => goalFor(fault, target, isIdle, driver)),
-    );
-  });
+        .flatMap((target) => goalFor(fault, target, isIdle)),
+    ),
+  );
 }

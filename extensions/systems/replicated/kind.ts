@@ -1,3 +1,4 @@
+import { adviceFor } from '../advice.ts';
 import type { Replicated } from '../driver.ts';
 import { targets } from '../faults/hits.ts';
 import { faults } from '../faults/index.ts';
@@ -15,24 +16,23 @@ import type { ReplicatedStep } from './step.ts';
 import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
 import { swarm } from './swarm.ts';
 
-/** Each fault's first goal, then those of the checks, then the faults' others, and last what is left of the grid. */
+/** Each fault's first goal, then those of the checks, then the faults' others, and last the grid. */
 function goals(driver: Replicated, ofChecks: readonly ReplicatedGoal[]): readonly ReplicatedGoal[] {
   const offered = offeredBy(driver, faults);
   const ofFaults = offered.map((fault) => fault.replicatedGoals?.(driver) ?? []);
-  const written = [
-    ...ofFaults.flatMap((own) => own.slice(0, 1)),
-    ...ofChecks,
-    ...ofFaults.flatMap((own) => own.slice(1)),
-  ];
-  return [...written, ...gridGoals(offered, driver, written)];
+  const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
+  return [...firsts, ...ofChecks, ...ofFaults.flatMap((own) => own.slice(1)), ...gridGoals(offered, driver)];
 }
 
 function notTried(driver: Replicated): readonly string[] {
   const hasFailover = driver.fixedLeader === undefined;
   return [
     `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
-    `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', a bridged or one-way partition, or a leader that is cut off' : ''}`,
-    ...(driver.compact ? [] : ['catching up after the log was discarded (add compact to the driver)']),
+    `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', or in a bridged or one-way partition' : ''}`,
+    ...(hasFailover
+      ? []
+      : ['whether a follower keeps its copy through a crash or a power loss, since the fixed leader refills it']),
+    ...(driver.compact ? [] : [`catching up after the log was discarded (${adviceFor(['compact'], driver)})`]),
     ...(driver.dynamicQuorum === undefined && isDynamic(driver)
       ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
       : []),

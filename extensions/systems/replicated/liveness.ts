@@ -5,7 +5,7 @@ import type { Client } from '../store/client.ts';
 import type { Copy, Dataset } from '../store/dataset.ts';
 import { lostIn } from '../store/durability.ts';
 import { Waits } from '../store/waits.ts';
-import { cutOff, isLazy, outlook, toleratedOutages } from './quorum.ts';
+import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from './quorum.ts';
 import type { Roles } from './roles.ts';
 
 /** The waits on one open system. */
@@ -35,17 +35,17 @@ export class Liveness extends Waits<Replicated> {
   }
 
   /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
-  async read(): Promise<void> {
+  async read(onceMs = this.patienceMs): Promise<void> {
     const { client, run } = this;
     const since = run.line;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.#askForLeaderIfStuck(spentMs);
       return client.data.ids.copy().called > since || client.read(ms);
     };
-    if (outlook(this.driver, this.outages) === 'must' && run.isChecked('RD-1'))
+    if (mustAnswerReads(this.driver, this.outages) && run.isChecked('RD-1'))
       await run.waitFor('read', this.patient(tries), this.deadlineMs);
-    else await client.read(this.patienceMs);
-    if (client.values.isOffered) await client.values.sample(this.patienceMs);
+    else await client.read(onceMs);
+    if (client.values.isOffered) await client.values.sample(onceMs);
   }
 
   /** A driver that cannot name a reachable leader may be stuck on a node that hangs, which the checks must know. */

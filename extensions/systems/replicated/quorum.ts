@@ -1,5 +1,6 @@
 /** What a quorum can do under the faults in force. It follows from which nodes run, and who reaches whom. */
 import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
+import { adviceFor, hasFailed } from '../advice.ts';
 import type { Replicated, Store } from '../driver.ts';
 import type { Outages } from '../store/outages.ts';
 
@@ -20,14 +21,14 @@ export function toleratedOutages({ nodes, quorum, fixedLeader }: Replicated, siz
 }
 
 /** Whether a node may stay behind. That is also so for a design that needs an operator's repair, if the repair does not work. */
-export function isLazy({ lazyRepair, unavailable }: Pick<Replicated, 'lazyRepair' | 'unavailable'>): boolean {
-  return lazyRepair === true || unavailable?.repair !== undefined;
+export function isLazy(driver: Pick<Replicated, 'lazyRepair' | 'unavailable'>): boolean {
+  return driver.lazyRepair === true || hasFailed('repair', driver);
 }
 
 /** Why no disk may be lost: in a lazy design it may hold the only copies of a write that a quorum of reads needs. */
 export function cannotRefill(driver: Store): string | undefined {
   return isLazy(driver) && driver.repair === undefined
-    ? 'the design repairs lazily; add repair to the driver'
+    ? `the design repairs lazily; ${adviceFor(['repair'], driver)}`
     : undefined;
 }
 
@@ -101,6 +102,15 @@ export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 
   if (able.length === 0) return 'need not';
   const canElect = driver.fixedLeader !== undefined || isCleanSplit(able, outages);
   return canElect && !outages.isInDoubt && !mayHaveLostMembership(driver, outages) ? 'must' : 'may';
+}
+
+/**
+ * Whether reads must be answered now. Without a leader, a read may need more nodes than a write, as with an erasure
+ * code, so it is demanded only while a single node is away.
+ */
+export function mustAnswerReads(driver: Replicated, outages: Outages): boolean {
+  if (outlook(driver, outages) !== 'must') return false;
+  return !isLeaderless(driver) || outages.members.length - ableToLead(driver, outages).length <= 1;
 }
 
 /** How long writes are watched without a quorum. Systems that give up on their replicas commonly do so within ten seconds. */

@@ -52,7 +52,9 @@ describe('the fixed scenarios', () => {
   });
 
   test('have a mutant for each property', () => {
-    expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(propertiesOf(replicated).map(({ id }) => id)));
+    // A check that belongs to one fault needs real files, and has its mutants in its own folder.
+    const inMemory = propertiesOf({ checks: replicated.checks.filter(({ fault }) => fault === undefined) });
+    expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(inMemory.map(({ id }) => id)));
   });
 });
 
@@ -146,8 +148,8 @@ test('a missed deadline that does not recur on a fresh cluster is no violation',
 
 test('a deadline that is missed on two clusters, but never when it is repeated, gives unknown', async () => {
   let opened = 0;
-  // Three fresh clusters follow each miss.
-  const open = () => ([1, 5].includes(++opened) ? memoryCluster('needs the log') : memoryCluster());
+  // The attempts to confirm each miss share one fresh cluster.
+  const open = () => ([1, 3].includes(++opened) ? memoryCluster('needs the log') : memoryCluster());
   const result = await check(open, { properties: ['SC-24'] });
   expect(result).toMatchObject({ verdict: 'unknown', findings: [{ status: 'unconfirmed', times: 2 }] });
 });

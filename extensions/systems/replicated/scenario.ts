@@ -3,8 +3,6 @@
 import type { Check, FixedGoal } from '../checks.ts';
 import type { Replicated } from '../driver.ts';
 import { stepsOf } from '../faults/goals.ts';
-import type { FaultStep } from '../faults/step.ts';
-import { toleratedOutages } from './quorum.ts';
 import type { NodeRef, ReplicatedStep } from './step.ts';
 
 /** A goal of a replicated store. */
@@ -44,20 +42,4 @@ export function rolesOf({ nodes }: { readonly nodes: { readonly length: number }
 /** All roles but the leader. */
 export function followersOf(driver: Replicated): readonly NodeRef[] {
   return rolesOf(driver).slice(0, -1);
-}
-
-/** The first followers and the last ones, each as many as the design can spare, but at least one. */
-export function followerGroups(driver: Replicated): readonly [first: readonly NodeRef[], last: readonly NodeRef[]] {
-  const followers = followersOf(driver);
-  const size = Math.max(1, toleratedOutages(driver));
-  return [followers.slice(0, size), followers.slice(-size)];
-}
-
-/** Writes under a fault of the first followers, and then under the same fault of the last. A client may be stuck on one, but not on both. */
-export function inTurn(
-  driver: Replicated,
-  fault: (...nodes: readonly NodeRef[]) => FaultStep,
-): readonly ReplicatedStep[] {
-  const [first, last] = followerGroups(driver);
-  return [fault(...first), write, heal, fault(...last), write];
 }

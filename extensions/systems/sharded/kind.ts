@@ -4,6 +4,7 @@ import type { Kind } from '../kind.ts';
 import { dispensableOnStores, notTriedOn, storeMembers } from '../store/kind.ts';
 import { checks } from './checks/index.ts';
 import type { Sharded } from './driver.ts';
+import { gridGoals } from './grid.ts';
 import { ShardSession } from './session.ts';
 import type { ShardStep } from './step.ts';
 import { describeStep, faultsOf, lacking, machineFaults, randomScenario, stepSchema } from './steps.ts';
@@ -32,10 +33,14 @@ export const sharded: Kind<Sharded, ShardStep> = {
   lacking,
   runs: 2,
   maxSteps: 6,
-  goals: (driver, ofChecks) => [
-    ...ofChecks,
-    ...faultsOf(driver).flatMap((fault) => fault.shardedGoals?.(driver) ?? []),
-  ],
+  goals(driver, ofChecks) {
+    const offered = faultsOf(driver);
+    return [
+      ...ofChecks,
+      ...offered.flatMap((fault) => fault.shardedGoals?.(driver) ?? []),
+      ...gridGoals(offered, driver),
+    ];
+  },
   faults: machineFaults,
   faultOf: (steps) => faultIn(steps)?.name ?? (steps.some((step) => step.do === 'lose') ? 'empty disk' : 'crash'),
   targetsOf: (fault, { nodes }) => targetsIn(fault, nodes.length, false).map((target) => targets[target]),

@@ -18,7 +18,8 @@ const write = { do: 'write' } as const;
 const start = { do: 'start' } as const;
 const throttle = { do: 'throttle' } as const;
 const watch = { do: 'watch' } as const;
-const settle = { do: 'settle' } as const;
+export const settle = { do: 'settle' } as const;
+export const stayIdle = { do: 'stayIdle' } as const;
 
 export const outage: Scenario = { name: 'a node misses writes', steps: [crash, write] };
 export const busyOutage: Scenario = {

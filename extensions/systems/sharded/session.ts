@@ -13,12 +13,17 @@ import { describeStep, faultsOf, nodesOf } from './steps.ts';
 export class ShardSession implements Session<ShardStep> {
   readonly #cluster: ShardedCluster;
   #isForgotten = false;
+  #staysIdle = false;
 
   constructor(
     private readonly driver: Sharded,
     private readonly run: Run,
   ) {
     this.#cluster = new ShardedCluster(driver, run);
+  }
+
+  async begin(): Promise<void> {
+    this.#staysIdle = false;
   }
 
   describe(step: ShardStep): string {
@@ -38,6 +43,9 @@ export class ShardSession implements Session<ShardStep> {
         return this.#cluster.write();
       case 'startWriters':
         return this.#cluster.startLoad();
+      case 'stayIdle':
+        this.#staysIdle = true;
+        return Promise.resolve();
       case 'start':
         return this.#cluster.start();
       case 'addNode':
@@ -74,7 +82,7 @@ export class ShardSession implements Session<ShardStep> {
   async #inject(step: FaultStep): Promise<void> {
     const cluster = this.#cluster;
     if (cluster.lost !== undefined || cluster.layout.empty !== undefined) await cluster.settle();
-    await cluster.startLoad();
+    if (!this.#staysIdle) await cluster.startLoad();
     await inject({ ...step, nodes: nodesOf(step, this.driver.nodes) }, cluster);
   }
 

@@ -11,7 +11,7 @@ export const situations = {
   read: 'a read was answered',
   readAfterCrash: 'a node crashed after an acknowledged write, and a later read was answered',
   refused: 'a write was answered as failed',
-  caughtUp: 'a node came back after writes, and every replica was read',
+  caughtUp: 'a node came back after writes, and the cluster came to rest',
   gotWrite: 'a node had a write that was made while it was down',
   gotDeletion: 'a node dropped a key that was deleted while it was down',
   gotOverwrite: 'a node had the new value of a key that was overwritten while it was down',

@@ -18,6 +18,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   lose: ['The same, and its disk is lost.', { node }],
   write: ['Writes a batch, and reads all.', {}],
   startWriters: ['Starts writers and readers at full speed, as every fault but `crash` does.', {}],
+  stayIdle: ['Keeps the faults of the machines from starting writers, until the scenario ends.', {}],
   start: ['Ends all faults, and starts the nodes that are down.', {}],
   addNode: ['Adds an empty node.', {}],
   throttle: ['Slows copies down until the next `settle`.', {}],
@@ -46,6 +47,7 @@ export function nodesOf(step: ShardStep, names: readonly string[]): readonly str
 const words = {
   write: 'write and read',
   startWriters: 'start concurrent writers',
+  stayIdle: 'start no writers',
   start: 'end the faults, and start what is stopped',
   addNode: 'add an empty node',
   throttle: 'slow copies down',

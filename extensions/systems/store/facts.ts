@@ -14,7 +14,7 @@ const writeMethods = new Set(workloads.flatMap((workload) => workload.writeMetho
 const readMethods = new Set([...workloads.map((workload) => workload.readMethod(undefined)), 'readValue']);
 
 /** A fault without any call has no duration worth telling unless it lasts longer. */
-const MOMENT_MS = 100;
+const MOMENT_MS = 1000;
 
 /** A time in which the same faults were in force. It counts the calls that began in it, and their answers until its end. */
 interface Period {
@@ -54,7 +54,7 @@ function sentenceOf({ condition, began, writes, reads }: Period, endMs: number):
   const ms = endMs - began.atMs;
   const lasted = `${condition} for ${durationText(ms)}`;
   if (calls.length > 0) return `${lasted}, in which ${calls.join(' and ')}`;
-  return ms < MOMENT_MS ? `${condition} for a moment` : lasted;
+  return ms < MOMENT_MS ? condition : lasted;
 }
 
 class Facts {

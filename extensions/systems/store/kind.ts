@@ -1,5 +1,6 @@
 /** What the replicated and the sharded kind have in common. */
 
+import { adviceFor } from '../advice.ts';
 import type { Check } from '../checks.ts';
 import type { Store } from '../driver.ts';
 import { hits } from '../faults/hits.ts';
@@ -53,14 +54,14 @@ export const observers: readonly Check<Store, never>[] = [narration, proofs, hit
 export function notTriedOn(driver: Store): readonly string[] {
   const unused = workloads.flatMap(({ title, needs }) => {
     const lacking = needs.filter((name) => driver[name] === undefined);
-    return lacking.length === 0 ? [] : `${title} (add ${lacking.join(', ')} to the driver)`;
+    return lacking.length === 0 ? [] : `${title} (${adviceFor(lacking, driver)})`;
   });
   return [
     ...(driver.readNode ? [] : ['looking at the copy of a single node: only what the application reads was judged']),
     ...unused,
     driver.readValue
       ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'
-      : 'values, since only ids are stored (add readValue to the driver)',
+      : `values, since only ids are stored (${adviceFor(['readValue'], driver)})`,
     'clock faults, transactions, and changes of membership during a fault',
   ];
 }

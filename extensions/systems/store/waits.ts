@@ -28,6 +28,11 @@ export abstract class Waits<Driver extends Store> {
     return Math.max(Math.min(500, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
   }
 
+  /** How long a call is watched that a sound store cannot answer. A flawed one answers it about as fast as a healthy write. */
+  get glanceMs(): number {
+    return Math.max(Math.min(150, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
+  }
+
   /**
    * Waits for a new system, whose first start may take longer than a restart.
    * @throws DriverError for a method that does not work before any fault. Later, the system is to blame.

@@ -72,9 +72,26 @@ function checker(driver: Replicated): Checker {
   };
 }
 
+/** The fewest nodes without which there is no quorum. The leader is the last to be among them. */
+function tooManyOf(driver: Replicated): readonly string[] {
+  return rolesOf(driver).slice(0, driver.nodes.length - driver.quorum + 1);
+}
+
+/** A store may acknowledge a few writes ahead of its replicas. The load would use those up before the fault is recorded. */
+function idleOutages(driver: Replicated): readonly ReplicatedGoal[] {
+  const tooMany = tooManyOf(driver);
+  const situation = situations.unacknowledged;
+  const frozen = scenario('too many nodes freeze, idle', writeStep, freeze(...tooMany), writeStep);
+  const crashed = scenario('too many nodes crash, idle', writeStep, stop(...tooMany), writeStep);
+  return [
+    { properties: ['WQ-3'], situation, needs: ['freeze'], scenarios: frozen },
+    { properties: ['WQ-13'], situation, scenarios: crashed },
+  ];
+}
+
 /** The goals in which writes go on for a long time without a quorum, but without their properties. */
 export function lostQuorum(driver: Replicated): Record<'frozen' | 'crashed', Omit<ReplicatedGoal, 'properties'>> {
-  const tooMany = rolesOf(driver).slice(0, driver.nodes.length - driver.quorum + 1);
+  const tooMany = tooManyOf(driver);
   const situation = situations.unacknowledged;
   return {
     frozen: {
@@ -103,6 +120,7 @@ export const acknowledgements: ReplicatedCheck = {
   goals(driver) {
     const { frozen, crashed } = lostQuorum(driver);
     return [
+      ...idleOutages(driver),
       { ...frozen, properties: ['WQ-3'] },
       { ...crashed, properties: ['WQ-13'] },
       ...(driver.fixedLeader !== undefined && driver.nodes.length > 1 ? [leaderCrashes] : []),

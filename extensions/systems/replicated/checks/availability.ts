@@ -10,7 +10,7 @@ import { Membership } from '../../store/membership.ts';
 import { Outages } from '../../store/outages.ts';
 import { cutOff, isDynamic, isLeaderless, mayHaveLostMembership, outlook, toleratedOutages } from '../quorum.ts';
 import {
-  followerGroups,
+  followersOf,
   freeze,
   heal,
   type ReplicatedCheck,
@@ -128,15 +128,24 @@ class Availability {
   }
 }
 
-function goals(driver: Replicated): readonly ReplicatedGoal[] {
-  if (toleratedOutages(driver) === 0) return [];
-  const [first, last] = followerGroups(driver);
+/** As many followers as the design can spare crash, and then as many others. */
+export function followersCrash(driver: Replicated): ReplicatedGoal['scenarios'] {
+  const followers = followersOf(driver);
+  const first = followers.slice(0, toleratedOutages(driver));
+  const last = followers.slice(-toleratedOutages(driver));
   // A node counts for a dynamic quorum only once it has rejoined.
   const back = isDynamic(driver) ? heal : start(...first);
-  const crashes = scenario('followers crash in turn', writers, stop(...first), write, back, stop(...last), write);
+  return scenario('followers crash in turn', writers, stop(...first), write, back, stop(...last), write);
+}
+
+function goals(driver: Replicated): readonly ReplicatedGoal[] {
+  const spare = toleratedOutages(driver);
+  if (spare === 0) return [];
+  const crashes = followersCrash(driver);
+  const oneCrashes = scenario('one node crashes', writers, stop('follower1'), write);
   const freezes = [
-    scenario('the first followers freeze', writers, freeze(...first), write),
-    scenario('the last followers freeze', writers, freeze(...last), write),
+    ...scenario('the first followers freeze', writers, freeze(...followersOf(driver).slice(0, spare)), write),
+    ...scenario('the last followers freeze', writers, freeze(...followersOf(driver).slice(-spare)), write),
   ];
   const written = { properties: ['WQ-12'], situation: situations.writtenInOutage };
   const failover = {
@@ -146,10 +155,13 @@ function goals(driver: Replicated): readonly ReplicatedGoal[] {
   };
   return [
     { ...written, scenarios: crashes },
-    { properties: ['RD-1'], situation: situations.readInOutage, scenarios: crashes },
-    ...(driver.freeze && driver.fixedLeader ? freezes.map((scenarios) => ({ ...written, scenarios })) : []),
+    {
+      properties: ['RD-1'],
+      situation: situations.readInOutage,
+      scenarios: isLeaderless(driver) && spare > 1 ? oneCrashes : crashes,
+    },
     // A driver that looks for the leader may get stuck on one of the frozen nodes, so either scenario will do.
-    ...(driver.freeze && driver.leader ? [{ ...written, scenarios: freezes.flat() }] : []),
+    ...(driver.freeze && !isLeaderless(driver) ? [{ ...written, scenarios: freezes }] : []),
     ...(driver.fixedLeader === undefined ? [failover] : []),
   ];
 }
@@ -157,6 +169,8 @@ function goals(driver: Replicated): readonly ReplicatedGoal[] {
 /** Reads are demanded only after a write has succeeded under the same fault. */
 function readExemption(driver: Replicated): Exemption | undefined {
   if (toleratedOutages(driver) === 0) return { status: 'not applicable', reason: 'its quorum needs every node' };
+  if (isLeaderless(driver) && driver.quorum === 1)
+    return { status: 'not applicable', reason: 'its reads need every node' };
   if (driver.staleReads) return { status: 'not applicable', reason: 'its reads may all go to one follower' };
   const waiver = driver.notPromised?.['WQ-12'];
   return waiver === undefined ? undefined : { status: 'not promised', reason: waiver };

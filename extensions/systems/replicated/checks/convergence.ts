@@ -23,6 +23,7 @@ import {
   writers,
 } from '../scenario.ts';
 import { situations } from '../situations.ts';
+import { followersCrash } from './availability.ts';
 
 type Wait = Waited & HistoryEvent;
 
@@ -131,7 +132,7 @@ function goals(driver: Replicated): readonly ReplicatedGoal[] {
     properties: ['SC-24', 'CL-4'],
     situation: survivesOutage ? situations.writtenInOutage : situations.unacknowledged,
     needs: ['readNode'],
-    scenarios: scenario('a follower misses writes', ...outage, write),
+    scenarios: survivesOutage ? followersCrash(driver) : scenario('a follower misses writes', ...outage, write),
   };
   const compacted: ReplicatedGoal = {
     properties: ['SC-24'],

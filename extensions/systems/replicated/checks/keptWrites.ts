@@ -55,7 +55,8 @@ function staleReadGoals(driver: Replicated): readonly ReplicatedGoal[] {
     properties,
     situation: situations.staleNode,
     proof: [answeredBeside(node)],
-    isOptional: driver.readNode === undefined && driver.freeze === undefined,
+    // Without `readNode` it takes a write while the node is frozen, on which a client may be stuck.
+    isOptional: driver.readNode === undefined,
     scenarios,
   });
   const places = placesOf(driver);

@@ -111,8 +111,8 @@ const service: Checker = (context) => {
 
 function goals(driver: Sharded): readonly ShardGoal[] {
   const ofKeys = keys.needs.every((name) => driver[name]) ? [situations.gotDeletion, situations.gotOverwrite] : [];
-  const proof = [situations.gotWrite, ...ofKeys];
-  return [{ properties: [property], situation: situations.caughtUp, proof, needs: ['readNode'], scenarios: [outage] }];
+  const proof = driver.readNode ? [situations.gotWrite, ...ofKeys] : [];
+  return [{ properties: [property], situation: situations.caughtUp, proof, scenarios: [outage] }];
 }
 
 /** Once faults are over, the store takes writes, and its replicas have all of them. */

@@ -1,0 +1,27 @@
+/**
+ * Lets each fault that can hit all nodes spread from one to a majority and then to all, under load and idle. The nodes
+ * of a sharded store tend to start slowly, and this needs only one recovery for three targets.
+ */
+import type { Fault } from '../faults/fault.ts';
+import { placesOf, stepsOf, wasInForce } from '../faults/goals.ts';
+import type { Sharded } from './driver.ts';
+import { type ShardGoal, settle, stayIdle } from './scenarios.ts';
+
+const write = { do: 'write' } as const;
+
+/** The goals of the grid. The fault spreads twice in each, since a flaw may need it more than once. */
+export function gridGoals(faults: readonly Fault[], driver: Sharded): readonly ShardGoal[] {
+  const all = placesOf(driver);
+  const majority = all.slice(0, Math.floor(all.length / 2) + 1);
+  return faults.flatMap(({ name, reach, actions: [action] }) => {
+    if (reach !== 'all' || action === undefined) return [];
+    const hit = stepsOf(action.name);
+    const spread = [hit(...all.slice(0, 1)), write, hit(...majority), write, hit(...all)];
+    const goal = { properties: ['DU-1', 'WQ-6', 'SC-24'], situation: wasInForce(name), isExtra: true };
+    const steps = [write, ...spread, settle, ...spread];
+    return [
+      { ...goal, scenarios: [{ name: `${name} spreads to all nodes, idle`, steps: [stayIdle, ...steps] }] },
+      { ...goal, scenarios: [{ name: `${name} spreads to all nodes, under load`, steps }] },
+    ];
+  });
+}
