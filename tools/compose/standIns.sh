@@ -73,7 +73,7 @@ etcd() {
 
 minio() {
   begin
-  add minio
+  add minio mc
   finish minio/minio:RELEASE.2025-01-20T14-49-07Z 'VOLUME /data' 'ENTRYPOINT ["minio"]'
 }
 
@@ -96,7 +96,8 @@ if [ ! -d /var/lib/mysql/mysql ]; then
 SET sql_log_bin = 0;
 CREATE DATABASE IF NOT EXISTS ${MARIADB_DATABASE:-${MYSQL_DATABASE:-mysql}};
 ALTER USER root@localhost IDENTIFIED BY '$password';
-GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$password' WITH GRANT OPTION;
+CREATE USER root@'%' IDENTIFIED BY '$password';
+GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
 SQL
   set -- "$@" --init-file=/tmp/init.sql
 fi

@@ -23,3 +23,6 @@ x-tabletproof:
   dynamicQuorum: false
   lazyRepair: true
   settleMs: 45000
+  repair:
+    - service: minio1
+      run: MC_HOST_own="http://$$MINIO_ROOT_USER:$$MINIO_ROOT_PASSWORD@127.0.0.1:9000" mc admin heal --recursive --force own

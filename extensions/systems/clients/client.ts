@@ -30,10 +30,9 @@ export interface ClientOptions {
 /** The members of a driver that write and read. */
 export type Operations = Pick<
   Replicated,
-  'write' | 'read' | 'readNode' | 'putKey' | 'deleteKey' | 'readKeys' | 'fixedLeader' | 'leader' | 'serverVersion'
-> & {
-  readValue?(id: string): Promise<string | Uint8Array | undefined>;
-};
+  'write' | 'read' | 'readNode' | 'readValue' | 'putKey' | 'deleteKey' | 'readKeys'
+> &
+  Pick<Replicated, 'fixedLeader' | 'leader' | 'serverVersion'>;
 
 /** A client of a whole cluster. It connects on demand, and the kit closes it with the driver that opened it. */
 export interface Client {

@@ -87,7 +87,9 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
       const address = options.addresses[server];
       const isSocket = typeof address === 'string' && address.startsWith('/');
       const place = isSocket ? { socketPath: address } : endpointOf(options, server);
-      const connection = await createConnection({ ...place, user, password, connectTimeout: CONNECT_MS });
+      // Filters such as binlog_do_db drop a CREATE TABLE unless its database is the current one.
+      const login = { user, password, ...(database !== undefined && { database }) };
+      const connection = await createConnection({ ...place, ...login, connectTimeout: CONNECT_MS });
       return connection.on('error', onLost).on('end', onLost);
     },
     drop: (connection) => connection.destroy(),

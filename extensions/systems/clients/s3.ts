@@ -56,6 +56,7 @@ class Gateway {
       // With all of these given, the SDK looks for nothing in the user's profile or at a metadata service.
       region: options.region ?? 'us-east-1',
       credentials: { accessKeyId: options.user ?? 'anonymous', secretAccessKey: options.password ?? 'anonymous' },
+      ...(options.user === undefined && { signer: { sign: async (request) => request } }),
       defaultsMode: 'legacy',
       useFipsEndpoint: false,
       useDualstackEndpoint: false,
@@ -118,7 +119,7 @@ class Gateway {
   }
 }
 
-/** A client over plain HTTP, with the bucket in the path. It makes one attempt at each request. */
+/** A client over plain HTTP, with the bucket in the path. Without keys it is anonymous. It makes one attempt at each request. */
 export async function s3Client(options: S3Options): Promise<Client> {
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= 'true';
   const sdk = await import('../../../adapters/objects/s3/bundled.ts');

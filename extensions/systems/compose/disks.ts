@@ -45,6 +45,8 @@ const FILL = `filler=/disks/$1/.tabletproof-filler
   dd if=/dev/zero of=$filler bs=4k count=10000 oflag=append conv=notrunc 2>&1 || :`;
 /** Only the folder is synced, or the next power loss would bring the filler back. */
 const FREE = 'rm -f /disks/$1/.tabletproof-filler; sync /disks/$1';
+const EXPECT_MEMORY = `[ $(findmnt --bytes --noheadings --output AVAIL /images) != 0 ] ||
+  { echo "the engine's memory for disks has run out"; exit 1; }`;
 const FIND_MARK = `mark=$1; shift
   find "$@" -name "*$mark*" ! -name '.tabletproof-*' | grep -q . || grep -rqaF -D skip -e "$mark" "$@" && echo found || :`;
 
@@ -111,9 +113,12 @@ export class Disks {
     return created;
   }
 
-  /** @throws Error if the loop devices are gone. Their names may then mean the disks of somebody else. */
+  /**
+   * @throws Error if the loop devices are gone, since their names may then mean the disks of somebody else; or if
+   * their memory has run out, since a server would be blamed for what that does.
+   */
   async expectPresent(): Promise<void> {
-    await this.shell.run(':');
+    await this.shell.run(this.options.onLoopDevices ? EXPECT_MEMORY : ':');
   }
 
   /** The other services that mount a disk of these nodes. */

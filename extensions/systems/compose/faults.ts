@@ -1,5 +1,6 @@
 /** The faults of a driver, on the containers of a compose file. */
 import type { MachineFaults, Store } from '../driver.ts';
+import type { Proof } from '../nemesis/powerLoss.ts';
 import { cutLinks } from './firewall.ts';
 import type { Blueprint, Stack } from './stack.ts';
 
@@ -20,40 +21,39 @@ function reasonsAgainst({ cluster, storage, obstacles }: Blueprint): Readonly<Re
     power: noDisks,
     'disk-full': noDisks,
     corruption: noFolder,
+    'crash-points': 'it needs a driver whose servers run outside containers',
   };
 }
 
-/** @param warn is told of a fault that could not hit the data. */
-export function faultsOn(stack: Stack, warn: (text: string) => void): Faults {
+/** The faults that the engine and the file allow, and the reasons for the others. */
+export function faultsOn(stack: Stack): Faults {
   const { disks, blueprint } = stack;
   const reasons = reasonsAgainst(blueprint);
   // Every client has this word in the names of its tables, keys or bucket.
   const mark = blueprint.cluster.block.bucket ?? 'tabletproof';
 
   /** A fault of a disk proves nothing if the data lies elsewhere. */
-  async function holdData(nodes: readonly string[]): Promise<boolean> {
+  async function doubtAbout(nodes: readonly string[]): Promise<Proof | undefined> {
     for (const node of nodes) {
       if (await disks.holds(node, mark)) continue;
       const folders = blueprint.storage.disks.flatMap((disk) => (disk.node === node ? disk.folder : [])).join(', ');
-      warn(
-        `${node} has stored none of the test's data in ${folders}. If it lies elsewhere, name that folder under data`,
-      );
-      return false;
+      const advice = 'if it lies elsewhere, name that folder under data in x-tabletproof';
+      return { doubt: `${node} has none of the test's data in ${folders}; ${advice}` };
     }
-    return true;
+    return undefined;
   }
 
-  async function cutPower(nodes: readonly string[]): Promise<string | undefined> {
+  async function cutPower(nodes: readonly string[]): Promise<Proof | undefined> {
     await Promise.all(nodes.map((node) => stack.server(node).kill()));
-    const hadData = await holdData(nodes);
+    const doubt = await doubtAbout(nodes);
     const isProven = await stack.without(disks.sharersOf(nodes), () => disks.cutPower(nodes));
-    return hadData && isProven ? `an unsynced test write is gone from the disk of ${nodes.join(', ')}` : undefined;
+    return doubt ?? (isProven ? `an unsynced test write is gone from the disk of ${nodes.join(', ')}` : undefined);
   }
 
-  async function fillDisk(node: string, on: boolean): Promise<string | undefined> {
+  async function fillDisk(node: string, on: boolean): Promise<Proof | undefined> {
     if (!on) return void (await disks.free(node));
-    const isProven = (await disks.fill(node)) && (await holdData([node]));
-    return isProven ? `a test write to the disk of ${node} failed with ENOSPC` : undefined;
+    if (!(await disks.fill(node))) return undefined;
+    return (await doubtAbout([node])) ?? `a test write to the disk of ${node} failed with ENOSPC`;
   }
 
   return {

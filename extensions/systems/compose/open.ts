@@ -6,9 +6,9 @@ import { Scope } from '../support/scope.ts';
 import { obstaclesIn } from './abilities.ts';
 import { expectLibrary, type OpenClient, openClient } from './clients.ts';
 import { hasFixedSubnets } from './copy/rewrite.ts';
-import { storageFor } from './copy/storage.ts';
+import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
-import { type Announce, imagesOf, toolImage } from './engine/images.ts';
+import { imagesOf, toolImage } from './engine/images.ts';
 import { faultsOn } from './faults.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
@@ -22,24 +22,16 @@ const SMALL_CLUSTER = { services: 5, jobs: 3 };
 /** How long one attempt to create the tables may be repeated by the client itself. */
 const PREPARE_MS = 1000;
 
-/** Prints each text once. */
-function announcer(): Announce {
-  const said = new Set<string>();
-  return (text) => {
-    if (!said.has(text)) process.stderr.write(`${text}\n`);
-    said.add(text);
-  };
-}
-
-async function blueprintOf(target: string, announce: Announce): Promise<Blueprint> {
+async function blueprintOf(target: string): Promise<Blueprint> {
   const cluster = clusterIn(await readComposeFiles(target));
+  expectOrdinaryMounts(cluster);
   await expectLibrary(cluster.block.client).catch((error: unknown) =>
     Promise.reject(new TargetError('unable', messageOf(error))),
   );
   const engine = await Engine.open();
-  const images = await imagesOf(engine, cluster, announce);
+  const images = await imagesOf(engine, cluster);
   const storage = storageFor(cluster, images.volumes);
-  const tools = await toolImage(engine, announce);
+  const tools = await toolImage(engine);
   return { cluster, storage, engine, images, toolImage: tools, obstacles: await obstaclesIn(engine, tools) };
 }
 
@@ -81,7 +73,7 @@ function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient) {
   };
 }
 
-async function openCopy(blueprint: Blueprint, announce: Announce): Promise<Replicated> {
+async function openCopy(blueprint: Blueprint): Promise<Replicated> {
   const { cluster, storage } = blueprint;
   Scope.host()?.leave('containers');
   const stack = new Stack(blueprint);
@@ -96,8 +88,8 @@ async function openCopy(blueprint: Blueprint, announce: Announce): Promise<Repli
   const opened = await openClient(stack, roles);
   const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
 
-  const faults = faultsOn(stack, announce);
-  const driver = {
+  const faults = faultsOn(stack);
+  return {
     ...declarationsOf(cluster),
     ...operations,
     ...faults,
@@ -107,7 +99,6 @@ async function openCopy(blueprint: Blueprint, announce: Announce): Promise<Repli
     notes: [...cluster.notes, ...storage.notes, ...notes],
     close: () => opened.client.close().then(() => stack.close()),
   };
-  return driver;
 }
 
 /**
@@ -117,7 +108,6 @@ async function openCopy(blueprint: Blueprint, announce: Announce): Promise<Repli
  * @throws TargetError if Compose, the engine, an image or a library is missing.
  */
 export async function loadCompose(target: string): Promise<OpenSystem<Replicated>> {
-  const announce = announcer();
-  const blueprint = await blueprintOf(target, announce);
-  return () => openCopy(blueprint, announce);
+  const blueprint = await blueprintOf(target);
+  return () => openCopy(blueprint);
 }

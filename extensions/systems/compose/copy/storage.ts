@@ -62,6 +62,11 @@ function expectOrdinary(path: string): Stats | undefined {
   return stats;
 }
 
+function pathFlaw(service: string, key: string, path: string, error: unknown): Flaw {
+  const reason = error instanceof UnsafePath ? error.message : `cannot be checked (${messageOf(error)})`;
+  return refusal(service, key, `has ${path || 'a path'}, which ${reason}`);
+}
+
 /** The mounts of a cluster's copy. */
 export class Storage {
   readonly disks: Disk[] = [];
@@ -202,11 +207,28 @@ export class Storage {
     try {
       return work();
     } catch (error) {
-      const reason = error instanceof UnsafePath ? error.message : `cannot be checked (${messageOf(error)})`;
-      this.flaws.push(refusal(service, key, `has ${path || 'a path'}, which ${reason}`));
+      this.flaws.push(pathFlaw(service, key, path, error));
       return undefined;
     }
   }
+}
+
+/**
+ * Refuses sockets, devices and the host's system, which needs no image and so no engine.
+ * @throws DataError
+ */
+export function expectOrdinaryMounts({ files, project }: Cluster): void {
+  const flaws = Object.entries(project.services).flatMap(([name, { volumes = [] }]) =>
+    volumes.flatMap(({ type, source = '' }) => {
+      try {
+        if (type === 'bind') expectOrdinary(source);
+        return [];
+      } catch (error) {
+        return pathFlaw(name, 'volumes', source, error);
+      }
+    }),
+  );
+  if (flaws.length > 0) throw errorOf(files, flaws);
 }
 
 /** @throws DataError with each mount that cannot be made safe. */

@@ -13,7 +13,9 @@ import { accepting } from './connection.ts';
 import type { Engine, Lease } from './engine.ts';
 
 /** Tells the user of a step that may take long. */
-export type Announce = (text: string) => void;
+function announce(text: string): void {
+  process.stderr.write(`${text}\n`);
+}
 
 /** The images of a cluster's services. */
 export interface Images {
@@ -36,7 +38,7 @@ function failing(what: string): (error: unknown) => never {
  * The kit's image. It is built once for each Dockerfile and base, and stays in the engine.
  * @throws TargetError if it cannot be built.
  */
-export async function toolImage(engine: Engine, announce: Announce): Promise<string> {
+export async function toolImage(engine: Engine): Promise<string> {
   const base = process.env.TABLETPROOF_BASE_IMAGE;
   const digest = createHash('sha256')
     .update(readFileSync(dockerfile))
@@ -79,7 +81,7 @@ async function pull(engine: Engine, { files }: Cluster, name: string, { image, p
  * Builds and pulls the images that are missing, as `docker compose up` would.
  * @throws TargetError with the service and the cause.
  */
-export async function imagesOf(engine: Engine, cluster: Cluster, announce: Announce): Promise<Images> {
+export async function imagesOf(engine: Engine, cluster: Cluster): Promise<Images> {
   const services = Object.entries(cluster.project.services);
   const names = new Map<string, string>();
   /** By the `image` of a service, which others may use too, or else by its `build`. */

@@ -46,6 +46,7 @@ const isSentinel = (named: Named): boolean =>
   isLabelled(named, SENTINEL) || wordsOf(named.service).includes('--sentinel');
 
 function clientOf(named: Named): ClientName | undefined {
+  if (named.service.network_mode?.startsWith('service:')) return undefined;
   if (isLabelled(named, PROXY) || isLabelled(named, HELPER) || isSentinel(named)) return undefined;
   const [program = '', image = '', name = ''] = labelsOf(named);
   const labels = named.service.image === undefined ? [program, name] : [program, image];

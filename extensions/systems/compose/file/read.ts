@@ -21,6 +21,12 @@ export interface ComposeFiles {
   readonly notes: readonly string[];
 }
 
+function adviceWithoutServices(paths: readonly string[]): string {
+  return paths.every((path) => topOfYaml(readTextFile(path)).has('x-tabletproof'))
+    ? `your compose file before this one, as in system:compose.yaml,${paths.join(',')}`
+    : 'the key `services` at the top. Compose no longer reads its first format, which had none';
+}
+
 function unreadable(paths: readonly string[], { message }: ComposeFailure): DataError {
   // Compose repeats a value that it cannot interpolate or parse, and that value is often a password.
   const found = message
@@ -29,9 +35,7 @@ function unreadable(paths: readonly string[], { message }: ComposeFailure): Data
   const hasServices = paths.some((path) =>
     ['services', 'include'].some((key) => topOfYaml(readTextFile(path)).has(key)),
   );
-  const expected = hasServices
-    ? 'files that `docker compose config` accepts'
-    : 'a file with `services`. Name a second file after the first, as in system:compose.yaml,tabletproof.yaml';
+  const expected = hasServices ? 'files that `docker compose config` accepts' : adviceWithoutServices(paths);
   return new DataError(paths.join(','), { pointer: '', found: `Compose says: ${found}`, expected });
 }
 
