@@ -5,7 +5,7 @@ import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
 import { Interception } from './interception.ts';
 import { observed, type SeenRequest, waits } from './observations.ts';
-import type { BackupStep, Disturbance } from './steps.ts';
+import { type BackupStep, type Disturbance, faultNameOf, type Interrupt } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
 /** Lets a job run, and has its store listed. */
@@ -104,18 +104,43 @@ export class CalledJob implements Job {
 
   /** Applies the faults that lie outside the requests: those of the job's disks and of its source. */
   async #withLocalFaults(disturbance: Disturbance | undefined, work: () => Promise<void>): Promise<void> {
+    if (disturbance === undefined) return work();
+    if (disturbance.do === 'interrupt')
+      return disturbance.fault === 'power' ? this.#withPowerCut(disturbance, work) : work();
     const run = this.#run;
     const driver = this.#driver;
-    const cut = disturbance?.do === 'interrupt' && disturbance.fault === 'power' ? disturbance : undefined;
     const limitTemp = (bytes?: number) => run.call('limitTemporaryFiles', () => driver.limitTemporaryFiles?.(bytes));
-    if (cut) await run.call('recordDisk', () => driver.recordDisk?.());
-    if (disturbance?.do === 'fillTemp') await limitTemp(disturbance.bytes);
+    if (disturbance.do === 'fillTemp') await limitTemp(disturbance.bytes);
+    this.#mark('begins', disturbance);
     await work();
-    if (disturbance?.do === 'fillTemp') await limitTemp();
-    if (disturbance?.do === 'breakSource' && driver.hasSourceFaultStruck?.() === false)
+    this.#mark('ends', disturbance);
+    if (disturbance.do === 'fillTemp') await limitTemp();
+    if (disturbance.do === 'breakSource' && driver.hasSourceFaultStruck?.() === false)
       observed.spared.record(run, true);
-    const crash = cut && (await run.call('crashDisk', () => driver.crashDisk?.(cut.state ?? 0)));
-    if (crash) observed.crash.record(run, crash);
+  }
+
+  async #withPowerCut(step: Interrupt, work: () => Promise<void>): Promise<void> {
+    const run = this.#run;
+    const driver = this.#driver;
+    await run.call('recordDisk', () => driver.recordDisk?.());
+    await work();
+    const crash = await run.call('crashDisk', () => driver.crashDisk?.(step.state ?? 0));
+    if (crash === undefined) return;
+    // A cut at a request is marked there.
+    if (!this.runs.latest.hit && crash.states > 0)
+      for (const edge of ['begins', 'ends'] as const) this.#mark(edge, step);
+    observed.crash.record(run, crash);
+  }
+
+  #mark(edge: 'begins' | 'ends', step: Disturbance): void {
+    const fault = faultNameOf(step) ?? step.do;
+    this.#run.record({
+      type: 'fault',
+      fault,
+      edge,
+      nodes: ['job'],
+      text: edge === 'begins' ? fault : 'the fault is over',
+    });
   }
 
   async #intercepted(disturbance: Disturbance | undefined): Promise<void> {

@@ -153,7 +153,7 @@ export interface ComparedSnapshot extends Snapshot {
   readonly problem?: string;
   /** The version of the source that a restore gives. Ids may then be used again. */
   readonly version?: number;
-  /** A restore gives all of that version but the file that could not be read. */
+  /** A restore gives all of that version but the file that could not be read, of which it may give an earlier version. */
   readonly lacksUnreadable?: boolean;
 }
 

@@ -47,7 +47,8 @@ export class Listings {
   async #listIfChanged(): Promise<readonly ComparedSnapshot[]> {
     this.deleted = [];
     const { changed } = this.store.takeChanges();
-    if (changed.length === 0 && this.#last?.every(({ restorable, partial }) => restorable || partial))
+    // A restore that reads nothing in the store depends on something that the kit does not watch.
+    if (changed.length === 0 && this.#last?.every(({ id, partial }) => partial || this.#restores.knows(id)))
       return this.#last;
     this.#last = undefined;
     this.#restores.notice(changed);

@@ -44,7 +44,9 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
   const { job } = loaded;
   const processes = new Processes();
   const whyUnmoved = await clockProblem(job, processes);
-  const clock = new JobClock(whyUnmoved === undefined, new Retention(retentionOf(job)).horizonDays);
+  const { horizonDays, isTiered } = new Retention(retentionOf(job));
+  if (isTiered && whyUnmoved) throw new JobError(`tiers need a clock that the kit moves, but ${whyUnmoved}`);
+  const clock = new JobClock(whyUnmoved === undefined, horizonDays);
   const place = await Workplace.open(loaded, processes);
   place.warnings.forEach(warn);
   if (clock.isMoved) await installTimePrograms(place, job.store === 'folder');

@@ -24,6 +24,11 @@ export class Restores {
       if (changed.some((name) => prefixes.some((prefix) => name.startsWith(prefix)))) this.#good.delete(id);
   }
 
+  /** Whether a snapshot was restored from the store, and nothing that this has read has changed. */
+  knows(id: string): boolean {
+    return this.#good.has(id);
+  }
+
   /** Has the snapshot restored again that has waited longest. */
   repeatOne(): void {
     const [longest = ''] = this.#good.keys();

@@ -2,7 +2,7 @@
  * Plans how the machine's files are shown to a job. An overlay covers one file system, and a user namespace may not
  * cover a folder that has a mount below it. So such a folder is rebuilt entry by entry, down to folders without mounts.
  */
-import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, type Stats } from 'node:fs';
 import { isWithin, pathsIn } from './mirror.ts';
 
 /** How one path of the machine is shown. */
@@ -51,7 +51,13 @@ export function listeningSockets(): readonly string[] {
     }
   }
   const paths = [...networks.values()].flatMap((table) => table.match(/(?<= )\/.*$/gm) ?? []);
-  return [...new Set(paths)].filter((path) => entryAt(path)?.isSocket());
+  return [...new Set(paths)].flatMap((path) => {
+    try {
+      return lstatSync(path).isSocket() ? realpathSync(path) : [];
+    } catch {
+      return [];
+    }
+  });
 }
 
 function mountPoints(): readonly string[] {

@@ -8,7 +8,6 @@ import {
   existsSync,
   mkdirSync,
   readlinkSync,
-  realpathSync,
   statfsSync,
   symlinkSync,
   writeFileSync,
@@ -63,7 +62,7 @@ export class Overlay {
     const root = join(plan.workshop, 'root');
     mkdirSync(join(fence.root, root, OLD_ROOT), { recursive: true, mode: 0o755 });
     const mounts = partsOfRoot(plan.hidden).flatMap((part, nth) => prepare(part, nth, fence.root, plan));
-    const sockets = plan.keepsSockets ? listeningSockets().map((path) => realpathSync(path)) : [];
+    const sockets = plan.keepsSockets ? listeningSockets() : [];
     await fence.administer(
       [
         command('mount', '--bind', root, root),

@@ -16,6 +16,13 @@ test('a restore is compared byte for byte, at any depth', () => {
   expect(versions.firstDifference(new Map([...files].slice(1)))).toBe('constant.txt is missing');
 });
 
+test('a backup that has an earlier copy of the unreadable file lacks only that file', () => {
+  const versions = new Versions({});
+  const earlier = versions.add(1).get('db/data.bin') ?? Buffer.alloc(0);
+  const stale = new Map([...versions.add(2), ['db/data.bin', earlier]]);
+  expect(versions.compare(stale)).toMatchObject({ restorable: false, lacksUnreadable: true });
+});
+
 test('a link is no restored file', () => {
   const folder = tempFolder();
   writeFileSync(join(folder, 'file'), '');

@@ -73,12 +73,19 @@ export class Versions {
     const version = Number(versionIn(all.get(marker)));
     const root = this.isFile ? marker : marker.slice(0, -names.version.length);
     const below = [...all].filter(([name]) => name.startsWith(root));
-    const problem = this.#problemWith(
-      new Map(below.map(([name, content]) => [name.slice(root.length), content])),
-      version,
-    );
+    const found = new Map(below.map(([name, content]) => [name.slice(root.length), content]));
+    const problem = this.#problemWith(found, version);
     if (problem === '') return { restorable: true, version };
-    return { restorable: false, version, problem, lacksUnreadable: problem === `${names.data} is missing` };
+    return { restorable: false, version, problem, lacksUnreadable: this.#lacksOnlyUnreadable(found, version) };
+  }
+
+  /** In the place of a file that it cannot read, a tool such as rsync keeps the copy from an earlier run. */
+  #lacksOnlyUnreadable(found: Files, version: number): boolean {
+    const others = new Map([...this.#files(version, false)].filter(([name]) => name !== names.data));
+    const data = found.get(names.data);
+    const isEarlier = (each: number) =>
+      each < version && data?.equals(this.#files(each, false).get(names.data) ?? data);
+    return differences(found, others).length === 0 && (data === undefined || this.#written.some(isEarlier));
   }
 
   #problemWith(found: Files, version: number): string {
