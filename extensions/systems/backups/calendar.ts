@@ -1,6 +1,7 @@
 /** The runs without a fault: on which days they happen, so that few of them show what a year of them would. */
 import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
+import { NIGHTS } from './goals.ts';
 import { daysToExpiry, monthOf } from './retention.ts';
 import type { WatchedStore } from './store.ts';
 
@@ -44,7 +45,8 @@ export class Calendar {
       (more * (performance.now() - beganMs)) / (this.#runs.count - firstRun) <= forCounter.ms;
     const { ids } = repository;
     while (!hasGainedDigit(ids) && isNear(runsToNextDigit(ids.slice(firstId)))) await this.runAfter(1);
-    await this.runAfter(1);
+    do await this.runAfter(1);
+    while (driver.firstDay !== undefined && repository.finished < NIGHTS);
   }
 
   /**

@@ -29,6 +29,7 @@ export const situations = {
   multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
   nights: `${NIGHTS} snapshots were finished`,
   digit: 'the ids had a counter, and it gained a digit',
+  faced: (fault: string) => `the job ran while its source was set to have the fault "${fault}"`,
   met: (fault: string) => `the job met the fault "${fault}"`,
   swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,
 } as const;
@@ -88,7 +89,10 @@ function withoutFaults(driver: Backups): readonly Goal[] {
           situation: horizonDays > 0 ? situations.expiry : situations.rotation,
           scenarios: rotation,
         },
-    { ...nights, situation: situations.rotation, proof: [situations.nights] },
+    // An optional scenario is skipped once a property has failed, but this one may name the cause of that failure.
+    driver.firstDay === undefined
+      ? { ...nights, situation: situations.rotation, proof: [situations.nights] }
+      : { ...nights, situation: situations.nights, isOptional: false },
     { ...nights, situation: situations.digit },
   ];
 }
@@ -132,9 +136,9 @@ function surroundings(driver: Backups): readonly Goal[] {
   const { outageRuns } = new Retention(driver);
   const ofSource = (fault: SourceFault, step: BackupStep): Goal => ({
     properties: ofSnapshots,
-    situation: situations[fault],
-    // A job may read its source in a way that leaves these faults no moment to strike.
-    isOptional: fault === 'dying' || fault === 'changing',
+    // A job may read its source in a way that leaves a fault no moment to strike.
+    situation: situations.faced(fault),
+    proof: [situations[fault]],
     scenarios: only(sourceScenarios[fault], step),
   });
   const fullTemp = (name: string, bytes: number): Goal => ({
@@ -181,7 +185,7 @@ function sweeps(driver: Backups): readonly Goal[] {
     return storeRequests.map((request) => sweep(`deny ${request}`, { do: 'sweepObjects', request }, true));
   // Only a run shows whether the job of a driver is a process that the kit can reach, and whether its disk can be recorded.
   const isOptional = (fault: RequestFault): boolean =>
-    fault === 'power' || fault === 'full-disk' || ((fault === 'kill' || fault === 'overlap') && !driver.killRun);
+    fault === 'power' || ((fault === 'kill' || fault === 'overlap') && !driver.killRun);
   return sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault)));
 }
 

@@ -61,6 +61,7 @@ class Coverage {
   #ran(): void {
     const { context } = this;
     const { line, disturbance, requests, hit, crash, wasDenied, wasSpared } = this.#runs.latest;
+    if (disturbance?.do === 'breakSource') context.saw(situations.faced(disturbance.fault), line);
     if (disturbance?.do === 'breakSource' && !wasSpared) context.saw(situations[disturbance.fault], line);
     if (disturbance?.do === 'fillTemp' || disturbance?.do === 'restoreLate')
       context.saw(situations[disturbance.do], line);

@@ -40,6 +40,7 @@ const numbers = {
   sendfile: [40, 71],
   splice: [275, 76],
   io_uring_setup: [425, 425],
+  ioctl: [16, 29],
   clone: [56, 220],
   prctl: [157, 167],
   seccomp: [317, 277],
@@ -50,7 +51,7 @@ const numbers = {
 export type CallName = keyof typeof numbers;
 
 /** The values of `errno` with which the kit fails calls. */
-export const errorNumbers = { EIO: 5, EACCES: 13, EINVAL: 22, ENOSPC: 28, ENOSYS: 38 } as const;
+export const errorNumbers = { EIO: 5, EACCES: 13, EINVAL: 22, ENOSPC: 28, ENOSYS: 38, EOPNOTSUPP: 95 } as const;
 
 /** These calls would bypass the others. With these errors, programs fall back on `openat`, `read` and `write`. */
 const refused = [
@@ -150,28 +151,43 @@ const placesOfFlags = new Map<CallName, number>([
   ['openat', 2],
 ]);
 
+/** A test of one argument of a call. */
+interface Condition {
+  readonly argument: number;
+  readonly jump: typeof JUMP_IF_EQUAL | typeof JUMP_IF_ANY_BIT;
+  readonly value: number;
+}
+
+/** On btrfs and XFS, `cp` would share the blocks of a file, and write nothing. */
+const CLONING: Condition = { argument: 1, jump: JUMP_IF_EQUAL, value: 0x40049409 };
+
+/** The instructions that give a call this result. With a condition that does not hold, the call is allowed. */
+function rule(name: CallName, result: number, condition?: Condition): readonly Buffer[] {
+  const number = numberOf(name);
+  if (number === undefined) return [];
+  if (condition === undefined) return [instruction(JUMP_IF_EQUAL, number, 0, 1), instruction(RETURN, result)];
+  return [
+    instruction(JUMP_IF_EQUAL, number, 0, 4),
+    instruction(LOAD, fields.arguments + 8 * condition.argument),
+    instruction(condition.jump, condition.value, 0, 1),
+    instruction(RETURN, result),
+    instruction(RETURN, ALLOW),
+  ];
+}
+
 function filterFor({ calls, openFlags }: Watch): Buffer {
-  const rule = (name: CallName, result: number): readonly Buffer[] => {
-    const number = numberOf(name);
-    const place = placesOfFlags.get(name);
-    if (number === undefined) return [];
-    if (openFlags === undefined || place === undefined)
-      return [instruction(JUMP_IF_EQUAL, number, 0, 1), instruction(RETURN, result)];
-    return [
-      instruction(JUMP_IF_EQUAL, number, 0, 4),
-      instruction(LOAD, fields.arguments + 8 * place),
-      instruction(JUMP_IF_ANY_BIT, openFlags, 0, 1),
-      instruction(RETURN, result),
-      instruction(RETURN, ALLOW),
-    ];
+  const conditionOf = (name: CallName): Condition | undefined => {
+    const argument = placesOfFlags.get(name);
+    return argument && openFlags ? { argument, jump: JUMP_IF_ANY_BIT, value: openFlags } : undefined;
   };
   return Buffer.concat([
     instruction(LOAD, fields.architecture),
     instruction(JUMP_IF_EQUAL, architectures[architecture]?.audit ?? 0, 1, 0),
     instruction(RETURN, ALLOW),
     instruction(LOAD, fields.number),
-    ...calls.flatMap((name) => rule(name, NOTIFY)),
+    ...calls.flatMap((name) => rule(name, NOTIFY, conditionOf(name))),
     ...refused.flatMap(([name, error]) => rule(name, FAIL + errorNumbers[error])),
+    ...rule('ioctl', FAIL + errorNumbers.EOPNOTSUPP, CLONING),
     instruction(RETURN, ALLOW),
   ]);
 }
