@@ -123,8 +123,8 @@ function deniedDeletions(driver: Backups): readonly Goal[] {
   });
   const some = { do: 'denySome', request: 'delete' } as const;
   const all = goal('deletions are denied', { do: 'deny', request: 'delete' });
-  // A request can delete several objects, but a file operation only one file, so its sweeps have done the rest.
-  if (driver.storesFiles) return [all];
+  // The sweeps of a job file do the rest, and fail a part of a batch only if the job sends one.
+  if (driver.faults) return [all];
   return [
     all,
     goal('one deletion is denied', { ...some, after: 0, count: 1 }),

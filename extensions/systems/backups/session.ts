@@ -58,7 +58,8 @@ export class BackupSession implements Session<BackupStep> {
       case 'interruptAfter':
         return this.#sweeps?.interruptAfter(step.fault, step.percent);
       case 'sweep':
-        return this.#sweeps?.sweep(step.fault);
+        await this.#sweeps?.sweep(step.fault);
+        return step.fault === 'refuse' ? this.#failPartsOfBatches() : undefined;
       case 'sweepObjects':
         return sweepObjects(this.#store, step.request, (steps) => this.#play(steps));
       case 'neighbour':
@@ -116,6 +117,16 @@ export class BackupSession implements Session<BackupStep> {
     if (!isSourceFault(fault)) return this.#sweeps?.once(fault);
     observed.standsFor.record(this.run, [{ do: 'breakSource', fault }]);
     return this.#job.runOnce({ do: 'breakSource', fault });
+  }
+
+  /** A sweep refuses a batch of deletions as a whole, but S3 may also fail some of its keys. */
+  async #failPartsOfBatches(): Promise<void> {
+    if (!this.driver.faults || !this.#sweeps?.hasBatches) return;
+    for (const part of [{ after: 0, count: 1 }, { after: 1 }]) {
+      const steps = [{ do: 'denySome', request: 'delete', ...part }, { do: 'backup' }] as const;
+      observed.standsFor.record(this.run, steps);
+      await this.#play(steps);
+    }
   }
 
   async #play(steps: readonly BackupStep[]): Promise<void> {

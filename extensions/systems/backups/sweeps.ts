@@ -34,6 +34,11 @@ export class RequestSweeps {
     this.#period = Math.min(7, keepAtMost - keep + 1);
   }
 
+  /** Whether a request of a clean run deletes several objects. */
+  get hasBatches(): boolean {
+    return this.job.cleanRequests.some(({ kind, changed }) => kind === 'delete' && changed.length > 1);
+  }
+
   /** Runs the job until it has met the fault, and says whether it has. */
   async interrupt(step: Interrupt): Promise<boolean> {
     const { job } = this;

@@ -91,6 +91,19 @@ describe.runIf(process.platform === 'linux')('a job that writes to a bucket', { 
     expect(outcome).toMatch(message);
   });
 
+  test('violates if it misses that only a part of a batch was deleted', async () => {
+    const batch = '<Delete><Object><Key>$old.index</Key></Object><Object><Key>$old.data</Key></Object></Delete>';
+    const keys = {
+      ...overwriting,
+      env: { URL: '$AWS_ENDPOINT_URL/$BUCKET' },
+      backup: `curl -fsS -T $SOURCE $URL/$RUN.data && curl -fsS -X PUT $URL/$RUN.index || exit
+        for old in $(curl -fsS $URL | grep -oP '(?<=<Key>)\\d+' | grep -vx $RUN | uniq); do curl -sS -d "${batch}" "$URL?delete"; done`,
+      list: "curl -fsS $URL | grep -oP '(?<=<Key>)\\d+(?=.index)'",
+      restore: 'curl -fsS -o $DESTINATION $URL/$SNAPSHOT.data',
+    };
+    expect(await outcomeOf(keys, 'refuse each request once')).toMatch(/deny 1 deletion; .* can no longer be restored/);
+  });
+
   test('is told that its database lies behind the fence', async ({ skip }) => {
     if (!(await allowsFence())) skip();
     const backup = ': </dev/tcp/127.0.0.1/5432';

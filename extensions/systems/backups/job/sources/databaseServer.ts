@@ -1,8 +1,9 @@
 /** What differs between the database servers that a job can have as its source, and how one is started. */
-import { chownSync, existsSync, readdirSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import type { SqlClient } from '../../../clients/sql.ts';
-import { locate } from '../../../support/guard.ts';
+import { Guard, locate } from '../../../support/guard.ts';
 import type { Processes } from '../../../support/processes.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
@@ -46,6 +47,9 @@ export const USUAL_PASSWORD = 'any-password-will-do';
 export const SERVER = 'database';
 const NOBODY = 65_534;
 
+/** By the program that has made it: the data of a server that has never run. */
+const templates = new Map<string, string>();
+
 /** Runs the programs of a server inside the job's fence. */
 export class ServerHost {
   /** For the server's data and its socket. */
@@ -70,6 +74,19 @@ export class ServerHost {
   run(...command: readonly string[]): Promise<string> {
     const [program = '', ...words] = [...this.#words, ...command];
     return this.processes.run(program, words, { env: this.#environment });
+  }
+
+  /** Creates the folder `data` by a program. That takes seconds, so later servers of this process get a copy of its result. */
+  async install(program: string, ...options: readonly string[]): Promise<void> {
+    const data = join(this.folder, 'data');
+    const template = templates.get(program);
+    if (template !== undefined) return void (await this.processes.run('cp', ['-a', template, data]));
+    await this.run(program, ...options);
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+    // The guard removes the folder when this process ends.
+    new Guard(folder);
+    await this.processes.run('cp', ['-a', data, folder]);
+    templates.set(program, join(folder, 'data'));
   }
 
   /** Launches the server, and does not wait for it. */

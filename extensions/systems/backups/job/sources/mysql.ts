@@ -52,12 +52,12 @@ async function install(host: ServerHost): Promise<readonly string[]> {
   const server = realpathSync(serverProgram(['mariadbd', 'mysqld'], ['/usr/sbin', '/usr/libexec'], ADVICE));
   const options = ['--no-defaults', `--datadir=${join(host.folder, 'data')}`, ...settings];
   if (!/mariadb/i.test(await host.run(server, '--no-defaults', '--version'))) {
-    await host.run(server, ...options, '--initialize-insecure');
+    await host.install(server, ...options, '--initialize-insecure');
     return [server, ...options, '--skip-log-bin', '--tls-version='];
   }
   const beside = ['bin', 'scripts'].map((folder) => join(dirname(server), '..', folder));
   const installer = serverProgram(['mariadb-install-db', 'mysql_install_db'], beside, ADVICE);
-  await host.run(installer, ...options, '--auth-root-authentication-method=normal', '--skip-test-db');
+  await host.install(installer, ...options, '--auth-root-authentication-method=normal', '--skip-test-db');
   return [server, ...options];
 }
 

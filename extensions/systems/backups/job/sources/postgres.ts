@@ -55,7 +55,7 @@ export const startPostgres: StartServer = async (host, given) => {
   const clientOf = (database: string) => postgresClient({ nodes: [SERVER], addresses: { [SERVER]: socket }, database });
   const admin = await clientOf('postgres');
   const administer = (statement: string, ...values: readonly string[]) => admin.query(SERVER, statement, values);
-  await host.run(join(programs, 'initdb'), '-D', data, '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--no-sync');
+  await host.install(join(programs, 'initdb'), '-D', data, '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--no-sync');
   host.start(join(programs, 'postgres'), '-D', data, '-k', host.folder, ...settings.flatMap((each) => ['-c', each]));
   await retry(() => administer('SELECT 1'));
   if (login.user !== 'postgres') await administer(`CREATE ROLE ${identifier(login.user)} SUPERUSER LOGIN`);
