@@ -41,7 +41,7 @@ test.each(stages)('the stage %s has a time limit, and a place in .ci/run', (name
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
   test('waits for the background, ends what stages leave, and lists them with their times', () => {
     const { status, stdout } = run([], { systems: 'sleep 1 & wait; echo late', lint: 'sleep 199 & sleep 1' });
-    expect(stdout).toMatch(/^late$.*^systems +[1-9]\d* s {2}passed$.*^stages: \d+ passed, 0 failed\n$/ms);
+    expect(stdout).toMatch(/^late$.*^systems +[1-9]\d* s +\d+ s {2}passed$.*^stages: \d+ passed, 0 failed\n$/ms);
     expect(status).toBe(0);
   });
 
@@ -53,7 +53,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   });
 
   test('--jobs lists each stage that a plain run checks after the build, and runs none', () => {
-    const checked = [...run([], {}).stdout.matchAll(/^(\S+) +\d+ s {2}passed$/gm)].map(([, name]) => name);
+    const checked = [...run([], {}).stdout.matchAll(/^(\S+) .* s {2}passed$/gm)].map(([, name]) => name);
     const jobs: { stage: string; shard?: string }[] = JSON.parse(run(['--jobs'], { lint: 'echo ran' }).stdout);
     const listed = ['tools', 'dependencies', 'build', ...jobs.map(({ stage }) => stage)];
     expect(new Set(listed)).toEqual(new Set(checked));

@@ -13,15 +13,17 @@ refuse() {
 }
 
 run_stage() {
-  local stage=$1 began=$SECONDS code=0 result
+  local stage=$1 began=$SECONDS code=0 result user system
   printf '\n== %s (after %s s)\n' "$stage" "$SECONDS"
-  bash ".ci/stages/$stage" </dev/null || code=$?
+  # In a subshell, `time` counts only the processes of this stage. Its report goes to a file, and the stage's errors do not.
+  (TIMEFORMAT='%0U %0S' && time bash ".ci/stages/$stage" </dev/null 2>&3 3>&-) 3>&2 2>"$work/$stage.time" || code=$?
+  read -r user system < <(tail -n 1 "$work/$stage.time")
   case $code in
     0) [ -e "$work/$stage.skipped" ] && result=skipped || result=passed ;;
     124) result='FAILED: out of time' ;;
     *) result="FAILED: exit code $code" ;;
   esac
-  echo "$((SECONDS - began)) $result" >"$work/$stage.result"
+  echo "$((SECONDS - began)) $((user + system)) $result" >"$work/$stage.result"
   return "$code"
 }
 
@@ -50,12 +52,13 @@ wait_for_background() {
 
 # Fails unless each stage has passed, or was allowed to be skipped.
 summarize() {
-  local stage seconds result passed=0 failed=()
+  local stage seconds processor result passed=0 failed=()
   printf '\n== summary (after %s s)\n' "$SECONDS"
+  printf '%-14s %7s %11s\n' stage clock processor
   for stage in "${planned[@]}"; do
-    seconds=- result='FAILED: not finished'
-    [ ! -e "$work/$stage.result" ] || read -r seconds result <"$work/$stage.result"
-    printf '%-14s %5s s  %s\n' "$stage" "$seconds" "$result"
+    seconds=- processor=- result='FAILED: not finished'
+    [ ! -e "$work/$stage.result" ] || read -r seconds processor result <"$work/$stage.result"
+    printf '%-14s %5s s %9s s  %s\n' "$stage" "$seconds" "$processor" "$result"
     [ ! -e "$work/$stage.notes" ] || sed 's/^/    /' "$work/$stage.notes"
     case $result in
       passed) passed=$((passed + 1)) ;;
