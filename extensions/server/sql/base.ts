@@ -1,4 +1,5 @@
-import { EmbeddedActionsParser, type IToken, type ParserMethod, type TokenType } from 'chevrotain';
+import type { IToken, ParserMethod, TokenType } from 'chevrotain';
+import { EmbeddedActionsParser } from './bundled.ts';
 import { vocabulary } from './lexer.ts';
 import { type Culprit, errorMessages } from './messages.ts';
 import { S } from './tokens.ts';
@@ -11,9 +12,17 @@ export abstract class GrammarBase extends EmbeddedActionsParser {
   /** Text of the statement being parsed, for slices of it. */
   protected source = '';
 
-  /** @param culprit is told the token at which a statement is refused */
-  constructor(culprit: Culprit) {
-    super(vocabulary, { recoveryEnabled: false, maxLookahead: 3, errorMessageProvider: errorMessages(culprit) });
+  /**
+   * @param culprit is told the token at which a statement is refused
+   * @param checksGrammar whether to look for ambiguous rules. That takes long, so a test does it instead of every start.
+   */
+  constructor(culprit: Culprit, checksGrammar: boolean) {
+    super(vocabulary, {
+      recoveryEnabled: false,
+      maxLookahead: 3,
+      skipValidations: !checksGrammar,
+      errorMessageProvider: errorMessages(culprit),
+    });
   }
 
   /** A grammar rule without parameters. */

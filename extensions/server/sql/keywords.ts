@@ -1,4 +1,5 @@
-import { createToken, type TokenType } from 'chevrotain';
+import type { TokenType } from 'chevrotain';
+import { createToken } from './bundled.ts';
 import { Name, Word } from './tokens.ts';
 
 const keyword = (word: string, categories: TokenType[]): TokenType =>

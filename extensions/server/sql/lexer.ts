@@ -1,4 +1,5 @@
-import { type ILexingError, type IToken, Lexer, type TokenType } from 'chevrotain';
+import type { ILexingError, IToken, TokenType } from 'chevrotain';
+import { Lexer } from './bundled.ts';
 import { failureAt, type ParseFailure, positionOf, quoteForMessage } from './failure.ts';
 import { K } from './keywords.ts';
 import { tokenBound } from './scan.ts';

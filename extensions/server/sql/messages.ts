@@ -1,11 +1,5 @@
-import {
-  EOF,
-  type IParserErrorMessageProvider,
-  type IToken,
-  type TokenType,
-  tokenLabel,
-  tokenMatcher,
-} from 'chevrotain';
+import type { IParserErrorMessageProvider, IToken, TokenType } from 'chevrotain';
+import { EOF, tokenLabel, tokenMatcher } from './bundled.ts';
 import { quoteForMessage } from './failure.ts';
 
 /** Receives the token at which a statement stops making sense; the parser library reports only where it was looking from. */

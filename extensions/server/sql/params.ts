@@ -1,4 +1,5 @@
-import { createTokenInstance, type IToken, type TokenType } from 'chevrotain';
+import type { IToken, TokenType } from 'chevrotain';
+import { createTokenInstance } from './bundled.ts';
 import { endPosition, failureAt, type ParseFailure, positionOf } from './failure.ts';
 import { K } from './keywords.ts';
 import type { TokenStream } from './lexer.ts';

@@ -1,4 +1,5 @@
-import { EOF, type IToken, type ParserMethod } from 'chevrotain';
+import type { IToken, ParserMethod } from 'chevrotain';
+import { EOF } from './bundled.ts';
 import { endPosition, failureAt, type ParseFailure, positionOf } from './failure.ts';
 import type { Culprit } from './messages.ts';
 import { ShowRules } from './show.ts';
@@ -46,8 +47,8 @@ class StatementParser extends ShowRules {
 
   private readonly culprit: Culprit;
 
-  constructor(culprit: Culprit = { token: undefined }) {
-    super(culprit);
+  constructor(checksGrammar = false, culprit: Culprit = { token: undefined }) {
+    super(culprit, checksGrammar);
     this.culprit = culprit;
     this.performSelfAnalysis();
   }
@@ -62,6 +63,11 @@ class StatementParser extends ShowRules {
     if (error === undefined) return { ok: true, statement };
     return failureOf(this.culprit.token ?? error.token, error.message, tokens);
   }
+}
+
+/** @throws Error if two alternatives of a rule begin alike, or the grammar has another flaw that the parser library knows. */
+export function checkGrammar(): void {
+  new StatementParser(true);
 }
 
 let shared: StatementParser | undefined;

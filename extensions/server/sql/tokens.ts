@@ -1,4 +1,5 @@
-import { createToken, Lexer, type TokenType } from 'chevrotain';
+import type { TokenType } from 'chevrotain';
+import { createToken, Lexer } from './bundled.ts';
 import { endOfBlockComment, endOfLineComment, endOfQuoted } from './scan.ts';
 
 /** Abstract: anything that may stand for a name. Words, backtick names and the keywords StarRocks does not reserve. */
