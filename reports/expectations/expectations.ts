@@ -2,6 +2,7 @@ import { showKinds } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
+import { memoized } from '../../model/util/memo.ts';
 import { clausesOfSubjects, scopeOf } from '../../properties/subjects.ts';
 import { answerClaims } from './claims/answers.ts';
 import type { Claim, Moment } from './claims/claim.ts';
@@ -15,6 +16,10 @@ import { type Member, memberOf, panelOf, withoutBalancing } from './panel.ts';
 export type Expected = readonly (readonly Expectation[])[];
 
 const looks: ReadonlySet<Command['do']> = new Set([...showKinds, 'query', 'readReplica', 'readTable']);
+
+/** Making a panel costs more than running a short scenario on it, so each is made once for a profile. */
+const tabletPanel = memoized((profile: Profile) => panelOf(profile, false));
+const sharedDataPanel = memoized((profile: Profile) => panelOf(profile, true));
 
 /**
  * What every sound system shows in a scenario. Claims say what the documents promise, in the numbers of the reference; a panel of
@@ -32,7 +37,8 @@ export function expectationsOf(scenario: Scenario, profile: Profile): Expected {
       hasSharedData,
     ).filter(isInScopeOf(scenario)),
   );
-  for (const member of [reference, ...withoutBalancing(scenario, profile), ...panelOf(profile, hasSharedData)]) {
+  const panel = hasSharedData ? sharedDataPanel(profile) : tabletPanel(profile);
+  for (const member of [reference, ...withoutBalancing(scenario, profile), ...panel]) {
     const seen = member({ ...scenario, commands: known });
     claims = claims.map((ofStep, nth) =>
       ofStep
