@@ -109,7 +109,8 @@ export function uncheckedBlocks(groups: readonly PromiseGroup[], sentences: read
 }
 
 function groupBlocks({ heading, promises }: PromiseGroup): readonly string[] {
-  return [`${markdown(heading)}:`, promises.map(({ id, title }) => `- ${markdown(`${title} (${id})`)}`).join('\n')];
+  const list = promises.map(({ id, title }) => `- ${markdown(`${title} (${id})`)}`).join('\n');
+  return heading === undefined ? [list] : [`${markdown(heading)}:`, list];
 }
 
 /** A section that is a list of lines; nothing without any. */

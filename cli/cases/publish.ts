@@ -5,10 +5,10 @@ import type { HistoryPlaces } from '../../reports/cases/histories.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
 import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
-import { findingText, listText, propertyTable, scopeLists } from '../../reports/cases/text.ts';
+import { findingText, listTexts, propertyTable } from '../../reports/cases/text.ts';
 import { caseView, writeCaseReport } from '../../reports/cases/view.ts';
 import { counted, plain } from '../../reports/text.ts';
-import { inert } from '../../reports/wrapping.ts';
+import { inert, wrapped } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';
 import type { Io } from '../context.ts';
 import { exitOf } from '../exits.ts';
@@ -54,7 +54,7 @@ export function followSearch(
         if (status === 'untried') progress.say(`running a case again, to decide whether this counts: ${key}`);
         if (status !== 'violation' || named.has(key)) continue;
         named.add(key);
-        progress.say(`found after ${progress.seconds} s: ${key}`);
+        progress.say(`found after ${progress.seconds} s: ${failure.kind} (${failure.property})`);
       }
       const steps = `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}`;
       progress.show(`${(phase === 'search' && soFar.totals && scenario) || steps}, ${counted(named.size, 'finding')}`);
@@ -83,18 +83,18 @@ export async function publishRecord(
 }
 
 function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOptions, io: Io): string {
-  const verdict = colorsOf(io)[verdictColors[report.verdict]](plain(report.verdictLine));
+  const colors = colorsOf(io);
+  const verdict = colors[verdictColors[report.verdict]](plain(report.verdictLine));
   if (quiet) return verdict;
   return [
+    colors.bold(wrapped(plain(report.headline), 0)),
     ...report.findings.map((each) =>
       verbose || ['violation', 'unconfirmed', 'untried'].includes(each.status)
         ? findingText(each)
         : plain(each.heading),
     ),
-    ...(report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
-    ...scopeLists(report, verbose ? Number.POSITIVE_INFINITY : undefined).map(([title, lines]) =>
-      listText(`${title.toLowerCase()}:`, lines),
-    ),
+    ...listTexts(report, verbose ? Number.POSITIVE_INFINITY : undefined),
+    ...(verbose && report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
     [...[report.extent, ...report.facts].map((line) => plain(line)), `report: ${join(out, 'report.html')}`].join('\n'),
     verdict,
   ].join('\n\n');

@@ -3,7 +3,7 @@ import { parse } from 'node:path';
 import { test } from 'vitest';
 import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
-import { findingText, listText, scopeLists } from '../../reports/cases/text.ts';
+import { findingText, listTexts } from '../../reports/cases/text.ts';
 import { writeCaseReport } from '../../reports/cases/view.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import { slug } from '../../reports/report.ts';
@@ -41,11 +41,10 @@ export function conformance({ system, replayTarget, out: given, ...options }: Sy
     const report = caseReport(reporting, record, { out, complete: true });
     writeCaseReport(report);
     const findings = report.findings.filter(({ status }) => status === 'violation').map(findingText);
-    const scope = scopeLists(report).map(([title, lines]) => listText(`${title}:`, lines));
     const text = [
-      plain(report.verdictLine),
+      plain(report.headline),
       ...findings,
-      ...scope,
+      ...listTexts(report),
       ...report.facts.map((line) => plain(line)),
       `Report: ${out}`,
     ].join('\n\n');

@@ -1,12 +1,12 @@
 /** The parts of `report.html` that come from histories. */
-import type { Citation, Claim, RunSummary, Totals } from '../../engine/search/index.ts';
+import type { Citation, Claim, Evidence, RunSummary, Totals } from '../../engine/search/index.ts';
 import { sumOf } from '../../model/util/lists.ts';
 import { type Content, folded, html, table } from '../html/markup.ts';
 import { amount, citationText, durationText, figure } from './figures.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
 import { latencyPlot } from './plot.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import { LOST_FILE, proofTable, scenarioTable } from './text.ts';
+import { eventTable, LOST_FILE, scenarioTable } from './text.ts';
 
 const outcomeTones = { pass: 'good', fail: 'bad', late: 'warn', 'cut short': 'idle' };
 
@@ -42,7 +42,7 @@ export function overviewPlot(summaries: readonly RunSummary[]): Content {
 export function proofSection(report: CaseReport, { scenario: { proof }, folder }: ReportedFinding): Content {
   if (proof === undefined) return false;
   const marks = proof.events.filter(({ isCited }) => isCited).slice(-2);
-  const [heads, rows] = proofTable(proof);
+  const [heads, rows] = eventTable(proof.events);
   const stressed = rows.map((cells, nth) =>
     cells.map((cell, at) => (at === 2 && proof.events[nth]?.isCited ? html`<b>${cell}</b>` : cell)),
   );
@@ -53,16 +53,16 @@ export function proofSection(report: CaseReport, { scenario: { proof }, folder }
     <div class="proof">${table('Evidence', heads, stressed)}</div><p class="soft">Lines of ${linked(report, proof)}.${lost}</p>`;
 }
 
-/** The facts of each fixed scenario, which open to their events. */
+/** The facts of each fixed scenario. Each fact opens to the events that it cites. */
 export function claimList(report: CaseReport): Content {
-  const item = ({ bug, evidence }: Claim): Content => {
-    const proofs = evidence.map(
-      (each) => html`<li>${each.situation}: ${linked(report, each, `${each.file}:${each.lines.join(',')}`)}</li>`,
-    );
-    return evidence.length === 0
-      ? html`<p>${bug}</p>`
-      : folded(html`${bug} <span class="soft">${citationText(evidence)}</span>`, html`<ul>${proofs}</ul>`);
+  const fact = ({ situation, file, lines, events }: Evidence): Content => {
+    const source = html`<p class="soft">From ${linked(report, { file }, `${file}:${lines.join(',')}`)}</p>`;
+    return html`<div class="proof fact"><p><b>${situation}</b></p>${events && table('Events', ...eventTable(events))}${source}</div>`;
   };
+  const item = ({ bug, evidence }: Claim): Content =>
+    evidence.length === 0
+      ? html`<p>${bug}</p>`
+      : folded(html`${bug} <span class="soft">${citationText(evidence)}</span>`, evidence.map(fact));
   return report.claims.length > 0 && html`<h2>What the histories show</h2>${report.claims.map(item)}`;
 }
 

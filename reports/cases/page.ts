@@ -1,4 +1,5 @@
 import { command } from '../html/finding.ts';
+import { keptSection, pageHeader } from '../html/layout.ts';
 import { folded, html, type Markup, scrolling, table } from '../html/markup.ts';
 import { listOverview } from '../html/overview.ts';
 import { pageOf } from '../html/page.ts';
@@ -17,22 +18,44 @@ import {
 } from './historySections.ts';
 import type { TimelineEntry } from './kind.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import { earlierLines, limitLists, logTitle, propertyTable, secondsText, stepTable, subjectLines } from './text.ts';
+import {
+  keptGroups,
+  limitLists,
+  logTitle,
+  propertyTable,
+  runLines,
+  secondsText,
+  setupLines,
+  stepTable,
+  subjectLines,
+} from './text.ts';
 
 /** A timeline with more events is closed at first. */
 const MOST_OPEN_EVENTS = 60;
 
 /** `report.html`. */
 export function casePage(report: CaseReport): string {
-  const { record, verdict, verdictLine, extent, findings, facts } = report;
+  const { record, verdict, headline, verdictLine, findings } = report;
   const { totals, summaries = [] } = record.result;
   const inTiles = totals ? writeLines(totals) : [];
-  const lists = limitLists(report).map((list) => listOverview(...list));
+  const lines = runLines(report).filter((line) => !inTiles.includes(line));
+  const sections = [
+    totals && figureTiles(totals),
+    findings.map((each) => section(report, each)),
+    keptSection(keptGroups(report)),
+    claimList(report),
+    limitLists(report).map((list) => listOverview(...list)),
+    gridSection(summaries),
+    overviewPlot(summaries),
+    hitSection(report),
+    listOverview('Subjects', subjectLines(report)),
+    propertySection(report),
+    scenarioSection(report),
+    totals && errorSection(totals),
+  ];
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
-    html`<header class="claim ${verdictTones[verdict]}"><h1>${verdictLine}</h1><p>${record.target}. ${extent}</p>${facts.map((line) => !inTiles.includes(line) && html`<p>${line}</p>`)}</header>
-    <main>${totals && figureTiles(totals)}${findings.map((each) => section(report, each))}${gridSection(summaries)}${overviewPlot(summaries)}${hitSection(report)}${claimList(report)}${lists}
-    ${listOverview('Subjects', subjectLines(report))}${propertySection(report)}${scenarioSection(report)}${totals && errorSection(totals)}</main>`,
+    html`${pageHeader(verdictTones[verdict], headline, lines)}<main>${sections}</main>`,
   );
 }
 
@@ -51,16 +74,16 @@ function section(report: CaseReport, finding: ReportedFinding): Markup {
   const { heading, status, expected, failure, about, scenario, command: line } = finding;
   const [seen, ...log] = failure.message.split('\n');
   const steps = [
-    ...(scenario.proof ? [proofSection(report, finding)] : []),
-    ...earlierLines(scenario).map((text) => html`<p>${text}</p>`),
+    ...setupLines(scenario).map((text) => html`<p>${text}</p>`),
     ...(scenario.steps.length > 0 ? [table('Steps', ...stepTable(scenario))] : []),
+    ...(scenario.proof ? [html`<h3>Evidence</h3>${proofSection(report, finding)}`] : []),
     ...(scenario.timeline?.length ? [timeline(scenario.timeline, scenario.proof === undefined)] : []),
     ...(scenario.logs ?? []).map(({ name, text }) => folded(logTitle(name), html`<pre>${text}</pre>`)),
   ];
   return html`<section class="finding"><h2>${heading}</h2>
     <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${seen}</p></div>
-    ${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}<p>${about}</p>${status === 'violation' || steps.length === 0 ? steps : folded('Steps', steps)}
-    ${command({ purpose: 'See it again', line })}</section>`;
+    ${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}${steps.length > 0 && (status === 'violation' ? html`<h3>Steps</h3>${steps}` : folded('Steps', steps))}
+    <h3>Reproduce</h3><p class="soft">${about}</p>${command({ purpose: 'See it again', line })}</section>`;
 }
 
 /** Time runs down, with a column for each lane. */

@@ -16,6 +16,7 @@ import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
 import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
+import { caseHeadline, isPartial } from './headline.ts';
 import type { CaseKind } from './kind.ts';
 import { outOfTimeText } from './outOfTime.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
@@ -34,7 +35,7 @@ export interface ReportedFinding extends CaseFinding<DescribedCase> {
   readonly path: string;
   readonly heading: string;
   readonly expected: string;
-  /** Its setup, and how it was found. */
+  /** How it was found, and whether it came again. */
   readonly about: string;
   /** The line for a shell that replays it. */
   readonly command: string;
@@ -43,6 +44,9 @@ export interface ReportedFinding extends CaseFinding<DescribedCase> {
 /** A record with its verdicts, in words. Its properties include those that are not checked. */
 export interface CaseReport extends CaseSetting, CaseVerdict {
   readonly record: CaseRecord;
+  /** The first sentence, in plain words. */
+  readonly headline: string;
+  /** The verdict in a few words, for the last line of a terminal. */
   readonly verdictLine: string;
   readonly extent: string;
   /** Sentences with the date, the versions and the counts, if the target records histories. */
@@ -78,9 +82,16 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
   );
   const properties = [...verdict.properties, ...left];
   const extent = kind.extent?.(result, record) ?? extentText(record, stepNoun);
+  const subjects = subjectVerdicts(record, properties);
+  const cause = causeOfUnknown(verdict.properties, result);
   return {
-    ...{ ...verdict, properties, record, out, complete },
-    verdictLine: verdictLine(verdict, record),
+    ...verdict,
+    properties,
+    record,
+    out,
+    complete,
+    headline: caseHeadline(record, { verdict: verdict.verdict, properties, subjects, cause }),
+    verdictLine: verdict.verdict === 'unknown' ? `unknown: ${cause}` : verdictLine(verdict, record, subjects),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
     facts: result.totals
       ? [
@@ -92,7 +103,7 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
         ]
       : [],
     notTried: notTriedIn(record, result),
-    subjects: subjectVerdicts(record, properties),
+    subjects,
     findings: reportedFindings(record, out, stepNoun),
   };
 }
@@ -131,11 +142,15 @@ function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord[
   return open[0] ? `${open[0].id}: ${open[0].reason}` : 'too little was checked';
 }
 
-function verdictLine({ verdict, properties }: CaseVerdict, { result, baseline, notChecked }: CaseRecord): string {
+function verdictLine(
+  { verdict, properties }: CaseVerdict,
+  record: CaseRecord,
+  subjects: readonly SubjectResult[],
+): string {
+  const { result, baseline, notChecked } = record;
   const count = (status: FindingStatus): number => result.findings.filter((each) => each.status === status).length;
   if (verdict === 'violates')
     return `${baseline === undefined ? verdict : 'worse than the baseline'}: ${counted(count('violation'), 'finding')}`;
-  if (verdict === 'unknown') return `unknown: ${causeOfUnknown(properties, result)}`;
   if (baseline !== undefined) {
     const hidden = properties.filter((each) => each.verdict === 'unknown').map(({ id }) => id);
     const hiding = hidden.length === 0 ? '' : `, which may hide new ones of ${hidden.join(', ')}`;
@@ -143,7 +158,8 @@ function verdictLine({ verdict, properties }: CaseVerdict, { result, baseline, n
   }
   const known = count('known') === 0 ? '' : ` apart from ${counted(count('known'), 'known bug')}`;
   const left = notChecked.length === 0 ? '' : `; not checked: ${notChecked.map(({ id }) => id).join(', ')}`;
-  return `conforms${known}${left}`;
+  const part = isPartial(record, subjects) ? ' in the part that was selected' : '';
+  return `conforms${part}${known}${left}`;
 }
 
 /** Whether a property keeps the target from conforming although it has not failed. */
@@ -179,10 +195,12 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
     const folder = folders[nth] ?? '';
     const path = join(out, folder, 'fixture.json');
     return {
-      ...{ ...finding, folder, path },
-      heading: `${labels[status]}: ${failure.property}, ${failure.known ?? failure.kind}`,
+      ...finding,
+      folder,
+      path,
+      heading: `${labels[status]}: ${failure.known ?? failure.kind} (${failure.property})`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
-      about: `${scenario.setup ?? ''} ${originText(finding, noun)}`.trim(),
+      about: originText(finding, noun),
       command: kitCommand(
         target.startsWith('recording:')
           ? ['certify', '--target', `recording:${out}`, '--out', out]
@@ -207,7 +225,7 @@ function repetitionText({ status, replay, repetition, scenario }: CaseFinding<De
 
 function originText(finding: CaseFinding<DescribedCase>, noun: string): string {
   const { times, foundSize, shrinkExecutions, source } = finding;
-  const shrunk = shrinkExecutions === 0 ? 'not shrunk' : `shrunk from ${counted(foundSize, noun)}`;
-  const again = repetitionText(finding);
-  return `${source === undefined ? '' : `Found by "${source}". `}Seen ${counted(times, 'time')}, and ${shrunk}.${again}`;
+  const shrunk = shrinkExecutions === 0 ? '' : ` Shrunk from ${counted(foundSize, noun)}.`;
+  const found = source === undefined ? '' : `Found by "${source}". `;
+  return `${found}Seen ${times === 1 ? 'once' : `${times} times`}.${shrunk}${repetitionText(finding)}`;
 }

@@ -56,7 +56,11 @@ const plot = open<RunPlot>({
 });
 
 /** See {@link Evidence}. */
-export const evidenceSchema = open<Evidence>({ situation: words, ...citation });
+export const evidenceSchema = open<Evidence>({
+  situation: words,
+  ...citation,
+  events: optional(listOf(record({ line: count, atMs: number, text: words }))),
+});
 
 /** See {@link Totals}. */
 export const totalsSchema = open<Totals>({

@@ -1,14 +1,16 @@
 /** The tables and lists that all layouts share, and the layouts in plain text and Markdown. */
 import { dirname, join } from 'node:path';
 import type { SubjectResult } from '../../engine/index.ts';
-import type { CaseProperty } from '../../engine/search/index.ts';
+import type { CaseProperty, EventInWords } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
-import { listBlocks } from '../markdown.ts';
+import { keptBlocks, listBlocks } from '../markdown.ts';
+import type { PromiseGroup } from '../outline/promises.ts';
 import { subjectExtent } from '../subjects.ts';
 import { codeBlock, markdown, markdownTable, plain } from '../text.ts';
-import { citationText, durationText, figure, unprovenText } from './figures.ts';
+import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
-import type { CaseDescription, FailureProof } from './kind.ts';
+import type { CaseDescription, ListedProperty } from './kind.ts';
+import type { CaseRecord } from './record.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
 type Table = readonly [heads: readonly string[], rows: readonly (readonly string[])[]];
@@ -33,8 +35,8 @@ export function stepTable({ steps, columns }: CaseDescription): Table {
   return [['step', ...heads], steps.map((cells, nth) => [String(nth + 1), ...heads.map((_, at) => cells[at] ?? '')])];
 }
 
-/** A row for each event that proves a failure. */
-export function proofTable({ events }: FailureProof): Table {
+/** A row for each event of a history. */
+export function eventTable(events: readonly EventInWords[]): Table {
   return [['line', 'time', 'event'], events.map(({ line, atMs, text }) => [String(line), secondsText(atMs), text])];
 }
 
@@ -49,9 +51,10 @@ export function scenarioTable({ record: { result } }: CaseReport): Table {
   return [['no.', 'scenario', 'result', 'time', ...counts, 'history'], rows];
 }
 
-/** The cases that run before the steps, if there are any. */
-export function earlierLines({ earlier = [] }: CaseDescription): readonly string[] {
-  return earlier.length === 0 ? [] : [`First, on the same system: ${earlier.map((each) => `"${each}"`).join(', ')}.`];
+/** What the steps start from, and the cases that run before them. */
+export function setupLines({ setup, earlier = [] }: CaseDescription): readonly string[] {
+  const before = `These scenarios ran first, on the same system: ${earlier.map((each) => `"${each}"`).join(', ')}.`;
+  return [...(setup ? [setup] : []), ...(earlier.length > 0 ? [before] : [])];
 }
 
 /** The steps and the timeline, as far as a case has them. */
@@ -71,11 +74,21 @@ export function logTitle(name: string): string {
   return `End of the log of ${name}`;
 }
 
+/** The properties that the user has not selected. Under `--scenario`, a record also lists those that were checked in part. */
+function leftOut({ notSelected = [], properties }: CaseRecord): readonly ListedProperty[] {
+  return notSelected.filter(({ id }) => !properties.some((each) => each.id === id));
+}
+
 /** Every property of such a target is a main promise, and one may have cases but no verdict. */
-function subjectLine(result: SubjectResult, { notSelected = [] }: CaseReport['record']): string {
+function subjectLine(result: SubjectResult, record: CaseRecord): string {
   const { subject, verdict, unchecked } = result;
-  const left = notSelected.filter(({ subjects }) => subjects?.includes(subject)).map(({ id }) => id);
+  const isOwn = ({ subjects = [] }: ListedProperty): boolean => subjects.includes(subject);
+  const left = leftOut(record)
+    .filter(isOwn)
+    .map(({ id }) => id);
   if (verdict === 'not checked' && left.length > 0) return `${subject}: not checked (not selected: ${left.join(', ')})`;
+  if (verdict === 'not checked' && record.notSelected?.some(isOwn))
+    return `${subject}: not checked (only some scenarios were selected)`;
   const isUndecided = verdict === 'unknown' && unchecked.length > 0;
   const extent = isUndecided ? `no verdict on ${unchecked.join(', ')}` : subjectExtent(result);
   return [`${subject}: ${verdict}`, extent].filter(Boolean).join(', ');
@@ -86,14 +99,31 @@ type List = readonly [title: string, lines: readonly string[]];
 const filled = (lists: Record<string, readonly string[]>): readonly List[] =>
   Object.entries(lists).filter(([, lines]) => lines.length > 0);
 
+/** The promises that held, as one group; no group if none did. */
+export function keptGroups({ properties }: CaseReport): readonly PromiseGroup[] {
+  const promises = properties
+    .filter(({ verdict }) => verdict === 'pass')
+    .map(({ id, title, exercised }) => ({ id, title, detail: `checked ${amount(exercised, 'time')}` }));
+  return promises.length === 0 ? [] : [{ promises }];
+}
+
 /** What the verdict does not cover. */
 export function limitLists({ record, verdict, properties, unproven, notTried }: CaseReport): readonly List[] {
-  const byReason = (all: readonly Pick<CaseProperty, 'id' | 'reason'>[]): string[] =>
-    [...grouped(all, ({ reason }) => reason)].map(([why, same]) => `${same.map(({ id }) => id).join(', ')}: ${why}`);
+  const byReason = (all: readonly Pick<CaseProperty, 'id' | 'title' | 'reason'>[]): string[] =>
+    [...grouped(all, ({ reason }) => reason)].map(
+      ([why, same]) => `${same.map(({ id, title }) => `"${title}" (${id})`).join(', ')}: ${why}`,
+    );
+  const open = properties.filter(isOpen);
   const isExplained = verdict === 'violates' && record.result.interrupted === undefined;
+  const hidden = `${amount(open.length, 'promise')} got no verdict in this run: ${open.map(({ id }) => id).join(', ')}`;
+  const notSelected = leftOut(record);
   return filled({
-    'No verdict': isExplained ? [] : byReason(properties.filter(isOpen)),
-    'Not checked': byReason(record.notChecked),
+    'No verdict': isExplained ? [] : byReason(open),
+    'Not checked': [
+      ...(isExplained && open.length > 0 ? [hidden] : []),
+      ...byReason(record.notChecked),
+      ...(notSelected.length > 0 ? [`not selected: ${notSelected.map(({ id }) => id).join(', ')}`] : []),
+    ],
     'Not seen': unproven.map(unprovenText),
     'Not tried': notTried,
   });
@@ -109,20 +139,26 @@ function firstOf(lines: readonly string[], most: number): readonly string[] {
 }
 
 /**
- * What the verdict covers, and what it does not.
+ * What the histories show, what the verdict does not cover, and the details.
  * @param mostFacts by default about one for each fault, since the first scenarios have different faults.
  */
-export function scopeLists(report: CaseReport, mostFacts = 8): readonly List[] {
+function scopeLists(report: CaseReport, mostFacts = 8): readonly List[] {
   const errors = (report.record.result.totals?.errors ?? []).map(({ name, count }) => `${figure(count)} × ${name}`);
   const facts = report.claims.map(({ bug, evidence }) =>
     evidence.length === 0 ? bug : `${bug} (${citationText(evidence)})`,
   );
   return filled({
-    'Errors that the driver threw': firstOf(errors, MOST_ERRORS),
     'What the histories show': firstOf(facts, mostFacts),
     ...Object.fromEntries(limitLists(report)),
     Subjects: subjectLines(report),
+    'Errors that the driver threw': firstOf(errors, MOST_ERRORS),
   });
+}
+
+/** The lists of a report in plain text: the promises kept, and then those of {@link scopeLists}. */
+export function listTexts(report: CaseReport, mostFacts?: number): readonly string[] {
+  const kept = keptGroups(report).flatMap(({ promises }) => promises.map(({ id, title }) => `${title} (${id})`));
+  return [...filled({ 'Promises kept': kept }), ...scopeLists(report, mostFacts)].map((list) => listText(...list));
 }
 
 /** A heading and its indented lines. */
@@ -137,48 +173,70 @@ function proofLines({ scenario: { proof }, path }: ReportedFinding): readonly st
   ];
 }
 
+/** Lines with a label in a column before them, as the reports of the reference have them. */
+function labelled(label: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, nth) => `${(nth === 0 ? label : '').padEnd(10)}${plain(line)}`);
+}
+
 /** A finding as plain text. */
 export function findingText(finding: ReportedFinding): string {
   const { heading, expected, failure, about, scenario, command } = finding;
   const steps = scenario.steps.map(([action, answer], nth) => `${nth + 1}. ${action}${answer ? ` -> ${answer}` : ''}`);
-  return listText(heading, [
-    `expected: ${expected}`,
-    ...`seen: ${failure.message}`.split('\n'),
-    about,
-    ...earlierLines(scenario),
-    ...steps,
-    ...proofLines(finding),
-    command,
-  ]);
+  const lines = [
+    ...labelled('expected', [expected]),
+    ...labelled('seen', failure.message.split('\n')),
+    ...labelled('steps', [...steps, ...setupLines(scenario)]),
+    ...labelled('evidence', proofLines(finding)),
+    ...labelled('origin', [about]),
+    ...labelled('replay', [command]),
+  ];
+  return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
 /** `report.md`. Timelines and logs are long, so only the `trace.md` of each finding has them. */
 export function caseMarkdown(report: CaseReport): string {
   const hits = hitTable(report.record.faults, report.record.result.totals?.hits);
   const blocks = [
-    `# ${markdown(report.record.target)}: ${markdown(report.verdictLine)}`,
-    ...[report.extent, ...report.facts].map(markdown),
-    tableMarkdown(propertyTable(report)),
+    `# ${markdown(report.headline)}`,
+    ...runLines(report).map(markdown),
     ...report.findings.map((each) =>
       findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
     ),
+    ...keptBlocks(keptGroups(report)),
     ...scopeLists(report, Number.POSITIVE_INFINITY).flatMap((list) => listBlocks(...list)),
+    '## Properties',
+    tableMarkdown(propertyTable(report)),
     ...(hits[1].length > 0 ? ['## Faults', HIT_LEGEND, tableMarkdown(hits)] : []),
     ...(report.record.result.summaries ? ['## Scenarios', tableMarkdown(scenarioTable(report))] : []),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
+/** The lines below the headline: the verdict in short, how much was run, when, and on what. */
+export function runLines({ verdict, verdictLine, extent, facts }: CaseReport): readonly string[] {
+  // Where there is no verdict, the headline has already said why.
+  return [verdict === 'unknown' ? extent : `${verdictLine}. ${extent}`, ...facts];
+}
+
 /** A finding as Markdown. */
 export function findingMarkdown(finding: ReportedFinding): string {
   const { heading, expected, failure, about, scenario, command } = finding;
-  const seen = [...failure.message.split('\n'), ...proofLines(finding)].map((line) => plain(line));
+  const inBlock = (lines: readonly string[]): string =>
+    codeBlock(
+      'text',
+      lines.map((line) => plain(line)),
+    );
+  const evidence = proofLines(finding);
   return [
     `## ${markdown(heading)}`,
     `Expected: ${markdown(expected)}. Seen:`,
-    codeBlock('text', seen),
-    ...[about, ...earlierLines(scenario)].map(markdown),
+    inBlock(failure.message.split('\n')),
+    '### Steps',
+    ...setupLines(scenario).map(markdown),
     ...caseTables(scenario).map(tableMarkdown),
+    ...(evidence.length > 0 ? ['### Evidence', inBlock(evidence)] : []),
+    '### Reproduce',
+    markdown(about),
     codeBlock('sh', [command]),
     ...(scenario.logs ?? []).flatMap(({ name, text }) => [
       `### ${markdown(logTitle(name))}`,

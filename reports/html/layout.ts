@@ -18,21 +18,21 @@ export function pageHeader(tone: VerdictView['tone'], headline: string, lines: r
 }
 
 /** The section "Promises kept"; nothing if there are none. */
-export function keptSection(groups: readonly PromiseGroup[], after: Content = false): Content {
+export function keptSection(groups: readonly PromiseGroup[]): Content {
   if (groups.length === 0) return false;
   const count = groups.flatMap(({ promises }) => promises).length;
   const search = html`<input type="search" class="search" aria-label="Search the promises" placeholder="Search the promises">`;
-  return html`<h2>Promises kept</h2>${count > SEARCHED_FROM && search}${groups.map(keptGroup)}${after}`;
+  return html`<h2>Promises kept</h2>${count > SEARCHED_FROM && search}${groups.map(keptGroup)}`;
 }
 
 function keptGroup({ heading, promises }: PromiseGroup): Markup {
   const rest = promises.slice(SHOWN_OF_A_GROUP);
-  return html`<h3>${heading}</h3>${promiseList('kept', promises.slice(0, SHOWN_OF_A_GROUP))}
+  return html`${heading !== undefined && html`<h3>${heading}</h3>`}${promiseList('kept', promises.slice(0, SHOWN_OF_A_GROUP))}
     ${rest.length > 0 && html`<details><summary>${rest.length} more</summary>${promiseList('kept', rest)}</details>`}`;
 }
 
 /** The section "Not checked": groups of promises, and then sentences. Nothing if both are empty. */
-export function uncheckedSection(groups: readonly PromiseGroup[], sentences: readonly string[]): Content {
+export function uncheckedSection(groups: readonly Required<PromiseGroup>[], sentences: readonly string[]): Content {
   if (groups.length + sentences.length === 0) return false;
   const lists = groups.map(
     ({ heading, promises }) => html`<details><summary>${heading}</summary>${promiseList('open', promises)}</details>`,

@@ -43,6 +43,7 @@ summary { padding: 3px 0; cursor: pointer; }
 .tiles { display: flex; flex-wrap: wrap; gap: 0 8px; }
 .tiles p { flex: 1 0 110px; padding: 6px 12px; border-radius: 4px; background: var(--tone); font-size: 13px; }
 .tiles b { display: block; font-size: 1.3rem; }
+.fact { margin: 8px 0 8px 4px; padding-left: 16px; border-left: 2px solid var(--rule); }
 .proof td:nth-child(2) { width: 1%; white-space: nowrap; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }
 .promise, pre { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }

@@ -4,11 +4,10 @@ import { type Findings, newCauses } from '../findings.ts';
 import { isPartial, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { keptIn } from './promises.ts';
+import { aboutText, allKeptText, brokenText } from './sentences.ts';
 
 // The sentence with which every report of the reference's properties begins. It says what was tested and what held or
 // broke, in words that need no knowledge of the kit. Ids and counts of verdicts come after it.
-
-const conjunction = new Intl.ListFormat('en');
 
 /** The first sentence of a report. It may quote the target. */
 export function headlineOf(findings: Findings): string {
@@ -39,11 +38,7 @@ function conformingHeadline(result: CampaignResult): string {
     const failed = `${known} more failed, but only in ways that are listed as known deviations`;
     return `Conforms, except for known bugs: ${name} kept ${counted(kept.length, 'promise')}${about}. ${failed}.`;
   }
-  const [first] = kept;
-  const all =
-    first !== undefined && kept.length === 1
-      ? `the one promise that was checked, "${first.title}"`
-      : `all ${kept.length} promises that were checked${about}`;
+  const all = allKeptText(kept, about);
   if (!isPartial(result)) return `Conforms: ${name} kept ${all}.`;
   return `Conforms in part: ${name} kept ${all}. That is too little to certify a whole subject.`;
 }
@@ -56,8 +51,7 @@ function violationHeadline(findings: Findings): string {
   const broken = failed.find(({ id }) => id === clearest) ?? failed[0];
   if (broken === undefined) return `${opening}: ${nameOf(result)} broke a promise.`;
   const about = aboutText(subjectsOf(broken, result).slice(0, 1));
-  const others = failed.length > 1 ? ` ${counted(failed.length - 1, 'more promise')} broke too.` : '';
-  return `${opening}: ${nameOf(result)} broke a promise${about}: "${broken.title}" (${broken.id}).${others}`;
+  return `${opening}: ${nameOf(result)} ${brokenText(broken, failed.length - 1, about)}`;
 }
 
 function whyNoVerdict(result: CampaignResult): string {
@@ -81,8 +75,4 @@ function subjectsOf(property: PropertyResult, result: CampaignResult): readonly 
   return subjectResults(result)
     .filter(({ subject, verdict }) => verdict !== 'not checked' && isInSuites(property, [subject]))
     .map(({ subject }) => subjectDefinitions[subject].title);
-}
-
-function aboutText(subjects: readonly string[]): string {
-  return subjects.length === 0 ? '' : ` about ${conjunction.format(subjects)}`;
 }

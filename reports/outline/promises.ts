@@ -15,9 +15,9 @@ export interface ListedPromise {
   readonly detail?: string | undefined;
 }
 
-/** Promises under a common heading. */
+/** Promises under a common heading. The only group of a list needs no heading. */
 export interface PromiseGroup {
-  readonly heading: string;
+  readonly heading?: string;
   readonly promises: readonly ListedPromise[];
 }
 
@@ -60,7 +60,9 @@ export function uncheckedIn({ properties }: Pick<CampaignResult, 'properties'>):
 }
 
 /** The promises that were not checked, by the reason. */
-export function uncheckedGroups(result: Pick<CampaignResult, 'properties' | 'bailed'>): readonly PromiseGroup[] {
+export function uncheckedGroups(
+  result: Pick<CampaignResult, 'properties' | 'bailed'>,
+): readonly Required<PromiseGroup>[] {
   const unchecked = uncheckedIn(result);
   const reasonOf = ({ unable, unshown, verdict }: PropertyResult): string => {
     if ((unable ?? unshown) !== undefined) return 'the target lacks a command or a view that is needed';

@@ -15,9 +15,19 @@ export interface Citation {
   readonly lines: readonly number[];
 }
 
+/** A line of a history as a reader sees it. */
+export interface EventInWords {
+  readonly line: number;
+  /** The time since its scenario began. */
+  readonly atMs: number;
+  readonly text: string;
+}
+
 /** The events that show a situation. */
 export interface Evidence extends Citation {
   readonly situation: string;
+  /** The cited lines in words. Reports of the first release lack them. */
+  readonly events?: readonly EventInWords[] | undefined;
 }
 
 /** How often something has happened. */

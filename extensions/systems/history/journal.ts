@@ -1,5 +1,5 @@
 /** What reports tell of a history. It comes from the events alone, so a stored history gives the same report. */
-import type { RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
+import type { EventInWords, RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
 import { highestHits, sumCounted } from '../../../engine/search/index.ts';
 import { figure } from '../../../reports/cases/figures.ts';
 import type { FailureProof } from '../../../reports/cases/kind.ts';
@@ -26,6 +26,8 @@ type Entry = Exclude<HistoryEvent, Call | Reply> & { readonly line: number };
 const MOST_FAULTS = 8;
 /** A fixed scenario states a few facts. One from a file could state any number. */
 const MOST_FACTS = 50;
+/** So many of the lines that a fact cites are put into words. */
+const MOST_EVENTS = 12;
 
 function wordsFor(event: Entry): string {
   if (event.type === 'fault') return `${event.nodes.join(', ')}: ${event.text}`;
@@ -120,7 +122,9 @@ export class Journal {
     const outcome = outcomeOf(violations, entries.at(-1));
     const isFixed = scenario?.name !== undefined;
     const hasPassed = outcome === 'pass';
-    const stated = [...facts].slice(0, MOST_FACTS).map(([situation, lines]) => ({ situation, file: this.file, lines }));
+    const stated = [...facts]
+      .slice(0, MOST_FACTS)
+      .map(([situation, lines]) => ({ situation, file: this.file, lines, events: this.#inWords(lines, began) }));
     const summary = {
       name: nameOf(scenario, first === 1),
       isFixed,
@@ -142,6 +146,15 @@ export class Journal {
     const stepTexts = entries.flatMap((each) => (each.type === 'step' ? each.text : []));
     const proofs = violations.map((each) => this.#proofOf(each, began));
     return { summary, scenario, stepTexts, proofs };
+  }
+
+  /** Cited lines in words, with their times since the line at which the scenario began. */
+  #inWords(lines: readonly number[], began: number): readonly EventInWords[] {
+    return lines.slice(0, MOST_EVENTS).map((line) => {
+      const entry = this.#entries.findLast((each) => each.line === line);
+      const atMs = Math.round(this.#calls.timeOf(line) - this.#calls.timeOf(began));
+      return { line, atMs, text: entry ? wordsFor(entry) : this.#calls.wordsFor(line) };
+    });
   }
 
   #totalsFrom(first: number, entries: readonly Entry[]): Omit<Totals, 'scenarios' | 'lost'> {

@@ -16,7 +16,7 @@ test('a finding is a fixture that fails on its backends alone', { tags: 'long' }
   const [mutant, fixture] = ['backend:memory:clone-forgets-deletes', join(out, 'counterexamples/BE-1/fixture.json')];
   expect(await certify(mutant, '--runs', '16')).toMatchObject({
     code: 1,
-    out: expect.stringContaining('BE-1, wrong rows'),
+    out: expect.stringContaining('wrong rows (BE-1)'),
   });
   expect(readFileSync(join(out, 'junit.xml'), 'utf8')).toContain('<failure');
   expect(await codeOf('validate', fixture, join(out, 'report.json'))).toBe(0);
@@ -40,11 +40,11 @@ test('--nemesis adds its properties, and a replay has the faults of its fixture'
   ];
   expect(await certify('backend:memory', ...flags)).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/BE-8 +known.*BE-9 +pass.*lost power/s),
+    out: expect.stringMatching(/Known bug: .*\(BE-8\).*Promises kept.*\(BE-9\).*lost power/s),
   });
   expect(await certify(mutant, ...flags)).toMatchObject({
     code: 1,
-    out: expect.stringContaining('BE-8, load taken back'),
+    out: expect.stringContaining('load taken back (BE-8)'),
   });
   expect(await codeOf('replay', join(out, 'counterexamples/BE-8/fixture.json'), '--target', mutant)).toBe(1);
   expect((await certify(mutant, '--runs', '24', '--no-history')).code).toBe(0);
