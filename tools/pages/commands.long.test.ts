@@ -1,4 +1,4 @@
 import { testCommands } from './commands.ts';
 
-// The quickstart runs in a new project, and so has its own test.
-testCommands((path) => path.startsWith('docs/') && path !== 'docs/quickstart.md');
+// The README and the quickstart are for a new project, and so have their own test.
+testCommands((path) => path !== 'README.md' && path !== 'docs/quickstart.md');

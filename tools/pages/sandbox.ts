@@ -19,7 +19,7 @@ export interface Ending {
   readonly said: string;
 }
 
-/** A folder that looks like a clone of the repository, in which the commands of the pages are run. */
+/** A folder in which the commands of the pages are run. */
 export interface Sandbox {
   readonly folder: string;
   /** Runs commands as a shell does. */
@@ -32,7 +32,8 @@ export interface Sandbox {
   close(): Promise<void>;
 }
 
-export async function openSandbox(): Promise<Sandbox> {
+/** A sandbox that looks like a clone of the repository. Its `npx` starts the built program at once. */
+export function openSandbox(): Promise<Sandbox> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-samples-'));
   for (const name of readdirSync(root)) if (!written.includes(name)) symlinkSync(join(root, name), join(folder, name));
   const tools = join(folder, '.tools');
@@ -43,14 +44,15 @@ export async function openSandbox(): Promise<Sandbox> {
     `#!/bin/sh\n[ "$1" = tabletproof ] || exit 127\nshift\nexec "${process.execPath}" "${builtProgram}" "$@"\n`,
   );
   chmodSync(npx, 0o755);
+  return sandboxIn(folder, { ...process.env, PATH: `${tools}${delimiter}${process.env.PATH}` });
+}
+
+/** A sandbox in a folder that the caller has prepared, with these variables. */
+export async function sandboxIn(folder: string, variables: NodeJS.ProcessEnv): Promise<Sandbox> {
   const ports = new Map<number, number>();
   for (const port of shownPorts) ports.set(port, await reservedPort());
   const servers = new Map<string, ChildProcess>();
-  const env = {
-    ...process.env,
-    PATH: `${tools}${delimiter}${process.env.PATH}`,
-    XDG_STATE_HOME: join(folder, '.state'),
-  };
+  const env = { ...variables, XDG_STATE_HOME: join(folder, '.state') };
 
   const start = (commands: string): ChildProcess => {
     const script = withPorts(commands.replace(/tabletproof serve(?= |$)(?!.* --port )/gm, '$& --port 9030'), ports);
