@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
@@ -11,14 +12,33 @@ function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
 }
 
-const tests = (name: string): string[] => [
-  `{model,properties,engine,adapters,fixtures,reports,extensions,cli,bench,tools}/**/${name}`,
+const folders = [
+  'model',
+  'properties',
+  'engine',
+  'adapters',
+  'fixtures',
+  'reports',
+  'extensions',
+  'cli',
+  'bench',
+  'tools',
 ];
+const tests = (name: string): string[] => [`{${folders.join()}}/**/${name}`];
 
 /** Whether this is `npm test`. Its workers seldom wait, and spend much of their time on loading and compiling the kit. */
 const isQuick = process.argv.some((word) => word.includes('!long'));
 /** Whether this is `npm run test:long`. It runs both projects in one pass, so that short files fill the gaps between long ones. */
 const isOnlyLong = process.env.TABLETPROOF_TEST_ONLY_LONG === '1';
+
+/** The files of everyday tests that also have long tests. `npm run test:long` need not load the others. */
+function filesWithLongTests(): string[] {
+  return folders
+    .flatMap((folder) =>
+      readdirSync(source(folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
+    )
+    .filter((path) => path.endsWith('.test.ts') && readFileSync(source(path), 'utf8').includes("'long'"));
+}
 
 /** A long file that began last would leave the other cores idle until it ends. */
 class LongFirst extends BaseSequencer {
@@ -46,7 +66,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'everyday',
-          include: tests('*.test.ts'),
+          include: isOnlyLong ? filesWithLongTests() : tests('*.test.ts'),
           exclude: tests('*.long.test.ts'),
           ...(isOnlyLong ? { tagsFilter: ['long'] } : {}),
         },

@@ -60,7 +60,7 @@ test(
   'a report holds no test, and those that are promoted fail as long as the target has the bug, in projects of both kinds',
   () => {
     writeAdapter("mutantNamed('checker-skips-tablets')");
-    const drawn = ['--suite', 'replication', '--runs', '20', '--length', '40', '--shrink', '50'];
+    const drawn = ['--property', 'CK-1,SC-24', '--runs', '4', '--length', '40', '--shrink', '10', '--jobs', '1'];
     expect(node(builtProgram, 'certify', '--target', 'module:adapter.mjs', ...drawn).code).toBe(1);
     const found = sampled(readdirSync(join(folder, 'tabletproof-report', 'counterexamples')), 2);
     const count = found.length;

@@ -16,6 +16,8 @@ const root = join(import.meta.dirname, '..');
 const fileOf = (subject: string): string => join(root, 'examples', 'subjects', `${subject}.ts`);
 const store = `module:${fileOf('quorum')}`;
 const brief = ['--runs', '20', '--jobs', '1'];
+/** What the fixed scenarios decide does not depend on the random ones. */
+const fixedOnly = ['--runs', '1', '--length', '5', '--jobs', '1'];
 
 /** An example with one piece of its text replaced. */
 function changed(subject: string, from: string, to: string): string {
@@ -53,7 +55,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
     const target = `module:${fileOf(subject)}`;
     const { code, out } = await certify(target, ['--suite', subject, ...brief]);
     expect(out).toMatch(new RegExp(`^${subject} +pass `, 'm'));
-    expect(out.match(/^\w+ +not checked$/gm)).toHaveLength(4);
+    expect(/not part of this run: (.*)/.exec(out)?.[1]?.split('; ')).toHaveLength(4);
     expect(out).not.toContain('--runs');
     expect(out.match(/to check more/g)).toHaveLength(1);
     expect(code).toBe(0);
@@ -71,7 +73,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
     ]);
     expect(code).toBe(1);
     expect(out).toMatch(/^quorum +fail /m);
-    expect(out).toMatch(/differs +Step \d.*?on "load/);
+    expect(out).toMatch(/differs +Step \d.*?on "write/);
   });
 
   test('--without does not excuse a main promise', async () => {
@@ -80,7 +82,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
       'quorum',
       '--without',
       'failWrites,crashBackend',
-      ...brief,
+      ...fixedOnly,
     ]);
     expect(code).toBe(2);
     expect(out).toMatch(/^quorum +unknown .*main promise \(WQ-3/m);
@@ -100,7 +102,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
       '    // A deletion that',
       "for (const job of this.#jobs.slice(-1)) if (job.state === 'UPLOADING') this.#finish(job);\n//",
     );
-    const { code, out } = await certify(atOnce, ['--suite', 'retention', '--without', 'breakStore', ...brief]);
+    const { code, out } = await certify(atOnce, ['--suite', 'retention', '--without', 'breakStore', ...fixedOnly]);
     expect([code, out.includes('add --without')], out).toEqual([2, false]);
     expect(out).toMatch(/^retention +unknown .*\s+\(SN-1,\s+SN-2\)/m);
   });

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, beforeEach } from 'vitest';
 import { testSeed } from '../adapters/testing/effort.ts';
@@ -7,6 +8,10 @@ fc.configureGlobal({ seed: testSeed });
 
 // Tests reach nothing outside, and each process that they start would parse all of these certificates.
 delete process.env.NODE_EXTRA_CA_CERTS;
+
+// The examples import `tabletproof`, which tsconfig.json maps to the sources. By that file, tsx would translate the whole kit
+// again for each example that it loads. By this one, the examples get the built kit, as they do in a user's project.
+process.env.TSX_TSCONFIG_PATH = join(import.meta.dirname, 'tsconfig.tsx.json');
 
 // Vitest runs this file anew before it imports each test file, so a file's time includes its imports.
 const beforeFile = processorSeconds();

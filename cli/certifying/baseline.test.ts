@@ -42,7 +42,10 @@ test('an old bug is stored, goes with its fix, and is new when it returns after 
   expect((await night(FAULTY, FAULTY, '--runs', '2')).out).not.toContain('Old bugs');
   expect((await night('memory', FAULTY, '--runs', '2')).out).toMatch(/Old bugs that are gone\s+DU-1/);
   const last = await night(FAULTY, 'memory', '--runs', '2');
-  expect([last.code, last.out]).toEqual([1, expect.stringMatching(/FAIL.*DU-1.*\nworse than the baseline/s)]);
+  expect([last.code, last.out]).toEqual([
+    1,
+    expect.stringMatching(/^Worse than the baseline.*DU-1.*\nworse than the baseline/s),
+  ]);
 });
 
 test('shards beside a baseline merge into its verdict, but not with the shards of another', {

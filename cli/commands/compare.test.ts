@@ -19,7 +19,7 @@ const compare = (base: string, target: string, ...more: string[]) =>
   tabletproof(['compare', '--base', base, '--target', target, '--out', at('scratch'), ...more]);
 const replay = async (file: string, target: string) => (await tabletproof(['replay', file, '--target', target])).code;
 
-describe('a change', () => {
+describe('a change', { tags: 'long' }, () => {
   let said: Said;
   beforeAll(async () => {
     said = await compare('memory', FASTER, ...search, '--out', at('report'));
@@ -44,7 +44,7 @@ describe('a change', () => {
     expect([await replay(file, FASTER), await replay(file, 'memory')]).toEqual([1, 0]);
   });
 
-  test('is accepted by a file, also as Windows saves it', { tags: 'long' }, async () => {
+  test('is accepted by a file, also as Windows saves it', async () => {
     writeFileSync(at('accepted.yaml'), `\ufeff${read('report/accept.yaml').replaceAll('\n', '\r\n')}`, 'utf16le');
     expect(await compare('memory', FASTER, ...search, '--accept', at('accepted.yaml'))).toMatchObject({ code: 0 });
   });

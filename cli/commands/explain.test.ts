@@ -274,14 +274,18 @@ describe('what operators bring', () => {
   });
 });
 
-test.each(readdirSync(brought('frontend')))('the answers of a real frontend in %s have that cause', async (name) => {
-  const { problems } = await documentFor(brought(`frontend/${name}`));
-  expect(
-    problems
-      .filter(({ tabletCount, ends }) => tabletCount > 0 && ends !== 'by itself')
-      .map(({ cause }) => `${cause}.jsonl.gz`),
-  ).toEqual([name]);
-});
+test.each(readdirSync(brought('frontend')))(
+  'the answers of a real frontend in %s have that cause',
+  { tags: 'long' },
+  async (name) => {
+    const { problems } = await documentFor(brought(`frontend/${name}`));
+    expect(
+      problems
+        .filter(({ tabletCount, ends }) => tabletCount > 0 && ends !== 'by itself')
+        .map(({ cause }) => `${cause}.jsonl.gz`),
+    ).toEqual([name]);
+  },
+);
 
 describe('a text', () => {
   test('without any answer does not tell, and is asked for one', async () => {

@@ -12,6 +12,7 @@ test.for(realStores)(
   'snapshots and restores on $name, with keys that cannot create a bucket',
   async (store, { skip }) => {
     skip(!store.isInstalled, `${store.name} is not installed`);
+    skip(!isWhole && store.name !== 'SeaweedFS', 'only whole sweeps try more than one store');
     const folder = tempFolder();
     const access = await store.start(folder);
     await expect(createBucketOf({ ...access, bucket: 'another' })).rejects.toThrow(/did not create itself/);

@@ -88,7 +88,7 @@ describe('validate', () => {
 
   test('tells what each file is, and ends with what is wrong', { tags: 'long' }, async () => {
     const report = join(folder, 'valid');
-    await tabletproof(['certify', '--target', faulty, ...short, '--out', report]);
+    await tabletproof(['certify', '--target', faulty, ...short, '--property', 'WQ-1,WQ-3', '--out', report]);
     const good = join(report, 'report.json');
     expect(await tabletproof(['validate', good])).toMatchObject({
       code: 0,

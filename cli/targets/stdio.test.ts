@@ -239,7 +239,7 @@ describe('a program that', () => {
     const takesAll = answering(
       "say(q.ask === 'hello' ? hello : {observation: seen, ...(q.ask === 'apply' ? {outcome: {kind: 'done'}} : {})})",
     );
-    const { code, out } = await certify(takesAll, [...replication, '--runs', '30']);
+    const { code, out } = await certify(takesAll, [...replication, '--runs', '30', '--property', 'WQ-14']);
     expect(out).toMatch(/unknown quorum accepted \(WQ-14\)/);
     expect(code).toBe(exits.violates);
   });

@@ -36,7 +36,7 @@ test('what a system cannot do is skipped, and what had too few runs fails', { ta
 
 test('a subject whose main promise the system gives no chance fails the first test', { tags: 'long' }, async () => {
   const { result } = await judged({ adapter: little, runs: 2, length: 30, clauses: ['R03'] });
-  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*add: .*crashBackend/s);
+  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*capabilities: .*crashBackend/s);
 });
 
 test('a finding is shrunk although the system throws in a later run', { tags: 'long' }, async () => {

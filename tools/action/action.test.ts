@@ -157,7 +157,7 @@ describe('a run', { tags: 'long' }, () => {
   test('may let a change pass, but no violation', () => {
     const lenient = { ...changed, 'fail-on-change': 'false' };
     expect(run(lenient)).toMatchObject({ status: 0, outputs: expect.stringContaining('exit-code=3') });
-    const { status, annotations } = run({ ...lenient, target: 'memory:majority-of-even-is-half' });
+    const { status, annotations } = run({ ...lenient, suite: 'quorum', target: 'memory:majority-of-even-is-half' });
     expect([status, annotations[0]]).toEqual([1, expect.stringMatching(/^::error title=Violation 1/)]);
   });
 

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../../adapters/testing/servers.ts';
 import { run } from '../../cli/program.ts';
+import manifest from '../../package.json' with { type: 'json' };
 import type { Fence } from './markdown.ts';
 import { pages, root } from './pages.ts';
 
@@ -56,21 +57,17 @@ test('code compiles', { tags: 'long' }, () => {
       return `block${nth}.ts is ${place}`;
     });
   expect(places.length).toBeGreaterThan(4);
-  const doors = {
-    '': 'index.ts',
-    '/server': 'extensions/server/serve.ts',
-    '/systems': 'extensions/systems/index.ts',
-    '/frontend': 'cli/startFrontend.ts',
-    '/starrocks': 'adapters/starrocks/adapter.ts',
-  };
-  const paths = Object.entries({ ...doors, '/vitest': 'cli/vitest.ts' });
+  // The blocks are compiled against the built declarations, as a reader's code is.
+  const paths = Object.entries(manifest.exports).flatMap(([door, files]) =>
+    typeof files === 'string' ? [] : [[join('tabletproof', door), [join(root, files.types)]]],
+  );
   const settings = {
     extends: join(root, 'tsconfig.json'),
     compilerOptions: {
       rootDir: '/',
       typeRoots: [join(root, 'node_modules', '@types')],
       paths: {
-        ...Object.fromEntries(paths.map(([door, file]) => [`tabletproof${door}`, [join(root, file)]])),
+        ...Object.fromEntries(paths),
         'tabletproof/schemas/*': [join(root, 'fixtures', 'schemas', '*')],
         'ajv/*': [join(root, 'node_modules', 'ajv', '*')],
         vitest: [join(root, 'node_modules', 'vitest', 'dist', 'index.d.ts')],

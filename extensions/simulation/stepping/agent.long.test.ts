@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../../adapters/adapter.ts';
 import { agentExports, agentSources, buildAgent, classCacheOptions } from '../supervisor/agent.ts';
 import { javaHome } from '../supervisor/java.ts';
-import { play, START_MS, sourceOf, tool, toyBench } from '../testing/toy.ts';
+import { javac, play, START_MS, sourceOf, tool, toyBench } from '../testing/toy.ts';
 import { Listing } from './listing.ts';
 
 const { root, cache, asm, folder, start } = toyBench(['Toy', 'Daemon', 'Waiter', 'Limits', 'Quorum', 'GlobalStateMgr']);
@@ -159,15 +159,16 @@ test('a call from a thread that is not stepped ends the simulation, and is named
 });
 
 test('the agent is compiled once, and a Java without a compiler is told the cure', () => {
-  const [cached = ''] = readdirSync(cache);
-  writeFileSync(join(cache, cached), 'from the cache');
-  expect(readFileSync(buildAgent(javaHome(process.env), folder(), cache, asm), 'utf8')).toBe('from the cache');
+  const [cached = ''] = readdirSync(cache).filter((name) => name.endsWith('.jar'));
+  const ownCache = folder();
+  writeFileSync(join(ownCache, cached), 'from the cache');
+  expect(readFileSync(buildAgent(javaHome(process.env), folder(), ownCache, asm), 'utf8')).toBe('from the cache');
   expect(() => buildAgent(root, folder(), cache, asm)).toThrow(/it has no javac.*JDK 11 to 25/);
 });
 
 test('the compiler has no warning about the agent', () => {
   const out = folder();
-  execFileSync(tool('javac'), [
+  javac([
     '-Xlint:all,-path',
     '-XDignore.symbol.file',
     '-Werror',
@@ -225,7 +226,7 @@ test('edited lines are found in a jar, and shifted lines, slots, constants and l
     .replace('break;', 'continue;');
   const out = folder();
   writeFileSync(join(out, 'Quorum.java'), edited);
-  execFileSync(tool('javac'), ['-g', '-d', '.', 'Quorum.java'], { cwd: out });
+  javac(['-g', '-d', '.', 'Quorum.java'], out);
   execFileSync(tool('jar'), ['cf', 'edited.jar', 'com'], { cwd: out });
   const base = (await Listing.of(await startToy())).code;
   const target = (await Listing.of(await startToy(0, 100, `${out}/edited.jar:${root}`))).code;
@@ -259,7 +260,7 @@ async function stampedCode(version: string, commit: string, label: string) {
   };
   const out = folder();
   for (const [name, text] of Object.entries(sources)) writeFileSync(join(out, name), text);
-  execFileSync(tool('javac'), ['-J-XX:TieredStopAtLevel=1', '-g', '-d', '.', ...Object.keys(sources)], { cwd: out });
+  javac(['-g', '-d', '.', ...Object.keys(sources)], out);
   return (await Listing.of(await startToy(0, 100, `${out}:${root}`))).code;
 }
 

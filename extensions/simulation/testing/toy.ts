@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, inject, onTestFinished } from 'vitest';
 import { agentOptions } from '../stepping/jvm.ts';
 import { greeted, Line } from '../stepping/line.ts';
 import { Simulation } from '../stepping/simulation.ts';
@@ -20,6 +20,19 @@ export const tool = (name: string): string => join(javaHome(process.env), 'bin',
 /** The path of a Java file of this folder. */
 export const sourceOf = (name: string): string => fileURLToPath(new URL(`./${name}.java`, import.meta.url));
 
+/** A JVM that lives for a second gains nothing from the optimising compiler, nor from huge pages. */
+const shortLived = [
+  '-XX:TieredStopAtLevel=1',
+  '-XX:+UseSerialGC',
+  '-XX:CompileThresholdScaling=1',
+  ...(process.platform === 'linux' ? ['-XX:-UseTransparentHugePages'] : []),
+];
+
+/** Runs the Java compiler. */
+export function javac(words: readonly string[], cwd?: string): void {
+  execFileSync(tool('javac'), [...shortLived.map((option) => `-J${option}`), ...words], { cwd });
+}
+
 interface Launch {
   readonly bootMs?: number;
   readonly hangSeconds?: number;
@@ -33,11 +46,13 @@ interface Launch {
 /** Compiles the agent and these Java files before the tests of a file. `start` runs one of them, until the end of its test. */
 export function toyBench(sources: readonly string[]) {
   const root = mkdtempSync(join(tmpdir(), 'agent-'));
-  const [cache, asm] = [join(root, 'cache'), asmJars([SYSTEM_LIBRARIES])];
+  // All test files share this cache, so that the agent is compiled once in a run.
+  const cache = join(inject('tempRoot'), 'agents');
+  const asm = asmJars([SYSTEM_LIBRARIES]);
   let jar = '';
   beforeAll(() => {
     jar = buildAgent(javaHome(process.env), root, cache, asm);
-    execFileSync(tool('javac'), ['-J-XX:TieredStopAtLevel=1', '-g', '-d', root, ...sources.map(sourceOf)]);
+    javac(['-g', '-d', root, ...sources.map(sourceOf)]);
   });
   afterAll(() => rmSync(root, { recursive: true }));
   const start = (
@@ -45,7 +60,15 @@ export function toyBench(sources: readonly string[]) {
     { bootMs = 0, hangSeconds = 100, classPath = root, options = [], words = [] }: Launch = {},
   ) =>
     stepped(
-      [...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath, ...options, `com.starrocks.toy.${main}`, ...words],
+      [
+        ...agentOptions(jar, bootMs, hangSeconds),
+        ...shortLived,
+        '-cp',
+        classPath,
+        ...options,
+        `com.starrocks.toy.${main}`,
+        ...words,
+      ],
       root,
     );
   return { root, cache, asm, folder: () => mkdtempSync(join(root, 'f')), start };

@@ -32,7 +32,7 @@ test.each([
   ['mark-outlives-its-task', 'SC-24'],
   ['damaged-replica-outlives-the-only-copy', 'SC-15'],
   ['only-replica-bad-by-a-stale-report', 'DU-3'],
-])('%s, and no other deviation, excuses %s in the scenario of that name', async (name, property) => {
+])('%s, and no other deviation, excuses %s in the scenario of that name', { tags: 'long' }, async (name, property) => {
   const others = deviations.filter(({ habit }) => habit !== name);
   expect(await accusing(name)).toEqual([]);
   expect(await accusing(name, others)).toContain(property);
