@@ -161,6 +161,14 @@ test.each([
   expect(await cli('replay', file('own.json', JSON.stringify(fixture)), '--target', sound)).toEqual(saying(code, text));
 });
 
+test('scenarios are listed, and selected by a part of their names', async () => {
+  expect(await cli('certify', '--target', sound, '--list')).toEqual(saying(0, 'all nodes crash three times'));
+  expect(await certify(sound, '--scenario', 'Crash, idle')).toEqual(
+    saying(0, 'other fixed scenarios (see --scenario)'),
+  );
+  expect(await certify(sound, '--scenario', 'flood')).toEqual(saying(64, 'no fixed scenario has "flood" in its name'));
+});
+
 test('a wrong export or subject is a usage error', async () => {
   expect(await certify(`${sound}#constant`)).toEqual(saying(64, 'must be a function'));
   expect(await certify(sound, '--suite', 'retention')).toEqual(saying(64, 'there are: quorum, clones'));

@@ -117,8 +117,12 @@ function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
   if (driver.nodes.length === 1) return [];
   // Idle links carry little, and a system needs time to act on their silence.
   const wait = hold(driver, 2000);
-  const spare = followersOf(driver).slice(0, Math.max(1, toleratedOutages(driver)));
-  const followers = survives(name, 'followers are cut off', writers, cut('apart', ...spare), write);
+  const spare = Math.max(1, toleratedOutages(driver));
+  const first = cut('apart', ...followersOf(driver).slice(0, spare));
+  const last = cut('apart', ...followersOf(driver).slice(-spare));
+  // Without a fixed leader, a stall counts only if it comes with two different nodes.
+  const inTurn = driver.fixedLeader === undefined ? [first, write, heal, last, write] : [first, write];
+  const followers = survives(name, 'followers are cut off', writers, ...inTurn);
   const bridged = survives(name, 'one node bridges a partition', writers, cut('bridge', 'leader'), wait, write);
   const oneWay = [writers, cut('incoming', 'leader'), wait, heal, cut('outgoing', 'leader'), wait];
   return [

@@ -1,10 +1,11 @@
 /** Damages a file where it holds data. Most bytes of a fresh store are preallocated zeros, which nothing reads. */
-import { createReadStream, lstatSync, readdirSync } from 'node:fs';
+import { createReadStream, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { chmod, open, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { unlessGone } from '../support/processTree.ts';
 
 const SECTOR = 512;
+const CHUNK = 2048 * SECTOR;
 const zeros = Buffer.alloc(SECTOR);
 /** What servers unpack or note for themselves. */
 export const NO_DATA = /\.(jar|so|pid)$/;
@@ -34,14 +35,17 @@ const at = <Item>(items: readonly Item[], share: number): Item | undefined => it
 
 async function contentsOf(file: string, skip: number): Promise<Contents> {
   const contents: Contents = { file, used: [], records: [] };
-  const chunks: AsyncIterable<Buffer> = createReadStream(file, { highWaterMark: 2048 * SECTOR });
+  // A database may have a thousand small files, and a stream for each would take seconds.
+  const chunks: Iterable<Buffer> | AsyncIterable<Buffer> =
+    lstatSync(file).size <= CHUNK ? [readFileSync(file)] : createReadStream(file, { highWaterMark: CHUNK });
   let position = 0;
   for await (const chunk of chunks) {
     for (let start = 0; start < chunk.length; start += SECTOR) {
       const sector = chunk.subarray(start, start + SECTOR);
       if (sector.compare(zeros, 0, sector.length) === 0) continue;
-      const later = sector.findIndex((byte, nth) => byte !== 0 && nth >= skip % sector.length);
-      contents.used.push(position + start + (later < 0 ? sector.findIndex(Boolean) : later));
+      const from = skip % sector.length;
+      const later = sector.subarray(from).findIndex(Boolean);
+      contents.used.push(position + start + (later < 0 ? sector.findIndex(Boolean) : from + later));
       const record = sector.toString('latin1').search(RECORD);
       if (record >= 0) contents.records.push(position + start + record);
     }
