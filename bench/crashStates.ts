@@ -84,7 +84,7 @@ export async function stateCost(file: string, seconds: number): Promise<StateCos
       lastMs = performance.now();
     };
     const play = async (steps: readonly CrashPointsStep[]): Promise<void> => {
-      const options = { checked: ['CP-1', 'CP-2'], slack: 1, isOver, onEvent };
+      const options = { checked: ['DK-1', 'DK-2'], slack: 1, isOver, onEvent };
       const { obstacle } = await system.play({ system: kind.name, steps }, options);
       if (obstacle !== undefined) throw new Error(obstacle);
     };

@@ -69,6 +69,8 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   const { startForSearch } = await import('../../extensions/cluster/local/search.ts');
   tell(`starting ${name}`);
   const hasDiskFaults = wishes.diskFaults !== undefined;
+  if (wishes.diskFaults?.includes('power'))
+    tell((await import('../../extensions/systems/nemesis/writeback.ts')).writebackNote());
   const topology = wishes.topology ?? (hasDiskFaults ? diskFaultCluster : plainCluster(4));
   const adapter = await startForSearch(
     { ...named, topology, hasDiskFaults, logFolder, tell },

@@ -32,7 +32,7 @@ export default async function open(size = 3, moreSettings = (_node: string): str
     monotonicReads: true,
     notPromised: {
       'CL-1': 'a replica that restarts from its append-only file needs a full resync',
-      'CP-3': 'an append-only file with a gap must be repaired with valkey-check-aof',
+      'DK-3': 'an append-only file with a gap must be repaired with valkey-check-aof',
     },
     settleMs: 20_000,
     jobs: 3,

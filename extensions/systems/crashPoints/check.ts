@@ -1,4 +1,4 @@
-/** CP-1 to CP-4: what a store must do on the states that a crash or a failed call leaves. */
+/** DK-1 to DK-4: what a store must do on the states that a crash or a failed call leaves. */
 import { amount, figure } from '../../../reports/cases/figures.ts';
 import type { Check } from '../checks.ts';
 import type { Store } from '../driver.ts';
@@ -48,8 +48,8 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
     `${crash}: ${consequenceOf(outcome)}`,
     `allowed by ${rule}`,
     ...operations.map((line) => `  ${line}`),
-    ...(property === 'CP-3'
-      ? ["if the design leaves such a file to an operator, add 'CP-3' to the driver's notPromised"]
+    ...(property === 'DK-3'
+      ? ["if the design leaves such a file to an operator, add 'DK-3' to the driver's notPromised"]
       : []),
     ...(folder === undefined ? [] : [`to start the servers on this state without the kit: sh ${folder}/start.sh`]),
   ];
@@ -85,8 +85,8 @@ class Trials {
   take(trial: Trial, line: number): void {
     const { context } = this;
     this.#first ??= line;
-    context.checked(trial.search === 'failed-calls' ? 'CP-4' : 'CP-1');
-    context.checked(trial.hasLostPage ? 'CP-3' : 'CP-2');
+    context.checked(trial.hasFailedCall ? 'DK-4' : 'DK-1');
+    context.checked(trial.hasLostPage ? 'DK-3' : 'DK-2');
     const property = propertyOf(trial);
     if (property === undefined || trial.outcome.is === 'kept') return;
     const violation = { ...violationOf(trial, property, kinds[trial.outcome.is]), lines: [line] };
@@ -100,7 +100,7 @@ class Trials {
     const lines = [this.#first ?? line, line];
     if (searched.tried > 0) context.saw(wasSearched(searched.search), ...lines);
     // A store that syncs each page before it writes the next has no such state.
-    if (searched.withLostPage === 0 && searched.tried > 0) context.checked('CP-3');
+    if (searched.withLostPage === 0 && searched.tried > 0) context.checked('DK-3');
     const excused = [...this.#excused].map(
       ([id, count]) => `${amount(count, 'state')} would have broken ${id}, which is not checked`,
     );
@@ -129,14 +129,14 @@ const subjects = ['quorum', 'clones'] as const;
 export const crashStates: Check<Store, never> = {
   fault: FAULT,
   properties: [
-    { id: 'CP-1', subjects, title: 'a crash at any file operation takes no acknowledged write' },
-    { id: 'CP-2', subjects, title: 'after a crash at any file operation, the store starts and serves' },
-    { id: 'CP-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
-    { id: 'CP-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
+    { id: 'DK-1', subjects, title: 'a crash at any file operation takes no acknowledged write' },
+    { id: 'DK-2', subjects, title: 'after a crash at any file operation, the store starts and serves' },
+    { id: 'DK-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
+    { id: 'DK-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
   ],
   checker: () => checker,
   exemption({ notPromised }, id) {
-    const reason = id === 'CP-1' || id === 'CP-4' ? notPromised?.['DU-1'] : undefined;
+    const reason = id === 'DK-1' || id === 'DK-4' ? notPromised?.['DU-1'] : undefined;
     return reason === undefined ? undefined : { status: 'not promised', reason };
   },
 };

@@ -11,7 +11,7 @@
 import { grouped } from '../../../model/util/lists.ts';
 import { type Crash, type CrashState, type CrashStates, crashStates, type DiskModel } from '../disk/index.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../sampling.ts';
-import { OWN_ID } from './step.ts';
+import { safeTimes } from './idSearch.ts';
 
 /** The recording of one server's folder. */
 export interface RecordedDisk {
@@ -106,22 +106,6 @@ function distinctStates(disks: readonly Enumerated[], choice: Choice): ReadonlyM
       if (losesEverything && choice.canLoseLeader) add(focus, own, 'lose power', true);
     }
   return found;
-}
-
-/** For each id that a disk shows, in the data of a write or else in a name: from when on it is safe there. */
-function safeTimes(model: DiskModel): ReadonlyMap<string, number> {
-  const { operations } = model.recording;
-  const inData = new Map<string, number>();
-  const inNames = new Map<string, number>();
-  for (const [index, operation] of operations.entries()) {
-    const safeMs = operations[model.safeAfter(index)]?.endedMs ?? Number.POSITIVE_INFINITY;
-    if (operation.kind === 'names') for (const [id] of operation.path.matchAll(OWN_ID)) inNames.set(id, safeMs);
-    if (operation.kind !== 'write') continue;
-    const { buffer, byteOffset, length } = operation.data;
-    for (const [id] of Buffer.from(buffer, byteOffset, length).toString('latin1').matchAll(OWN_ID))
-      inData.set(id, Math.min(safeMs, inData.get(id) ?? safeMs));
-  }
-  return new Map([...inNames, ...inData]);
 }
 
 /**

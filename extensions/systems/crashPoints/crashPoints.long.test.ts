@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
-import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { checkSystem } from '../check.ts';
 import type { Step } from '../checks.ts';
 import { straceObstacle } from '../disk/index.ts';
@@ -12,6 +12,7 @@ import type { Replicated } from '../driver.ts';
 import { Instance } from '../instance.ts';
 import { propertiesOf } from '../kind.ts';
 import { withNemesis } from '../nemesis/open.ts';
+import { SystemTarget } from '../target.ts';
 import { logStore } from '../testing/logStore.ts';
 import type { Search } from './observations.ts';
 import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
@@ -35,20 +36,21 @@ const search = (flaws: readonly string[], parameters: SearchParameters, out?: st
 
 describe.skipIf(await straceObstacle())('crash points', () => {
   test.each<[string, Search, string, RegExp]>([
-    ['never syncs', 'writes', 'CP-1', /before its data was synced: .* gone\nallowed by ext4, XFS and btrfs/],
+    ['never syncs', 'writes', 'DK-1', /before its data was synced: .* gone\nallowed by ext4, XFS and btrfs/],
     [
       'renames first',
       'compaction',
-      'CP-1',
+      'DK-1',
       /^power lost after rename\(log.new, log\), before its data was synced: \d+ ack.*\nallowed by XFS/,
     ],
-    ['no checksum', 'writes', 'CP-1', /which nobody wrote/],
-    ['keeps a torn record', 'recovery', 'CP-1', /acknowledged writes? .* gone/],
-    ['refuses a torn record', 'writes', 'CP-2', /a does not start.*the log ends amid a record/],
-    ['trusts its marker', 'first-start', 'CP-2', /a does not start.*the marker is empty/],
-    ['refuses a gap', 'writes', 'CP-3', /had not reached the disk, but later writes had: a does not start/],
-    ['ignores a failed sync', 'failed-calls', 'CP-4', /^.*fdatasync\(log\) failed with EIO.* gone/],
-    ['ignores a failed write', 'failed-calls', 'CP-4', /^.*write\(log\) failed with ENOSPC.* gone/],
+    ['no checksum', 'writes', 'DK-1', /which nobody wrote/],
+    ['keeps a torn record', 'recovery', 'DK-1', /acknowledged writes? .* gone/],
+    ['refuses a torn record', 'writes', 'DK-2', /a does not start.*the log ends amid a record/],
+    ['trusts its marker', 'first-start', 'DK-2', /a does not start.*the marker is empty/],
+    ['refuses a gap', 'writes', 'DK-3', /had not reached the disk, but later writes had: a does not start/],
+    ['ignores a failed sync', 'failed-calls', 'DK-4', /^.*fdatasync\(log\) failed with EIO.* gone/],
+    ['syncs another file', 'failed-calls', 'DK-1', /before its data was synced/],
+    ['ignores a failed write', 'failed-calls', 'DK-4', /^.*write\(log\) failed with ENOSPC.* gone/],
   ])('a store that %s is caught during %s', async (flaw, during, property, message) => {
     const { violations } = await search([flaw], { during, ms: LONG_ENOUGH_MS });
     expect(violations).toMatchObject([{ property, message: expect.stringMatching(message) }]);
@@ -107,15 +109,16 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     const open = async () => ({ ...(await logStore('trusts its synced marker')), crashPointsMs: 1500 });
     const scenarios = ['crash points: writes', 'first-start'];
     const { verdict, findings } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
-    expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'CP-2' } }]]);
+    expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'DK-2' } }]]);
   });
 
   test('a driver that does not promise to survive a power loss gets crash points only by name', async () => {
     const open = async () => ({ ...(await logStore('never syncs')), notPromised: { power: 'it is a cache' } });
-    const options = { runs: 0, bail: true, shrinkExecutions: 0 };
-    const unnamed = await checkSystem(open, { ...options, nemesis: 'all', properties: ['WQ-12'] });
+    const planWith = async (nemesis: string) =>
+      closeAfterTest(await SystemTarget.open(withNemesis(open, nemesis), { nemesis })).plan;
+    const unnamed = await planWith('all');
     expect(unnamed.notTried).toContainEqual(expect.stringMatching(/^a crash at each.*not promised: it is a cache/));
-    const named = await checkSystem(open, { ...options, nemesis: FAULT, properties: ['CP-1'] });
-    expect(named.verdict).toBe('violates');
+    expect(unnamed.properties.map(({ id }) => id)).not.toContain('DK-1');
+    expect((await planWith(FAULT)).properties.map(({ id }) => id)).toContain('DK-1');
   });
 });

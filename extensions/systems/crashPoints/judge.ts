@@ -27,6 +27,7 @@ interface Tried {
   readonly built: Built;
   readonly acknowledged: readonly string[];
   readonly outcome: Outcome;
+  readonly hasFailedCall: boolean;
 }
 
 /** The judge of one recording. */
@@ -63,11 +64,19 @@ export class Judge {
     const first = await this.#try(choice, run.settleMs / 5);
     const tried = this.#brokenBy(first) === undefined ? first : await this.#confirm(first);
     if (tried === undefined) return undefined;
-    const { built, acknowledged, outcome } = tried;
+    const { built, acknowledged, outcome, hasFailedCall } = tried;
     const { search, pick, isStrict } = this.options;
     const form = failedForm ?? first.built.form;
-    const trial = { search, form, acknowledged: acknowledged.length, hasLostPage: this.#hasLostPage(built), outcome };
+    const trial = {
+      search,
+      form,
+      acknowledged: acknowledged.length,
+      hasLostPage: this.#hasLostPage(built),
+      hasFailedCall,
+      outcome,
+    };
     const details = outcome.is === 'kept' ? {} : { ...(await this.#explain(tried)), pick, isStrict };
+    if (outcome.is === 'kept' && outcome.text !== undefined) this.limits.add(outcome.text);
     this.#hasNote ||= isNote(trial);
     const folder = await this.#keep(tried);
     observed.trial.record(run, { ...trial, ...details, ...(folder !== undefined && { folder }) });
@@ -81,7 +90,7 @@ export class Judge {
     const acknowledged = acknowledgedBy(this.recorded, built.untilMs);
     const wasSent = (id: string): boolean => writer.hasSent(id) || ids.writeOf(id) !== undefined;
     const outcome = await tryState(this.stage, { acknowledged, wasSent, absent: built.absent, patienceMs });
-    return { choice, built, acknowledged, outcome };
+    return { choice, built, acknowledged, outcome, hasFailedCall: this.recorded.failures.length > 0 };
   }
 
   /** Gives what is left of a failure after the controls, or undefined if it proves nothing. */
@@ -97,7 +106,8 @@ export class Judge {
     const excuseAgain = this.#excuseFor(again);
     if (excuseAgain !== undefined) return this.#leaveUnjudged(excuseAgain);
     if (again.outcome.is === 'kept') return again;
-    if (built.absent === undefined) return isCertain && built.isPowerLoss ? this.#simplest(again) : again;
+    if (built.absent === undefined)
+      return isCertain && built.isPowerLoss ? this.#blame(await this.#simplest(again)) : again;
     if (await this.#isDueToPowerLoss(again, built.absent)) return again;
     return this.#leaveUnjudged(
       'at some instants the followers alone showed fewer writes than their disks may have held',
@@ -146,9 +156,16 @@ export class Judge {
     return tried;
   }
 
+  /** A store that loses writes at any power loss does so after a failed call too, which is then not the cause. */
+  async #blame(tried: Tried): Promise<Tried> {
+    if (!tried.hasFailedCall || !tried.built.isPowerLoss) return tried;
+    const { outcome } = await this.#try({ ...tried.choice, ifSynced: true }, this.stage.servers.run.settleMs / 5);
+    return { ...tried, hasFailedCall: outcome.is !== tried.outcome.is };
+  }
+
   /** The property that a state breaks, if that is checked. */
-  #brokenBy({ built, outcome }: Tried): string | undefined {
-    const property = propertyOf({ search: this.options.search, hasLostPage: this.#hasLostPage(built), outcome });
+  #brokenBy({ built, outcome, hasFailedCall }: Tried): string | undefined {
+    const property = propertyOf({ hasFailedCall, hasLostPage: this.#hasLostPage(built), outcome });
     return property !== undefined && this.stage.servers.run.isChecked(property) ? property : undefined;
   }
 

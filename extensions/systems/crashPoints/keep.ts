@@ -19,6 +19,12 @@ export interface KeptServer {
 /** Configuration files are no longer than this. */
 const LONGEST_CONFIGURATION = 2 ** 20;
 
+/** Some servers refuse a password as short as the kit's usual `***`. */
+function withoutSecrets(text: string): string {
+  const redacted = redact(text);
+  return redacted === text ? text : redacted.replaceAll('***', 'hidden-password');
+}
+
 function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
@@ -27,7 +33,7 @@ function commandOf({ name, folder }: KeptServer, { name: program, args, env, isU
   const variables = Object.entries({ HOME: folder, TMPDIR: folder, ...env }).flatMap(([key, value]) =>
     value === undefined ? [] : `${key}=${value}`,
   );
-  const words = ['env', ...variables, program, ...args].map((word) => quoted(redact(String(word))));
+  const words = ['env', ...variables, program, ...args].map((word) => quoted(withoutSecrets(String(word))));
   return `(cd "$work"/${name} && exec ${isUnprivileged ? '$unprivileged ' : ''}${words.join(' ')}) &\nservers="$servers $!"`;
 }
 
@@ -37,7 +43,7 @@ function scriptOf(servers: readonly KeptServer[], finding: readonly string[]): s
     ...finding.flatMap((line) => redact(line).split(/[\r\n]+/)),
     '',
     'This starts the servers on a copy of that state, until Ctrl-C. acknowledged.txt has the ids that they must hold.',
-    'The copy gets the path that the servers had, since their files may name it. Passwords read ***.',
+    'The copy gets the path that the servers had, since their files may name it. Passwords were replaced.',
   ];
   return [
     '#!/bin/sh',
@@ -70,7 +76,7 @@ function hideSecrets(folder: string, image: Image): void {
     const bytes = stats.isFile() && stats.size <= LONGEST_CONFIGURATION ? readFileSync(file) : undefined;
     if (bytes === undefined || !isUtf8(bytes) || redact(bytes.toString()) === bytes.toString()) continue;
     chmodSync(file, stats.mode | 0o200);
-    writeFileSync(file, redact(bytes.toString()));
+    writeFileSync(file, withoutSecrets(bytes.toString()));
     chmodSync(file, stats.mode);
   }
 }

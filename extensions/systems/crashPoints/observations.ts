@@ -42,7 +42,7 @@ export interface Outcome {
   readonly node?: string;
   /** What is lacking or invented. */
   readonly items?: readonly string[];
-  /** The server's last words, or what the read has thrown. */
+  /** The server's last words, what the read has thrown, or a remark on a state that was kept. */
   readonly text?: string;
 }
 
@@ -53,6 +53,8 @@ export interface Trial {
   /** How many writes had been acknowledged at its instant. */
   readonly acknowledged: number;
   readonly hasLostPage: boolean;
+  /** Whether a call has failed before the crash, and the outcome is not known to be the same without that. */
+  readonly hasFailedCall: boolean;
   readonly outcome: Outcome;
   /** The others are only in a trial that has failed. */
   readonly crash?: string;
@@ -70,6 +72,7 @@ const trial = open<Trial>({
   form: words,
   acknowledged: natural,
   hasLostPage: flag,
+  hasFailedCall: flag,
   outcome: open<Outcome>({
     is: oneOf(['kept', 'lost', 'behind', 'invented', 'refused', 'silent']),
     node: optional(words),
@@ -116,10 +119,14 @@ export const observed = {
 };
 
 /** The property that a trial breaks, if it breaks one. */
-export function propertyOf({ search, hasLostPage, outcome }: Pick<Trial, 'search' | 'hasLostPage' | 'outcome'>) {
+export function propertyOf({
+  hasFailedCall,
+  hasLostPage,
+  outcome,
+}: Pick<Trial, 'hasFailedCall' | 'hasLostPage' | 'outcome'>) {
   if (outcome.is === 'kept') return undefined;
-  if (outcome.is !== 'refused' && outcome.is !== 'silent') return search === 'failed-calls' ? 'CP-4' : 'CP-1';
-  return hasLostPage ? 'CP-3' : 'CP-2';
+  if (outcome.is !== 'refused' && outcome.is !== 'silent') return hasFailedCall ? 'DK-4' : 'DK-1';
+  return hasLostPage ? 'DK-3' : 'DK-2';
 }
 
 /** A new store that does not start has lost nothing, and an operator begins again with empty folders. That decides no verdict. */

@@ -37,6 +37,8 @@ export interface StateChoice {
   readonly nth: number | 'last';
   /** What all disks lose at that instant, in place of what the state says. At the end, `nothing` when absent. */
   readonly rule?: 'nothing' | 'everything' | 'all data';
+  /** The state as it would be if the syncs that have failed had worked. */
+  readonly ifSynced?: boolean;
 }
 
 /** A state that is now in the folders. */

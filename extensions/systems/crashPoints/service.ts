@@ -2,20 +2,12 @@
  * All that crash points do to the folders of a machine. It runs where the driver runs, which may be another process,
  * so it takes and gives only plain data. The kit stops the servers before it asks for a change of their folders.
  */
-import {
-  DiskModel,
-  explain,
-  type Image,
-  pathsIn,
-  type Rules,
-  TooMuchData,
-  type Trace,
-  unseenIn,
-} from '../disk/index.ts';
+import { DiskModel, explain, type Image, type Rules, TooMuchData, type Trace, unseenIn } from '../disk/index.ts';
 import { type Machine, nodeOf } from '../nemesis/machine.ts';
 import { isRunning } from '../support/output.ts';
 import { type Choice, type ClusterState, clusterStates, type RecordedDisk } from './clusterStates.ts';
 import { type FailurePoint, failurePoints } from './failurePoints.ts';
+import { idsIn } from './idSearch.ts';
 import { keepState } from './keep.ts';
 import type {
   Built,
@@ -26,7 +18,6 @@ import type {
   StateChoice,
   Summary,
 } from './protocol.ts';
-import { OWN_ID } from './step.ts';
 import { Tracer } from './tracer.ts';
 
 /** Some servers sync each of their files when they start. Slowed syncs may add this much to such a start. */
@@ -44,19 +35,11 @@ const THE_END = {
 
 const hasLostPage = ({ crashes }: ClusterState): boolean => crashes.some(({ loss }) => loss.rule === 'one page');
 
-/** The ids of a search that can be seen in the files of an image. */
-function idsIn(image: Image): ReadonlySet<string> {
-  const found = new Set<string>();
-  for (const number of pathsIn(image).values()) {
-    const pages = [...(image.get(number)?.pages ?? [])].sort(([one], [other]) => one - other);
-    let overlap = '';
-    for (const [, page] of pages) {
-      const text = overlap + Buffer.from(page).toString('latin1');
-      for (const [id] of text.matchAll(OWN_ID)) found.add(id);
-      overlap = text.slice(-16);
-    }
-  }
-  return found;
+function withoutFailedSyncs({ recording, rules }: DiskModel): DiskModel {
+  const operations = recording.operations.map((each) =>
+    each.kind === 'failure' && each.inode !== undefined ? { ...each, kind: 'sync' as const } : each,
+  );
+  return new DiskModel({ ...recording, operations }, rules);
 }
 
 /** The latest recording. */
@@ -155,7 +138,7 @@ class CrashPointService implements CrashPointCalls {
         operations: traces.reduce((sum, [, { operations }]) => sum + operations.length, 0),
         states: states.length,
         forms,
-        suspects,
+        suspects: this.#isPartial ? 0 : suspects,
         withLostPage: states.filter(hasLostPage).length,
         failures,
         unsyncedMappings: unseen.flatMap(({ unsyncedMappings }) => unsyncedMappings),
@@ -180,7 +163,8 @@ class CrashPointService implements CrashPointCalls {
   build(choice: StateChoice): Built {
     const { disks, found, ending } = this.#latest;
     const state = this.#stateOf(choice);
-    this.#built = found ?? disks.map(({ model }, nth) => model.imageAfter(state.crashes[nth] ?? NO_CRASH));
+    const models = disks.map(({ model }) => (choice.ifSynced ? withoutFailedSyncs(model) : model));
+    this.#built = found ?? models.map((model, nth) => model.imageAfter(state.crashes[nth] ?? NO_CRASH));
     this.#write(this.#built);
     return {
       form: state.form,
@@ -241,8 +225,10 @@ class CrashPointService implements CrashPointCalls {
     return this.#recorded;
   }
 
-  #stateOf({ nth, rule }: StateChoice): ClusterState {
-    const { disks, states } = this.#latest;
+  #stateOf({ nth, rule: wanted }: StateChoice): ClusterState {
+    const { disks, states, found } = this.#latest;
+    // The real folders are what a kill has left.
+    const rule = found === undefined ? wanted : 'nothing';
     const listed = nth === 'last' ? undefined : states[nth];
     if (listed && rule === undefined) return listed;
     const crashes = disks.map(({ model }, disk) => ({

@@ -7,9 +7,6 @@ export const FAULT = 'crash-points';
 /** The largest `pick` of a step. */
 export const LARGEST_PICK = 9999;
 
-/** The ids that a search writes. They are long enough to be recognised in the bytes of a file. */
-export const OWN_ID = /w9\d{6}/g;
-
 /** The members of the step beside `do` and `nodes`. */
 export interface SearchParameters {
   /** `writes` when absent. */

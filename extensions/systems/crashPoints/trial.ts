@@ -25,6 +25,7 @@ const KEPT: Outcome = { is: 'kept' };
 
 /** One start of the store. */
 class Restart {
+  hadStaleRead = false;
   readonly #running: readonly string[];
   /** What the latest try has seen. */
   #seen: Outcome = { is: 'silent' };
@@ -63,7 +64,7 @@ class Restart {
     return this.#seen.is === 'kept' && hasNodes ? this.#readNodes() : waited;
   }
 
-  /** Reads that promise to be current get little time once they answer. */
+  /** A store may answer before all its nodes have joined. A write is gone only if reads go on lacking it. */
   async #readAsApplication(): Promise<Waited> {
     const { servers } = this.stage;
     const { driver, run } = servers;
@@ -73,9 +74,11 @@ class Restart {
     );
     const waited = await servers.waitForService(isAnswered, this.#running, this.demand.patienceMs);
     if (waited.is !== 'done' || this.#seen.is !== 'lost') return waited;
-    const ms = 'staleReads' in driver && driver.staleReads === true ? this.demand.patienceMs : run.settleMs / 20;
+    const mayLag = 'staleReads' in driver && driver.staleReads === true;
+    const ms = mayLag ? this.demand.patienceMs : run.settleMs / 4;
     const lost = this.#seen;
     const again = await this.#until(() => this.#read(), ms);
+    this.hadStaleRead = !mayLag && again.is === 'done';
     if (this.#isSilent) this.#seen = lost;
     return again;
   }
@@ -156,7 +159,9 @@ class Restart {
 
 /** Starts the nodes, judges them, and stops them again. */
 export async function tryState(stage: Stage, demand: Demand): Promise<Outcome> {
-  const outcome = await new Restart(stage, demand).outcome();
+  const restart = new Restart(stage, demand);
+  const outcome = await restart.outcome();
   await stage.servers.stop();
-  return outcome;
+  const remark = 'just after some starts, a read lacked writes that a later read had';
+  return outcome.is === 'kept' && restart.hadStaleRead ? { ...outcome, text: remark } : outcome;
 }

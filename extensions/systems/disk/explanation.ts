@@ -49,19 +49,25 @@ export function fileSystemsOf(model: DiskModel, crash: Crash): string {
 
 function listOfPaths(operations: readonly Operation[]): string {
   const paths = [...new Set(operations.map(({ path }) => path).toReversed())];
-  return paths.length > 3 ? `${paths.slice(0, 2).join(', ')} and ${paths.length - 2} more files` : paths.join(' and ');
+  return paths.length > 2 ? `${paths[0]} and ${paths.length - 1} more files` : paths.join(' and ');
 }
 
 /** What was not safe yet, as a clause. */
 function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | undefined): string {
   const writes = lost.filter(({ kind }) => kind === 'write');
-  const [firstName] = lost.filter(isMetadata);
+  // A rename or removal that is undone explains more than the creation of a file whose data is lost too.
+  const undone = lost.find((each) => each.kind === 'names' && each.entries.some(({ inode }) => inode === undefined));
+  const firstName = undone ?? lost.find(isMetadata);
   if (loss.rule === 'torn write') return `, which reached the disk only up to byte ${loss.page * PAGE}`;
   if (loss.rule === 'one page')
     return `, when the page at byte ${loss.page * PAGE} of ${listOfPaths(writes)} had not reached the disk, but later writes had`;
-  if (firstName && (writes.length === 0 || loss.rule === 'all names')) {
+  if (firstName && (undone || writes.length === 0 || loss.rule === 'all names')) {
     const synced = firstName.kind === 'names' ? 'the folder' : 'the file';
-    return firstName === last ? `, before ${synced} was synced` : `, before ${firstName.text} was synced`;
+    const name = firstName === last ? synced : firstName.text;
+    const hasLostData = loss.rule === 'everything' && writes.length > 0;
+    return hasLostData
+      ? `, before ${name} and the data of ${listOfPaths(writes)} were synced`
+      : `, before ${name} was synced`;
   }
   if (writes.length === 0) return '';
   const isOwn = writes.every(({ inode }) => inode === last?.inode);

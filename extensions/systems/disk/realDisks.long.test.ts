@@ -52,7 +52,7 @@ function powerLoss<Case extends { setup: string; run: string }>(
   const commit = kind === 'btrfs' ? 'btrfs subvolume create live/s; sync live/s' : 'echo >live/other; sync live/other';
   const script = `${TOOLS}
     mkdir live after images; mount -t tmpfs images images
-    truncate -s 320M images/live; mkfs.${kind} -q images/live; mount -o loop images/live live
+    truncate -s 320M images/live; mkfs.${kind} -q ${kind === 'ext4' ? '-b 4096' : ''} images/live; mount -o loop images/live live
     mkdir ${cases.map((_, nth) => `live/${nth}`).join(' ')}
     ${inEach((nth) => cases[nth]?.setup || ':')}
     cp -a live before; umount live; mount -o loop${kind === 'xfs' ? '' : ',commit=300'} images/live live
@@ -120,6 +120,18 @@ describe.each(['ext4', 'XFS', 'btrfs'])('%s', (name) => {
       if (isNamed) expect(kept, run).toEqual(leaves);
       else if (rule === 'all data') expect(kept, run).not.toEqual(leaves);
     }
+  });
+
+  // The image lies in a full tmpfs, and lacks only the block of the first page. btrfs would write that page elsewhere.
+  test.runIf(has(kind) && kind !== 'btrfs')('does not write again what a sync has failed to write', () => {
+    const block = `$((512 * $(xfs_io -c fiemap f | sed -n '2s/.*]: \\([0-9]*\\).*/\\1/p')))`;
+    const images = '../../images';
+    const run = `fallocate -l 320M ${images}/live; fallocate -p -o ${block} -l 4096 ${images}/live; mount -o remount,size=$(du -k ${images}/live | cut -f1)k ${images}
+      put f n 0; ! sync f; mount -o remount,size=1g ${images}; put f n 1; sync f`;
+    const [{ model, kept } = expect.unreachable()] = powerLoss(kind, [{ setup: 'put f 0 0; put f o 1', run }], false);
+    const after = model.recording.operations.length;
+    expect(sketchOf(model.imageAfter({ after, loss: { rule: 'everything' } }))).toEqual({ f: '0n' });
+    expect(kept).toEqual({ f: '0n' });
   });
 
   test.runIf(has(kind))('keeps all data that the model calls safe', () => {

@@ -41,7 +41,7 @@ export type Change =
   | { readonly kind: 'attributes'; readonly inode: number; readonly mode?: number; readonly modifiedMs?: number }
   /** Without an inode it syncs the whole file system. A write with `O_SYNC` syncs only itself, the operation before. */
   | { readonly kind: 'sync'; readonly inode?: number; readonly ofLastWrite?: boolean }
-  /** A call that the kit has made fail. The inode is that of a failed sync. */
+  /** A call that has failed with `EIO` or `ENOSPC`. The inode is that of a failed sync. */
   | { readonly kind: 'failure'; readonly error: string; readonly inode?: number };
 
 /** How to find a system call again in another run. strace counts the calls of each name in each thread. */

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { between, flag, oneOf, optional, text } from '../../../model/util/schema.ts';
 import type { FixedGoal } from '../checks.ts';
 import { wasSearched } from '../crashPoints/check.ts';
+import { asReplicated, mayNeedOperator } from '../crashPoints/design.ts';
 import { appliesTo, titleOf } from '../crashPoints/moments.ts';
 import { type Search, searches } from '../crashPoints/observations.ts';
 import { searchCrashPoints } from '../crashPoints/search.ts';
@@ -72,7 +73,7 @@ function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
   const isOptional = during !== 'writes' && during !== 'failed-calls';
   const step = stepOf({ during, ...(isOptional && { optional: true }) });
   return {
-    properties: during === 'failed-calls' ? ['CP-4'] : ['CP-1', 'CP-2', 'CP-3'],
+    properties: during === 'failed-calls' ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'],
     situation: wasSearched(during),
     isOptional,
     scenarios: [{ name: `crash points: ${during}`, steps: [step] }],
@@ -83,6 +84,14 @@ function goals(driver: Store): readonly FixedGoal<Store, CrashPointsStep>[] {
   const possible = (search: Search): boolean => appliesTo(search, driver);
   const isBrief = driver.crashPointsMs === undefined;
   return (isBrief ? brief.flatMap((some) => some.find(possible) ?? []) : thorough.filter(possible)).map(goalOf);
+}
+
+/** A search restarts all nodes a dozen times. Where that is slow by design, it would use up the time of the other faults. */
+function obstacle(driver: Store): string | undefined {
+  const replicated = asReplicated(driver);
+  const isQuick = replicated !== undefined && replicated.restoreQuorum === undefined && !mayNeedOperator(replicated);
+  if (isQuick || driver.crashPointsMs !== undefined) return undefined;
+  return `each restart of such a cluster takes long; add ${name} to --nemesis`;
 }
 
 /** Only a search that was asked for at length takes part in the random scenarios. */
@@ -107,7 +116,8 @@ export const crashPoints: Fault = {
     methods: (machine, { nodes }) => ({ crashPoints: serviceOn(machine, nodes) }),
   },
   actions: [action],
+  obstacle,
   aloneAtRandom,
   replicatedGoals: goals,
-  shardedGoals: (driver) => goals(driver).slice(0, driver.crashPointsMs === undefined ? 2 : undefined),
+  shardedGoals: goals,
 };

@@ -127,7 +127,7 @@ test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
 
 test('every property has a mutant', () => {
   // Crash points need real files, and have their mutants in their own folder.
-  const inMemory = propertiesOf(sharded).filter(({ id }) => !id.startsWith('CP-'));
+  const inMemory = propertiesOf(sharded).filter(({ id }) => !id.startsWith('DK-'));
   expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(inMemory.map(({ id }) => id)));
 });
 

@@ -43,6 +43,8 @@ def recover(data):
 
 def put(key):
     offset = len(keys) * RECORD
+    if flaw == 'syncs another file':
+        sync_folder()
     if flaw == 'mmap':
         os.ftruncate(log, offset + RECORD)
         with mmap.mmap(log, 0) as mapping:
@@ -55,7 +57,7 @@ def put(key):
             if flaw != 'ignores a failed write':
                 raise
     try:
-        if flaw not in ('never syncs', 'elsewhere'):
+        if flaw not in ('never syncs', 'syncs another file', 'elsewhere'):
             os.fdatasync(log)
     except OSError:
         if flaw != 'ignores a failed sync':

@@ -28,7 +28,7 @@ export async function logStore(...flaws: readonly string[]): Promise<Replicated>
     quorum: nodes.length,
     fixedLeader: 'a',
     lazyRepair: true,
-    settleMs: 10_000,
+    settleMs: 6000,
     write: (id) => askAll(`put ${id}`).then(() => 'ok'),
     read: () => ask('a', 'get'),
     readNode: (node) => ask(node, 'get'),

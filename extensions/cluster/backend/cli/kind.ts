@@ -4,6 +4,7 @@ import { diskFaultsNamed } from '../../../../cli/targets/diskFaults.ts';
 import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
 import type { CaseKind, OpenOptions } from '../../../../reports/cases/kind.ts';
 import { counted } from '../../../../reports/text.ts';
+import { writebackNote } from '../../../systems/nemesis/writeback.ts';
 import type { BackendGroup } from '../adapters/session.ts';
 import { type BackendFixture, backendFixtureFile, knownBackendBugs } from '../fixture.ts';
 import { dependsOnTiming, diskFaultsOf } from '../model/operations.ts';
@@ -27,6 +28,7 @@ export const kind: CaseKind<BackendCase, BackendRun, BackendCaseFailure> = {
       ...backendTarget({ group, bail, faults, known: await start(group, faults, options) }),
       canRun: (sequences) => diskFaultsOf(sequences).every((fault) => faults.includes(fault)),
       version: group.version,
+      notes: faults.includes('power') ? [writebackNote()] : undefined,
       usualRuns: Number.POSITIVE_INFINITY,
       usualTimeMs: 300_000,
       // Runs do not repeat exactly, so a kind of failure that the baseline has shown once stays an old bug.

@@ -26,7 +26,7 @@ export interface Trace extends Recording {
   readonly inDoubt: readonly string[];
   /** The files outside the folder that the programs have opened, written and synced, by their absolute paths. */
   readonly syncedElsewhere: readonly string[];
-  /** How many calls an injection has failed outside the folder, such as writes to a pipe. */
+  /** How many calls have failed with `EIO` or `ENOSPC` outside the folder, such as writes to a pipe. */
   readonly strayFailures: number;
 }
 
@@ -81,7 +81,7 @@ class Interpreter {
 
   take(call: Call): void {
     if (call.result.startsWith('?')) this.#doubt(call);
-    else if (/^-1 (EIO|ENOSPC) .*INJECTED/.test(call.result)) this.#fail(call);
+    else if (/^-1 (EIO|ENOSPC) /.test(call.result)) this.#fail(call);
     else if (!call.result.startsWith('-')) this.#succeed(call);
   }
 
