@@ -49,7 +49,7 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     ['trusts its marker', 'first-start', 'DK-2', /a does not start.*the marker is empty/],
     ['refuses a gap', 'writes', 'DK-3', /had not reached the disk, but later writes had: a does not start/],
     ['ignores a failed sync', 'failed-calls', 'DK-4', /^.*fdatasync\(log\) failed with EIO.* gone/],
-    ['syncs another file', 'failed-calls', 'DK-1', /before its data was synced/],
+    ['syncs another file', 'failed-calls', 'DK-1', /data .*was synced: .* gone/],
     ['ignores a failed write', 'failed-calls', 'DK-4', /^.*write\(log\) failed with ENOSPC.* gone/],
   ])('a store that %s is caught during %s', async (flaw, during, property, message) => {
     const { violations } = await search([flaw], { during, ms: LONG_ENOUGH_MS });
