@@ -39,6 +39,7 @@ interface Search extends Omit<Options, 'time'> {
   readonly opened: OpenCaseTarget;
   readonly openedBaseline: OpenCaseTarget | undefined;
   readonly timeLimitMs: number | undefined;
+  readonly isBrief: boolean | undefined;
 }
 
 const searchOptions = 'target baseline seed runs shrink time shard bail list config history'.split(' ');
@@ -71,10 +72,10 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     });
     const openedBaseline =
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
-    const { runs, shrink, time } = limits(options, opened, isGiven);
+    const { runs, shrink, time, isBrief } = limits(options, opened, isGiven);
     const timeLimitMs = searchTime('cases', time, performance.now() - startMs);
     const record = await search(
-      { ...options, kind, opened, openedBaseline, runs, shrink, timeLimitMs },
+      { ...options, kind, opened, openedBaseline, runs, shrink, timeLimitMs, isBrief },
       session,
       context,
     );
@@ -98,6 +99,7 @@ function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven
     runs: isGiven('runs') ? runs : Math.min(target.usualRuns ?? runs, UNLIMITED_RUNS),
     shrink: isGiven('shrink') ? shrink : (target.usualShrink ?? shrink),
     time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
+    isBrief: target.isUsuallyBrief && !isGiven('runs') && !isGiven('shrink'),
   };
 }
 
@@ -123,6 +125,7 @@ async function search(given: Search, session: Session, context: Context): Promis
   const follower = followSearch(kind, recorded, given.out, progress);
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
+    isBrief: given.isBrief,
     onCase: follower.begin,
     onProgress: (soFar, phase) => {
       latest = soFar;

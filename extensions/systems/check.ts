@@ -45,7 +45,8 @@ export async function searchSystem(system: OpenSystem, options: SystemOptions & 
   const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
   const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
   const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
-  const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions });
+  const isBrief = options.runs === undefined && options.shrinkExecutions === undefined;
+  const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions, isBrief });
   return { target, seed, result: await searching.finally(() => target.close?.()) };
 }
 

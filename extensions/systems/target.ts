@@ -81,6 +81,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly attempts = ATTEMPTS;
   /** Few, since each run that fails costs a new system. */
   readonly usualShrink = 30;
+  readonly isUsuallyBrief = true;
   readonly usualTimeMs = USUAL_TIME_MS;
   readonly usualRuns: number;
   readonly source?: string;

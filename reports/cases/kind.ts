@@ -97,6 +97,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly usualRuns?: number;
   /** The default of `--shrink`. */
   readonly usualShrink?: number;
+  /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. */
+  readonly isUsuallyBrief?: boolean;
   /** The time limit where the user gives neither `--time` nor `--runs`. */
   readonly usualTimeMs?: number;
   /** What it calls its release. */

@@ -6,7 +6,7 @@ import { repeat } from '../repeat.ts';
 import { shrink, withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
 import type { CaseOracle } from './oracle.ts';
-import { replayAfterBailMs } from './reserves.ts';
+import { BRIEF_SHRINK_MS, replayAfterBailMs } from './reserves.ts';
 import { type CaseFinding, type FindingStatus, isSameKind } from './result.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
 import type { CaseTrial } from './workload.ts';
@@ -57,10 +57,11 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
 
   shrink(found: CaseFinding<Case, F>, endMs: EndMs): Promise<void> {
     const { target, budget, options } = this.#context;
-    const how = { ...this.#options('shrink', endMs), executions: options.shrinkExecutions };
     return budget.guard(async () => {
       const finding = await this.#replay(found);
       if (finding.replay === 'not reproduced') return;
+      const untilMs = options.isBrief ? Math.min(endMs, performance.now() + BRIEF_SHRINK_MS) : endMs;
+      const how = { ...this.#options('shrink', untilMs), executions: options.shrinkExecutions };
       this.#originals.push(finding);
       this.#keep(finding, 'shrink');
       const shrunk = await (target.batch?.shrink(finding, how) ?? this.#shrunk(finding, how));

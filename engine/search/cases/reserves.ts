@@ -9,6 +9,8 @@ const shares = { nothing: 0.1, note: 0.2, violation: 0.55, closing: 0.05 };
 /** A longer limit keeps no more than this one does. */
 const LONGEST_MS = 1_800_000;
 const AFTER_BAIL_MS = 30_000;
+/** How long one finding of a brief search is shrunk. */
+export const BRIEF_SHRINK_MS = 60_000;
 const REPLAY_AFTER_BAIL_MS = 45_000;
 
 type Timing = Pick<CaseTarget<never, never>, 'rerunMs' | 'attempts'>;

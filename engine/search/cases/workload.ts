@@ -50,7 +50,10 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   return {
     fixedParts: () => new FixedCases(context, placeOf).parts(),
     jobs: { count: Math.ceil(runs / size), shard, lanes },
-    job: (job) => [[{ cases: generate(job), run: job * size + 1, place: placeOf(`random scenario ${job + 1}`) }]],
+    job(job) {
+      if (options.isBrief && context.result.findings.some(({ status }) => status === 'violation')) return [];
+      return [[{ cases: generate(job), run: job * size + 1, place: placeOf(`random scenario ${job + 1}`) }]];
+    },
   };
 }
 

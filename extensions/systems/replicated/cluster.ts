@@ -67,12 +67,12 @@ export class ReplicatedCluster implements Cluster {
   async write(): Promise<void> {
     const { client, liveness, nodes } = this;
     if (this.hasQuorum) {
-      if (!(await liveness.write())) return;
+      if (!(await liveness.write())) return liveness.readOnce(liveness.glanceMs);
       await this.#probes.expectCrashes();
       await this.#load.advance(WRITES.inAStep, liveness.glanceMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
-      await Promise.all([client.write(liveness.glanceMs), liveness.read(liveness.glanceMs)]);
+      await Promise.all([client.write(liveness.glanceMs), liveness.readOnce(liveness.glanceMs)]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
   }
@@ -159,6 +159,7 @@ export class ReplicatedCluster implements Cluster {
     if (this.hasQuorum && this.driver.fixedLeader === undefined) await this.#writeWithout(node);
     await this.nodes.replace(node);
     this.#emptied = node;
+    await this.liveness.readOnce(this.liveness.glanceMs);
     await this.settle();
     this.#mayBeRefilling = !canSeeRefill(this.driver);
     await this.nodes.syncDisks([node]);

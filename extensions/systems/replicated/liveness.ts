@@ -35,17 +35,22 @@ export class Liveness extends Waits<Replicated> {
   }
 
   /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
-  async read(onceMs = this.patienceMs): Promise<void> {
+  async read(): Promise<void> {
     const { client, run } = this;
+    if (!mustAnswerReads(this.driver, this.outages) || !run.isChecked('RD-1')) return this.readOnce(this.patienceMs);
     const since = run.line;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.#askForLeaderIfStuck(spentMs);
       return client.data.ids.copy().called > since || client.read(ms);
     };
-    if (mustAnswerReads(this.driver, this.outages) && run.isChecked('RD-1'))
-      await run.waitFor('read', this.patient(tries), this.deadlineMs);
-    else await client.read(onceMs);
-    if (client.values.isOffered) await client.values.sample(onceMs);
+    await run.waitFor('read', this.patient(tries), this.deadlineMs);
+    if (client.values.isOffered) await client.values.sample(this.patienceMs);
+  }
+
+  /** Tries one read, and one value. Nothing is demanded, but an answer must be right. */
+  async readOnce(ms: number): Promise<void> {
+    const { client } = this;
+    await Promise.all([client.read(ms), client.values.isOffered && client.values.sample(ms)]);
   }
 
   /** A driver that cannot name a reachable leader may be stuck on a node that hangs, which the checks must know. */
@@ -103,6 +108,7 @@ export class Liveness extends Waits<Replicated> {
       await client.readAll(this.ownCopies(), ms);
       areValuesIntact = await verifyValues(ms);
       const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
+      if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
       return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
     });
     const areAllAlive = this.alive(driver.nodes).length === driver.nodes.length;

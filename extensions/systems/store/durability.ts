@@ -129,11 +129,17 @@ export function durability(witnesses: number, mayNeedOperator?: (outages: Outage
   return (context) => {
     const data = context.view(Data);
     const outages = context.view(Outages);
-    /** The line at which the last wait for `contents` became overdue. A value is lost if it still fails after that. */
+    /** The line at which the last wait for `contents` became overdue. A value that cannot be read is lost if it still fails after that. */
     let overdue = 0;
-    const lossAfter = ({ since }: Waited): Violation | undefined => {
-      const values = overdue > since ? data.fetches.failing(since, overdue) : [];
-      return withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
+    const lossAfter = ({ since, ms }: Waited): Violation | undefined => {
+      const isDefinite = ({ state, called }: Fetch): boolean =>
+        state !== 'unreadable' || (overdue > since && called > overdue);
+      const values = data.fetches.failing(since).filter(isDefinite);
+      const loss = withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
+      const isSeenOnNodes = context.header.methods.includes('readNode');
+      return loss && !isSeenOnNodes
+        ? { ...loss, message: `${loss.message} (waited ${seconds(ms)} after the faults)` }
+        : loss;
     };
     const judge = (wait: Waited, isOver: boolean, isFinal: boolean): void => {
       const loss = isOver ? lossAfter(wait) : undefined;

@@ -39,11 +39,9 @@ export class Fetches {
     return fetch;
   }
 
-  /** The last answers for the values that were due before one line, and still failed in a call after another. */
-  failing(dueBefore: number, calledAfter = dueBefore): readonly Fetch[] {
-    const fetches = [...this.#failing.values()].filter(
-      ({ write, called }) => write.due < dueBefore && called > calledAfter,
-    );
+  /** The last answers for the values that were due before a line, and have failed in a call after it. */
+  failing(since: number): readonly Fetch[] {
+    const fetches = [...this.#failing.values()].filter(({ write, called }) => write.due < since && called > since);
     return fetches.sort((one, other) => one.write.due - other.write.due);
   }
 

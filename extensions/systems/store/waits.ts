@@ -7,6 +7,8 @@ import { Outages } from './outages.ts';
 /** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
 const GIVE_UP = { contents: 2, service: 3 };
 
+const GAP_MS = 15_000;
+
 /** How the kit waits for any store. Each kind adds what it waits for. */
 export abstract class Waits<Driver extends Store> {
   protected readonly outages: Outages;
@@ -70,6 +72,15 @@ export abstract class Waits<Driver extends Store> {
 
   protected ownCopies(): readonly Copy[] {
     return this.client.data.sets.map((set) => set.copy());
+  }
+
+  /**
+   * Once a read has lacked a write, the violation is certain, and the wait only tells whether the write comes back.
+   * Where no node can be asked, that question gets a part of the time, and the finding says how much.
+   */
+  protected isGapFinal(since: number, spentMs: number): boolean {
+    const haveAnswered = this.ownCopies().every(({ called }) => called > since);
+    return this.client.data.gap !== undefined && haveAnswered && spentMs > Math.min(this.driver.settleMs, GAP_MS);
   }
 
   /** Gives the tries of one wait to find the values of all listed ids intact. */

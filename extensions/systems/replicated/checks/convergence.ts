@@ -2,6 +2,7 @@
 
 import type { Exemption } from '../../checks.ts';
 import type { Replicated } from '../../driver.ts';
+import { wasInForce } from '../../faults/goals.ts';
 import type { CheckContext, Checker, Violation } from '../../history/checker.ts';
 import type { HistoryEvent, Waited } from '../../history/events.ts';
 import { seconds } from '../../run.ts';
@@ -125,6 +126,19 @@ function abandonedWrite(driver: Replicated): ReplicatedGoal {
   };
 }
 
+/** Without `readNode`, only the application's reads tell whether these disks were filled. */
+function lostInTurn(driver: Replicated): ReplicatedGoal {
+  const steps = followersOf(driver)
+    .slice(0, 2)
+    .map((node) => ({ do: 'replace', node }) as const);
+  return {
+    properties: ['DU-1', 'SC-11'],
+    situation: wasInForce('crash'),
+    isExtra: true,
+    scenarios: scenario('disks are lost in turn, idle', write, ...steps),
+  };
+}
+
 function goals(driver: Replicated): readonly ReplicatedGoal[] {
   const survivesOutage = toleratedOutages(driver) > 0;
   const outage = [writers, stop('follower1'), write];
@@ -155,6 +169,7 @@ function goals(driver: Replicated): readonly ReplicatedGoal[] {
     ...(survivesOutage && hasFailover ? [abandonedWrite(driver)] : []),
     ...(survivesOutage && driver.compact ? [compacted] : []),
     emptied,
+    ...(driver.replace && cannotRefill(driver) === undefined ? [lostInTurn(driver)] : []),
   ];
 }
 

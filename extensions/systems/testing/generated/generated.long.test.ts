@@ -8,6 +8,8 @@ import { USUAL_TIME_MS } from '../../target.ts';
 import { inFakeTime } from '../fakeTime.ts';
 import { type Flaw, openStore, type StoreDescription, stores } from './store.ts';
 
+/** As many as the example drivers allow. */
+const JOBS = 3;
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 24));
 const drawn = sample(stores, { seed: testSeed, numRuns, unbiased: true });
 /** A file that gets a line of JSON for each store. */
@@ -29,7 +31,7 @@ async function judged(store: StoreDescription, seed: number) {
       hasBroken = true;
     });
   const result = await inFakeTime(() =>
-    checkSystem(open, { seed, timeLimitMs: USUAL_TIME_MS, bail: true, shrinkExecutions: 0 }),
+    checkSystem(open, { seed, jobs: JOBS, timeLimitMs: USUAL_TIME_MS, bail: true, shrinkExecutions: 0 }),
   );
   const found = result.findings.map(
     ({ status, failure, source }) => `${status} in "${source}": ${failure.property} ${failure.message}`,
