@@ -1,4 +1,8 @@
-/** The runs without a fault: on which days they happen, so that few of them show what a year of them would. */
+/**
+ * Runs a backup job without faults on chosen simulated days, so that a few runs show how the job would keep and expire
+ * its snapshots over a year. The days include the end of a year and the ends of weekly and monthly retention periods.
+ */
+
 import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
 import { NIGHTS } from './goals.ts';

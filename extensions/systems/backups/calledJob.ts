@@ -1,3 +1,9 @@
+/**
+ * Runs a backup job that the kit starts itself, by the driver's `backup()`: once with or without a fault, until it has
+ * made a snapshot, or until it has cleaned up. The job's store is listed after each run, for the checks to judge.
+ * `scheduledJob.ts` implements the same interface `Job` for a job that runs on a schedule of its own.
+ */
+
 import { AsyncResource } from 'node:async_hooks';
 import { DriverError, type Run, Stopped, seconds } from '../run.ts';
 import { Scope } from '../support/scope.ts';

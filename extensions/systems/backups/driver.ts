@@ -1,3 +1,8 @@
+/**
+ * Declares `Backups`, the interface of a driver through which the kit runs a backup job, lists its snapshots and makes
+ * its store refuse requests. The file also names the faults of a backup job and the retention that a job can promise.
+ */
+
 import type { SystemDriver } from '../driver.ts';
 
 /** The requests that a store can deny. */

@@ -1,4 +1,8 @@
-/** The fixed scenarios of a backup job, and the situations that they must bring about. */
+/**
+ * Lists the fixed scenarios that test a backup job, each as a goal: the scenario must bring about a situation, such as
+ * a refused upload, before its properties may pass. `goalsOf` chooses and orders the goals that fit a given job.
+ */
+
 import type { FixedGoal } from '../checks.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';

@@ -1,4 +1,8 @@
-/** Records the requests of one run, and applies its fault. */
+/**
+ * Handles the requests that a backup job sends to its store during one run. Each request is recorded in the history,
+ * and at the chosen one the run's fault is injected, such as a refusal, a lost answer or a kill of the job.
+ */
+
 import type { Run } from '../run.ts';
 import type { Interceptor, JobRequest, RequestFault, Served } from './driver.ts';
 import { observed } from './observations.ts';

@@ -1,3 +1,8 @@
+/**
+ * Defines backup jobs as one of the three kinds of system that the kit tests. The definition ties together the members
+ * that a driver must have, the steps, the fixed scenarios, the checks and the list of what is not tried.
+ */
+
 import type { Kind } from '../kind.ts';
 import { checks } from './checks/index.ts';
 import type { Backups } from './driver.ts';

@@ -1,4 +1,8 @@
-/** What the history of a backup job has beside calls and faults. */
+/**
+ * Defines the events that only the history of a backup job has, such as the start of a run, a request to the store and
+ * a listing of snapshots. Each has a schema, by which the checkers validate it when they read it back.
+ */
+
 import { flag, listOf, natural, oneOf, open, optional, record, texts, words } from '../../../model/util/schema.ts';
 import { observation } from '../history/observation.ts';
 import {

@@ -1,4 +1,8 @@
-/** The requests of a clean run as the points at which faults are tried, and the order in which to try them. */
+/**
+ * Turns the requests that a backup job made in a run without faults into points at which a fault can be injected. It
+ * orders the points so that those most likely to show a flaw are tried first, since time may not suffice for all.
+ */
+
 import { eachFormFirst } from '../sampling.ts';
 import type { RequestFault } from './driver.ts';
 import { formOf } from './interception.ts';

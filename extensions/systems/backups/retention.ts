@@ -1,4 +1,8 @@
-/** What follows from the promise of which snapshots stay. Days are counted from 1970. */
+/**
+ * Computes from a backup job's retention promise, such as `keep` or `keepWeekly`, how many snapshots must and may stay,
+ * and for how long. Scenarios are planned and listings are judged by these numbers. Days are counted from 1970.
+ */
+
 import type { Backups, RetentionPromise } from './driver.ts';
 
 /** A week or a month. */

@@ -1,3 +1,8 @@
+/**
+ * Plays the steps of a scenario on one open backup job, and afterwards ends all faults and lets the job recover. It
+ * judges nothing: the checkers in `checks/` do that from the recorded history.
+ */
+
 import type { Session } from '../kind.ts';
 import type { Run } from '../run.ts';
 import { Calendar } from './calendar.ts';

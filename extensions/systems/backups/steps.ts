@@ -1,3 +1,8 @@
+/**
+ * Defines the steps of a scenario for a backup job, such as a run with a fault at one request. The file has their
+ * types, their schema for fixtures, their wording in reports, and the generator of random steps.
+ */
+
 import * as fc from 'fast-check';
 import { between, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
 import { counted } from '../../../model/util/words.ts';

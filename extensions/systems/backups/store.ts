@@ -1,3 +1,8 @@
+/**
+ * Controls and observes the store (the bucket or folder) of a backup job through its driver. It makes the store deny
+ * uploads or deletions, and records the denied requests and the listings of snapshots in the history.
+ */
+
 import { flag, listOf, natural, open, optional, words } from '../../../model/util/schema.ts';
 import { answerOf } from '../answers.ts';
 import { DriverError, type Run, Stopped } from '../run.ts';

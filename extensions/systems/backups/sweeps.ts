@@ -1,4 +1,8 @@
-/** Tries a fault at one request of the job after the other. */
+/**
+ * Runs a backup job again and again, each time with the same fault at another of its requests to the store, and lets
+ * the job recover in between. Such a sweep finds the request at which a failure or a kill costs a backup.
+ */
+
 import type { CalledJob } from './calledJob.ts';
 import { type Backups, type RequestFault, requestFaults, type StoreRequest } from './driver.ts';
 import { formOf } from './interception.ts';

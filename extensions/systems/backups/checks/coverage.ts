@@ -1,4 +1,8 @@
-/** Which situations a history shows, and which points of the sweeps were tried. */
+/**
+ * Notes which situations the history of a backup job shows, such as a refused upload, and at which requests a fault was
+ * tried. This checker reports no violation: its notes decide whether a property was tested enough to pass.
+ */
+
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import { NIGHTS, situations } from '../goals.ts';

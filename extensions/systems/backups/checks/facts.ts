@@ -1,4 +1,8 @@
-/** What a certificate says of a scenario: which faults the job has met, and what could be restored afterwards. */
+/**
+ * Writes the sentences of a certificate about each scenario of a backup job: which faults the job has met, and how many
+ * backups could be restored afterwards. This checker reads the history and reports no violation.
+ */
+
 import { grouped } from '../../../../model/util/lists.ts';
 import { counted } from '../../../../model/util/words.ts';
 import type { Step } from '../../checks.ts';

@@ -1,4 +1,7 @@
-/** The checks of a backup job. */
+/**
+ * Lists the checks of a backup job, each with its checker and with the ids and titles of the properties that it judges.
+ */
+
 import type { Check, Exemption, SystemProperty } from '../../checks.ts';
 import type { Backups } from '../driver.ts';
 import { goalsOf } from '../goals.ts';

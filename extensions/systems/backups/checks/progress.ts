@@ -1,4 +1,8 @@
-/** What a job must do once the store works. */
+/**
+ * Checks in the history of a backup job that the job makes progress while its store works: it finishes new snapshots
+ * (SN-1), deletes old ones (SN-4), and cleans up what a failed upload or deletion has left (SN-5).
+ */
+
 import { counted } from '../../../../model/util/words.ts';
 import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../run.ts';

@@ -1,3 +1,8 @@
+/**
+ * Tracks, from the listings in a history, which snapshots a backup job has finished and which its store still holds. It
+ * tells the checkers whether a snapshot is gone too early or cannot be restored, and whether too many stay.
+ */
+
 import { isExpired } from '../../../../model/retention/rules.ts';
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';

@@ -1,3 +1,8 @@
+/**
+ * Tracks, from a history, the runs of a backup job with their requests, faults and results. Checkers report their
+ * violations through it, so that each message names the fault that has led to the violation.
+ */
+
 import type { GridCell } from '../../../../engine/search/index.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';

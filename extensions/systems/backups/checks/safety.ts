@@ -1,4 +1,9 @@
-/** What a job must never do. */
+/**
+ * Checks in the history of a backup job that the snapshots which must stay (SN-2) and all that are listed (SP-3) can be
+ * restored. It also checks that a run which reports success has made a snapshot (SN-25), and that the job changes
+ * neither its source nor the objects of other jobs (SP-10).
+ */
+
 import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../run.ts';
 import type { Backups } from '../driver.ts';

@@ -1,4 +1,7 @@
-/** The time as a job sees it. Runs follow each other within a second, while the job expects a night between them. */
+/**
+ * Keeps the simulated clock of a backup job. The kit runs the job many times within seconds, and moves this clock by
+ * days in between, so that the job dates and expires its backups as if it ran each night.
+ */
 
 export const DAY_MS = 86_400_000;
 

@@ -1,4 +1,8 @@
-/** Runs the commands of a job, and tells a mistake in its file from a flaw of the job: a mistake shows in the first runs. */
+/**
+ * Runs the commands of a backup job file, and tells a mistake in that file from a flaw of the job. A command that fails
+ * or misbehaves in the first runs, before any fault, is reported as a `JobError` with hints at the likely cause.
+ */
+
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { ComparedSnapshot } from '../driver.ts';
 import { hasRealTime } from './clock.ts';

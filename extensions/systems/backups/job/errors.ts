@@ -1,3 +1,8 @@
+/**
+ * Defines `JobError`, which says that a backup job cannot be checked because its job file or the machine is set up
+ * wrongly.
+ */
+
 import { DriverError } from '../../run.ts';
 
 /** The job does not work even without faults, so its file or the machine is more likely wrong than its design. */

@@ -1,4 +1,8 @@
-/** The file that describes a backup job by its commands. */
+/**
+ * Defines and validates the job file: the YAML file in which a user describes a backup job by its shell commands
+ * (`backup`, `list`, `restore`), its source, its store and the retention that it promises.
+ */
+
 import { refined } from '../../../../adapters/documents/document.ts';
 import { parseYaml } from '../../../../adapters/documents/yaml.ts';
 import type { FileForm } from '../../../../fixtures/fileForm.ts';

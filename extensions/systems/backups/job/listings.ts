@@ -1,4 +1,8 @@
-/** Lists the backups of a job, and restores each. */
+/**
+ * Implements the driver's `list()` for a backup job file. It runs the job's `list` command, restores the listed backups
+ * to compare them with the data that was saved, and reuses earlier results where the store has not changed.
+ */
+
 import { rmSync } from 'node:fs';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { ComparedSnapshot } from '../driver.ts';

@@ -1,4 +1,8 @@
-/** Lets the days pass for a job, and makes its backups. */
+/**
+ * Implements the driver's `renewSource()` and `backup()` for a backup job file. The first moves the job's clock by some
+ * days and writes a new version of the data to be saved, and the second runs the job's `backup` command.
+ */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SourceFault } from '../driver.ts';
 import { DAY_MS, type JobClock } from './clock.ts';

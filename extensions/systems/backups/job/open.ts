@@ -1,4 +1,8 @@
-/** Makes a driver of a job file. */
+/**
+ * Turns a job file, the YAML description of a backup job, into a driver that the kit can test. Each time the driver is
+ * opened, it sets up a new isolated workplace, a simulated clock, the data to be saved and an empty store.
+ */
+
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';

@@ -1,3 +1,8 @@
+/**
+ * Remembers the results of restoring a backup job's snapshots, so that a listing need not restore every snapshot anew.
+ * A snapshot is restored again when something that its restore has read in the store changes, and now and then anyway.
+ */
+
 import type { ComparedSnapshot } from '../driver.ts';
 import type { Comparison } from './sources/source.ts';
 

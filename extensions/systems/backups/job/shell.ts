@@ -1,4 +1,8 @@
-/** Runs the commands of a job file, in scratch folders and without the user's variables. */
+/**
+ * Runs the commands of a backup job file in a shell, with scratch folders as home and for temporary files. The commands
+ * get the variables that the kit and the job file set, and only a few of the user's own, such as `PATH`.
+ */
+
 import { existsSync, lutimesSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';

@@ -1,7 +1,9 @@
 /**
- * Programs that stand before the real ones on a job's PATH, and tell times by the job's clock. Each is a shell script
- * that finds the real program in `$real`, and the seconds by which the clock is ahead in `$TABLETPROOF_OFFSET`.
+ * Installs shell scripts that stand in for `date`, `stat` and `find` on a backup job's PATH, so that the job sees the
+ * kit's simulated clock. Each script finds the real program in `$real`, and the seconds by which that clock is ahead in
+ * `$TABLETPROOF_OFFSET`.
  */
+
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { quote } from 'shell-quote';

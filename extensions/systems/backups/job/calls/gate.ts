@@ -1,4 +1,9 @@
-/** Answers the system calls that a relay reports. Each call waits until it has been answered. */
+/**
+ * Lets the kit decide whether a system call of a backup job goes ahead or fails with an error such as `EIO`. `CallGate`
+ * is the Unix socket server to which the helper process of `relay.ts` reports each watched call. The call waits until a
+ * handler has looked at its arguments and answered.
+ */
+
 import { closeSync, openSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';

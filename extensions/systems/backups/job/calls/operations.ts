@@ -1,4 +1,8 @@
-/** What the system calls of a job mean for its files. */
+/**
+ * Translates an intercepted system call of a backup job, such as `openat` or `unlink`, into the file operation that it
+ * is about to make, such as creating or removing a path. It also lists the calls that change, open and read files.
+ */
+
 import { constants } from 'node:fs';
 import type { Call, Resolved } from './gate.ts';
 import type { CallName, Watch } from './relay.ts';

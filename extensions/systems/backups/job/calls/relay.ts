@@ -1,7 +1,8 @@
 /**
- * Lets the kit hold a job at a system call, and fail that call. strace records calls, but it can choose one only by its
- * number within a process, and a script starts a new process for nearly every call. A seccomp filter that notifies the
- * kit is inherited by all of them. Node.js cannot install such a filter, so a few lines of Perl do.
+ * Builds the command prefix that starts a backup job with a relay: a helper process that reports the job's system calls
+ * to the kit (`gate.ts`), so that the kit can hold or fail each call. strace could choose a call only by its number
+ * within a process, and a script starts a new process for nearly every call, whereas a seccomp filter is inherited by
+ * all of them. Node.js cannot install such a filter, so a few lines of Perl do.
  */
 
 /** By the name of a call: its numbers on x86-64 and on ARM64, which lacks the older calls. */

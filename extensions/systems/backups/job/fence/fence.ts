@@ -1,4 +1,9 @@
-/** The namespaces in which a job runs. Its network has nothing but a loopback, on which the kit serves it. */
+/**
+ * Creates the fence: the Linux namespaces that keep a backup job from the machine's network and, with `overlay.ts`,
+ * from changing its files. The job's network has only a loopback, on which the kit serves the job's bucket and
+ * database.
+ */
+
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Server } from 'node:net';

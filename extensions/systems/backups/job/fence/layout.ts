@@ -1,7 +1,9 @@
 /**
- * Plans how the machine's files are shown to a job. An overlay covers one file system, and a user namespace may not
- * cover a folder that has a mount below it. So such a folder is rebuilt entry by entry, down to folders without mounts.
+ * Plans, path by path, how `overlay.ts` shows the machine's files to a backup job without letting the job change them.
+ * An overlay mount covers one file system, and a user namespace may not cover a folder that has a mount below it. So
+ * such a folder is rebuilt entry by entry, down to folders without mounts.
  */
+
 import { lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, type Stats } from 'node:fs';
 import { isWithin, pathsIn } from './mirror.ts';
 

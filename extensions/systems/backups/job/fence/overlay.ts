@@ -1,7 +1,9 @@
 /**
- * The job's view of the machine's files. It can read what the user can, but what it writes goes to a file system in
- * memory, which ends with the fence. Only the kit's own folder for the source, the store and restores is real.
+ * Builds the root file system that a backup job sees, from overlay mounts in the job's own mount namespace. The job can
+ * read what the user can, but what it writes goes to memory and is discarded. Only the kit's own folder for the source,
+ * the store and restores is really written.
  */
+
 import {
   chmodSync,
   copyFileSync,

@@ -1,4 +1,9 @@
-/** Where a job runs: with an overlay in a fence, or with as much of that as the machine allows. */
+/**
+ * Sets up the folders and the isolation in which the commands of a backup job run. The job gets Linux namespaces
+ * (`fence.ts`) and a discardable view of the machine's files (`overlay.ts`) where the machine allows them, and
+ * otherwise the user gets a warning.
+ */
+
 import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -1,4 +1,9 @@
-/** A source that is a real database server. The kit fills two tables, and reads them back after each restore. */
+/**
+ * Provides a real PostgreSQL or MySQL database as the data that a backup job saves. The kit fills two tables and
+ * compares them after each restore. As faults, it makes the server unreachable, cuts a dump off, or changes rows during
+ * a dump.
+ */
+
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { messageOf } from '../../../../../fixtures/errors.ts';

@@ -1,4 +1,8 @@
-/** Stands between a job and its database server, so that the server can fail at an exact row of a dump. */
+/**
+ * Forwards the connections of a backup job to its database server, and watches the answers for a pattern. The kit can
+ * thus cut the connections or change the data at an exact row of a dump.
+ */
+
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { Scope } from '../../../support/scope.ts';
 

@@ -1,4 +1,8 @@
-/** What differs between the database servers that a job can have as its source, and how one is started. */
+/**
+ * Declares `DatabaseServer`, the interface that `mysql.ts` and `postgres.ts` implement for the database that a backup
+ * job saves. It also has their shared helpers, which find a server's programs and run them in the job's namespaces.
+ */
+
 import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';

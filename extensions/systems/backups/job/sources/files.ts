@@ -1,4 +1,8 @@
-/** A source that is a folder or a single file. */
+/**
+ * Provides a folder or a single file as the data that a backup job saves, and compares the files that a restore gives.
+ * As faults, it makes that data unreadable, missing or empty, or changes it while the job reads it.
+ */
+
 import { chmodSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { quote } from 'shell-quote';

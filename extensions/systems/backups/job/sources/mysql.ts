@@ -1,4 +1,8 @@
-/** MariaDB or MySQL as the source of a job. */
+/**
+ * Starts a scratch MariaDB or MySQL server for a backup job to dump and restore, and gives the job the variables and
+ * the `.my.cnf` with which to log in.
+ */
+
 import { realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { mysqlClient } from '../../../clients/mysql.ts';

@@ -1,4 +1,8 @@
-/** PostgreSQL as the source of a job. */
+/**
+ * Starts a scratch PostgreSQL server for a backup job to dump and restore, and gives the job the variables with which
+ * to log in.
+ */
+
 import { realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { postgresClient } from '../../../clients/postgres.ts';

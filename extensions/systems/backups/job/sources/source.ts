@@ -1,3 +1,8 @@
+/**
+ * Declares `JobSource`, the interface to the data that a backup job saves. Through it the kit writes each version of
+ * the data, gives it faults and compares restores with it. `files.ts` and `database.ts` implement it.
+ */
+
 import type { ComparedSnapshot, SourceFault } from '../../driver.ts';
 
 /** Environment variables. */

@@ -1,4 +1,8 @@
-/** The files of each version of a source, and their comparison with what a restore has given. */
+/**
+ * Generates the files that a backup job is given to save, in numbered versions whose contents can be computed again. It
+ * compares restored files with them, to tell which version a backup holds and whether that is complete.
+ */
+
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

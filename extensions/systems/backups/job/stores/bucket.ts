@@ -1,4 +1,8 @@
-/** The bucket of a job file. The kit signs each request anew, so the job may use any keys and any clock. */
+/**
+ * Starts the S3 server that holds a backup job's bucket, and forwards the job's requests to it. Each request is signed
+ * anew and the times in the answers follow the job's simulated clock, so the job may use any keys and any date.
+ */
+
 import { randomUUID } from 'node:crypto';
 import {
   type BucketAccess,

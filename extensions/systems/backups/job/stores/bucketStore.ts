@@ -1,4 +1,8 @@
-/** A bucket as the store of a job. */
+/**
+ * Implements `JobStore` for a backup job that saves to S3. It gives the job an endpoint at which the kit can inject
+ * faults into single requests, and tracks which keys the job reads and changes.
+ */
+
 import { readFileSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';

@@ -1,4 +1,8 @@
-/** A folder as the store of a job. Each operation on its files is a request, as if the folder were a bucket. */
+/**
+ * Implements `JobStore` for a backup job that saves to a local folder. It intercepts the system calls that change the
+ * folder and treats each like a request to a bucket, so that the kit can fail it, or kill the job before it.
+ */
+
 import { join, relative } from 'node:path';
 import { straceObstacle } from '../../../disk/index.ts';
 import { Denials } from '../../denials.ts';

@@ -1,4 +1,8 @@
-/** Follows the files of a store that is a folder: which have changed, how much room they take, and how old they are. */
+/**
+ * Tracks the files in the folder to which a backup job saves: which have changed, and how much room they take. It also
+ * moves their modification times into the past when simulated days pass.
+ */
+
 import { lutimesSync, type Stats } from 'node:fs';
 import { relative } from 'node:path';
 import { DAY_MS } from '../clock.ts';

@@ -1,4 +1,8 @@
-/** Other jobs in the same bucket: beside `db1/`, copies of its objects under `db10/` and `db1-old/`. */
+/**
+ * Puts objects that seem to belong to other backup jobs into a job's bucket: beside `db1/`, copies of its objects under
+ * `db10/` and `db1-old/`. They show whether the job's clean-up deletes more than its own prefix.
+ */
+
 import { parameter } from '../../../../server/s3/request.ts';
 import type { JobBucket } from './bucket.ts';
 

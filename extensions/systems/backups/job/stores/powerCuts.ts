@@ -1,4 +1,8 @@
-/** Gives the folder of a job a state that a power loss at the end of a run can leave. The run may have been killed. */
+/**
+ * Simulates a power loss for a backup job that saves to a folder. It records one run with strace, and then rewrites the
+ * folder to one of the states that a disk could hold if the power had failed when that run ended or was killed.
+ */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {

@@ -1,3 +1,8 @@
+/**
+ * Declares `JobStore`, the interface to the place where a backup job keeps its backups. Through it the kit injects
+ * faults and learns what the job has read and changed. `bucketStore.ts` and `folderStore.ts` implement it.
+ */
+
 import type { Backups, FaultName, RequestFaults, StoreFaults } from '../../driver.ts';
 import type { Variables } from '../sources/source.ts';
 
