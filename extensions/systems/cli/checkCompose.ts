@@ -1,4 +1,8 @@
-/** `validate` on a compose file. It needs Compose, but no engine. */
+/**
+ * Implements the command `validate` for a compose file: it checks the section `x-tabletproof`, and that the kit could
+ * start the services safely. It needs the program Docker Compose, but no running Docker engine.
+ */
+
 import { parseAnyYaml, topOfYaml } from '../../../adapters/documents/yaml.ts';
 import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
 import { isObject } from '../../../model/util/json.ts';

@@ -1,4 +1,8 @@
-/** What `init compose` writes: the proposed block in a second compose file, and a test. */
+/**
+ * Generates the files of the command `init compose`: a vitest test for the user's compose file and, if that lacks the
+ * section `x-tabletproof`, a second compose file with a guess at that section.
+ */
+
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { UsageError } from '../../../cli/errors.ts';

@@ -1,4 +1,8 @@
-/** `system:FILE` on the command line. */
+/**
+ * Defines the target `system:FILE` for the command line: how it is opened, how it is reported, and which options it
+ * takes.
+ */
+
 import { reporting, type SystemKind } from '../reporting.ts';
 import { openSystem } from './open.ts';
 

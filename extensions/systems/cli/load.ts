@@ -1,3 +1,8 @@
+/**
+ * Loads what a target `system:...` names, and gives the function that opens a new system. The name may be that of a
+ * driver module, a compose file, the YAML file of a backup job, or a program after `stdio:`.
+ */
+
 import { UsageError } from '../../../cli/errors.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';

@@ -1,3 +1,8 @@
+/**
+ * Opens a target `system:...` for a command such as `certify` or `replay`. It loads the driver, adds the faults that
+ * `--nemesis` or the replayed scenarios ask for, and starts the first system.
+ */
+
 import { UsageError } from '../../../cli/errors.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { faults } from '../faults/index.ts';

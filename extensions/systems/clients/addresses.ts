@@ -1,3 +1,5 @@
+/** Looks up the host and port of a server in the option `addresses` of a built-in client. */
+
 import type { ClientOptions } from './client.ts';
 
 /** Where a server listens for TCP. */

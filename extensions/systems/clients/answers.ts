@@ -1,4 +1,8 @@
-/** Tells a write that was refused from one whose outcome is unknown. */
+/**
+ * Helps the built-in clients turn an error into the right answer to a write. A write is `failed` only if it was
+ * certainly refused, and any other error leaves its outcome unknown.
+ */
+
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { Answer } from '../driver.ts';
 

@@ -1,4 +1,8 @@
-/** What the built-in clients have in common. Each knows one protocol, and nothing of how its servers are started. */
+/**
+ * Declares the options and the interface that the built-in clients for MySQL, PostgreSQL, Redis, etcd and S3 share. A
+ * client gives a driver its methods to write and read, and knows nothing of how the servers are started.
+ */
+
 import type { Replicated } from '../driver.ts';
 
 /** A port on 127.0.0.1, or `host:port`. MySQL and PostgreSQL also take the absolute path of a socket. */

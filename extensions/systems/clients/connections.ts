@@ -1,7 +1,8 @@
 /**
- * Connections that serve one call at a time and never send it again. The libraries' own pools queue or repeat calls,
- * and do not say whether a call that failed had been sent.
+ * Pools the connections of the built-in clients. Each connection serves one call at a time, and no call is sent twice.
+ * The libraries' own pools queue or repeat calls, and do not say whether a call that failed had been sent.
  */
+
 import { Refusal } from './answers.ts';
 
 /** Writes that wait for a replica pile up, and must leave some of PostgreSQL's usual 100 connections to reads. */

@@ -1,4 +1,8 @@
-/** etcd 3, through etcd3. Any member takes calls, and passes writes on to the leader. */
+/**
+ * Implements the built-in client for etcd 3 with the package etcd3, which gives a driver its methods to write and read.
+ * Calls go to any member, since members pass writes on to the leader.
+ */
+
 import type { Etcd3, IOptions } from 'etcd3';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { Answer } from '../driver.ts';

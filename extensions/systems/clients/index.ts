@@ -1,3 +1,5 @@
+/** Exports the built-in clients for etcd, MySQL, PostgreSQL, Redis and S3, which drivers use to write and read. */
+
 export type { Address, Client, ClientOptions, Operations } from './client.ts';
 export { type EtcdClient, etcdClient } from './etcd.ts';
 export { mysqlClient } from './mysql.ts';

@@ -1,3 +1,8 @@
+/**
+ * Registers a built-in client with the kit, so that it is closed with its driver and its password is kept out of
+ * reports.
+ */
+
 import { Scope } from '../support/scope.ts';
 import { secret } from '../support/secrets.ts';
 import type { Client, ClientOptions } from './client.ts';

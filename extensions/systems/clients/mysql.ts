@@ -1,4 +1,8 @@
-/** MySQL, MariaDB, Galera and what else speaks their protocol, through mysql2. */
+/**
+ * Implements the built-in client for MySQL, MariaDB, Galera and other servers of that protocol with the package mysql2.
+ * It gives a driver its methods to write and read, and can tell which node is the primary.
+ */
+
 import type { Connection, ResultSetHeader, RowDataPacket } from 'mysql2/promise';
 import { endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';

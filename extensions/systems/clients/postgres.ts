@@ -1,4 +1,8 @@
-/** PostgreSQL and what else speaks its protocol, through pg. */
+/**
+ * Implements the built-in client for PostgreSQL and other servers of that protocol with the package pg. It gives a
+ * driver its methods to write and read, and can tell which node is the primary.
+ */
+
 import type { Client as Connection, QueryResult } from 'pg';
 import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';

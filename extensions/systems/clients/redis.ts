@@ -1,4 +1,8 @@
-/** Redis and Valkey, with or without Sentinel, through ioredis. The ids are one set, and the keys one hash. */
+/**
+ * Implements the built-in client for Redis and Valkey, with or without Sentinel, with the package ioredis. It gives a
+ * driver its methods to write and read, and stores the test's ids in one set and its keys in one hash.
+ */
+
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { Answer } from '../driver.ts';

@@ -1,4 +1,8 @@
-/** Chooses the server for each call of the application. */
+/**
+ * Chooses the server to which a built-in client sends each write and read: a proxy if there is one, or else the leader,
+ * or else any node. In a cluster with failover, it finds the current leader by asking the servers.
+ */
+
 import { balancer } from '../support/balancer.ts';
 import { Refusal } from './answers.ts';
 import type { ClientOptions, Operations } from './client.ts';

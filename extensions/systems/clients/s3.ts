@@ -1,4 +1,8 @@
-/** Object stores, through the AWS SDK. Each id and each key is one object. No node has a copy of its own to read. */
+/**
+ * Implements the built-in client for S3 object stores with the AWS SDK. It gives a driver its methods to write and
+ * read, and stores each of the test's ids and keys as one object. It cannot read the copy of a single node.
+ */
+
 import { Agent } from 'node:http';
 import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
 import { codeOf } from '../../../fixtures/errors.ts';

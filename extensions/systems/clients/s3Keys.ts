@@ -1,4 +1,7 @@
-/** Reads all keys of an object store without fetching every object each time. */
+/**
+ * Caches the values that the built-in S3 client has fetched, so that a read of all keys need not fetch every object. An
+ * object is fetched again if it was written or its ETag has changed, and a few others are in turn.
+ */
 
 /** How many objects are fetched at once. */
 const FETCHES = 8;

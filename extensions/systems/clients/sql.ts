@@ -1,4 +1,8 @@
-/** The workload of both SQL clients: one table of ids and one of keys, and one statement for each call. */
+/**
+ * Builds a driver's methods to write and read from the SQL statements that the MySQL or the PostgreSQL client supplies.
+ * The test's data lies in one table of ids and one of keys, and each call is one statement.
+ */
+
 import type { Answer } from '../driver.ts';
 import { retry } from '../support/attempts.ts';
 import { answerTo } from './answers.ts';

@@ -1,4 +1,8 @@
-/** Tries once which faults an engine allows. Rootless engines, and those with a policy, refuse some. */
+/**
+ * Finds out which means of injecting faults the Docker engine allows: a firewall, loop devices and pausing. Each is
+ * tried once in a scratch container, since rootless engines and those with a policy refuse some.
+ */
+
 import { messageOf } from '../../../fixtures/errors.ts';
 import { diskVolumeName } from './copy/rewrite.ts';
 import { Disks } from './disks.ts';

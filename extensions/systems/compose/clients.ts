@@ -1,4 +1,8 @@
-/** Opens the built-in client that the block names, on the ports of one copy. */
+/**
+ * Opens the built-in database or S3 client that a compose file names under `x-tabletproof`, and points it at the kit's
+ * running copy of the cluster. For etcd, it also adds a member anew before that returns with an empty disk.
+ */
+
 import {
   type Client,
   type ClientOptions,

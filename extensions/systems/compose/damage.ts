@@ -1,4 +1,8 @@
-/** Damages a file that only a container can reach. The place is chosen as for local processes. */
+/**
+ * Flips a bit in a data file of a Compose node, or truncates the file, by Perl scripts in a helper container. This is
+ * the fault `corruption` for containers, and it chooses the place as `nemesis/damage.ts` does for local processes.
+ */
+
 import { type Contents, describeDamage, NO_DATA, placeOf, RECORD } from '../nemesis/damage.ts';
 import type { Shell } from './engine/shell.ts';
 

@@ -1,4 +1,9 @@
-/** The faults of a driver, on the containers of a compose file. */
+/**
+ * Implements the driver methods that inject faults into the containers of a Compose cluster: crashes, shutdowns,
+ * freezes, partitions, power losses, full disks and damaged files. It gives a reason for each fault that the Docker
+ * engine or the compose file does not allow.
+ */
+
 import type { MachineFaults, Store } from '../driver.ts';
 import type { Proof } from '../nemesis/powerLoss.ts';
 import { cutLinks } from './firewall.ts';

@@ -1,7 +1,9 @@
 /**
- * Partitions, by nftables in the container that holds each node's network. A packet is known by the hardware address of
- * its sender, so further addresses such as a virtual one are cut too. Clients come through the gate, and are never cut.
+ * Injects network partitions into a Compose cluster, by nftables rules in the helper container that owns each node's
+ * network. Packets are matched by the sender's hardware address, so further addresses such as a virtual one are cut
+ * too. The kit's clients connect through a separate forwarding container, and are never cut off.
  */
+
 import { counted } from '../../../reports/text.ts';
 import type { Link } from '../history/events.ts';
 import type { Shell } from './engine/shell.ts';

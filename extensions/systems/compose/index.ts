@@ -1,3 +1,8 @@
+/**
+ * Exports `composeSystem`, with which a test checks the cluster of a compose file. The code that needs Docker is loaded
+ * only when the first system is opened.
+ */
+
 import type { OpenSystem, Replicated } from '../driver.ts';
 
 /**

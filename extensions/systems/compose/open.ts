@@ -1,4 +1,8 @@
-/** A compose file as a system: each `open` starts a new, confined copy of its cluster, and gives a driver for it. */
+/**
+ * Turns a compose file into a system that the kit can test. `loadCompose` reads the file and prepares Docker, and
+ * returns a function that starts a new, confined copy of the cluster and gives a driver for it.
+ */
+
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { OpenSystem, Replicated } from '../driver.ts';

@@ -1,4 +1,9 @@
-/** Who leads a cluster, and how many nodes hold a write: as the block declares it, or else as the servers say. */
+/**
+ * Determines which node of a Compose cluster leads, and how many nodes hold an acknowledged write. Both come from the
+ * section `x-tabletproof` where it declares them, and otherwise from asking the servers and from defaults. The run is
+ * ended if a leader that was only assumed to be fixed fails over.
+ */
+
 import type { Client } from '../clients/client.ts';
 import type { Roles } from './clients.ts';
 import type { Faults } from './faults.ts';

@@ -1,7 +1,9 @@
 /**
- * The container of one node. The kit starts and stops it through the engine's API, since `compose start` would also
- * start the nodes that it depends on. It also stands in for the restart policy, which would race with its faults.
+ * Starts, kills, shuts down and freezes the container of one node of a Compose cluster. It uses the Docker API, since
+ * `compose start` would also start the nodes that this one depends on. It also restarts the container in place of
+ * Docker's restart policy, which would race with the kit's faults.
  */
+
 import { isObject } from '../../../model/util/json.ts';
 import { accepting, type Container } from './engine/connection.ts';
 

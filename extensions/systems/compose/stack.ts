@@ -1,4 +1,8 @@
-/** One running copy of a cluster: its containers, and what can be done to them. It knows no protocol. */
+/**
+ * Manages the containers of one running copy of a Compose cluster: it starts them, runs commands in them, replaces a
+ * node, reads their logs and removes them. It knows no database protocol.
+ */
+
 import { buffer } from 'node:stream/consumers';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';

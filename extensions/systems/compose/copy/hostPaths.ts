@@ -1,4 +1,8 @@
-/** Looks at what a bind mount would give a container. Nothing here writes. */
+/**
+ * Inspects a path of the host that a compose file mounts into a container: its size, and whether it holds sockets,
+ * pipes or devices through which the container could act on the host. Nothing here writes.
+ */
+
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { codeOf } from '../../../../fixtures/errors.ts';

@@ -1,11 +1,13 @@
 /**
- * Replaces all that the services mount, so that no container can write to anything that existed before:
+ * Plans the mounts for the kit's copy of a Compose cluster. It replaces all that the services mount, so that no
+ * container can write to anything that existed before:
  *
  * - A data folder of a node gets an empty disk.
  * - Any other volume, and a data folder of another service, becomes a new, empty volume.
  * - Any other writable folder or text file of the host is copied.
  * - The rest is mounted read-only, unless it leads to a socket or a device.
  */
+
 import type { Stats } from 'node:fs';
 import { relative } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';

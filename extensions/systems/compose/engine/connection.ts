@@ -1,4 +1,5 @@
-/** Finds the Docker engine, through testcontainers. */
+/** Connects to the Docker engine through testcontainers, and refuses an engine that is not on this machine. */
+
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { ContainerRuntimeClient } from 'testcontainers';

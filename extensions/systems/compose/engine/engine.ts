@@ -1,4 +1,9 @@
-/** The Docker engine as this process uses it. All that it makes there is labelled, and removed however the kit ends. */
+/**
+ * Gives this process its one handle on the Docker engine, which runs Compose and hands out the names and labels for
+ * each copy of a cluster. It starts `guardProcess.ts`, so that all that has those labels is removed however the kit
+ * ends.
+ */
+
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { Socket } from 'node:net';

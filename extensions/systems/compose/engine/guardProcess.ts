@@ -1,5 +1,10 @@
-// Reads `+NAME` and `-NAME` until its input closes, which the kernel sees to also after a kill -9 of the kit. If a name
-// is left, it removes all that has the label in its argument. A name that is a number is a process group of Compose.
+/**
+ * Runs as a process of its own, and removes the kit's Docker containers, networks, volumes and images if the kit ends
+ * without doing so, even by kill -9. The kit writes `+NAME` to its input for each copy of a cluster or process group of
+ * Compose (a number) that it starts, and `-NAME` when that is gone. If a name is left when the input closes, this
+ * program kills those groups and removes all that has the label in its argument.
+ */
+
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectToEngine } from './connection.ts';

@@ -1,4 +1,8 @@
-/** Sees to it that the engine has the images of a cluster, and the kit's own. No image of the user's is replaced. */
+/**
+ * Pulls or builds the Docker images that the services of a compose file need, and builds the kit's own image of tools.
+ * No image of the user's is replaced.
+ */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -1,4 +1,8 @@
-/** Removes what the kit has made in an engine. It goes by the kit's labels alone, never by a name. */
+/**
+ * Removes the containers, networks, volumes and images that the kit has made in the Docker engine. It finds them by the
+ * kit's labels alone, never by a name, so that nothing of the user's is removed.
+ */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { accepting, type Docker } from './connection.ts';
 

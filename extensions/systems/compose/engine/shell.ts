@@ -1,4 +1,8 @@
-/** A shell that stays open in one of the kit's containers. An `exec` for each fault would take a tenth of a second. */
+/**
+ * Keeps a shell open in one of the kit's helper containers, and runs the scripts that inject faults in it, one after
+ * the other. A `docker exec` for each fault would take a tenth of a second.
+ */
+
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { type Duplex, PassThrough } from 'node:stream';

@@ -1,4 +1,8 @@
-/** The block `x-tabletproof`, which says what in a compose file is the cluster, and what it promises. */
+/**
+ * Defines and validates `x-tabletproof`, the top-level section (the "block") that a user adds to a compose file. The
+ * block says which services are the nodes, which client talks to them, and what the cluster promises.
+ */
+
 import { refined } from '../../../../adapters/documents/document.ts';
 import { checkOfWritten } from '../../../../fixtures/schemas.ts';
 import { didYouMean } from '../../../../model/util/closest.ts';

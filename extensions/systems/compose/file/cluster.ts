@@ -1,4 +1,8 @@
-/** Joins a compose file and its block into the description of one cluster, or refuses them. Needs no engine. */
+/**
+ * Combines a compose file and its section `x-tabletproof` into a `Cluster`: the nodes, endpoints and login that the kit
+ * will use. It refuses a file that is wrong or unsafe, and needs no Docker engine.
+ */
+
 import { DataError } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import { type Block, type Command, checkBlock, containersOf, serviceIn } from './block.ts';

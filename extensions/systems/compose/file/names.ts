@@ -1,4 +1,8 @@
-/** Which files a target such as `system:compose.yaml,tabletproof.yaml` means. */
+/**
+ * Resolves a target such as `system:compose.yaml,tabletproof.yaml` into the paths of its files, and finds the override
+ * file that Compose would add. It also tells a compose file from the YAML file of a backup job.
+ */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { topOfYaml } from '../../../../adapters/documents/yaml.ts';

@@ -1,4 +1,8 @@
-/** A compose file as `docker compose config` gives it: merged, with its variables resolved, and in the long syntax. */
+/**
+ * Declares the types and the schema of a compose file as `docker compose config` prints it: merged, with its variables
+ * resolved, and in the long syntax. A few helpers read a service's command, options and number of replicas.
+ */
+
 import { checkOf } from '../../../../fixtures/schemas.ts';
 import {
   anything,

@@ -1,4 +1,8 @@
-/** Proposes the block `x-tabletproof` from the images, commands and variables of a compose file. */
+/**
+ * Guesses the section `x-tabletproof` for a compose file that lacks one, from the images, commands and variables of its
+ * services. `init compose` writes the guess to a file, and the error about a missing section quotes it.
+ */
+
 import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import { type ClientName, clientNames, containersOf } from './block.ts';

@@ -1,4 +1,8 @@
-/** What the usual images of each protocol have in common: their names, port, variables and data folders. */
+/**
+ * Lists the conventions of the usual Docker images for MySQL, S3, PostgreSQL, Redis and etcd: their names, ports, login
+ * variables and data folders. The kit uses them to fill in what a compose file's section `x-tabletproof` leaves out.
+ */
+
 import type { Block, ClientName } from './block.ts';
 import { optionOf, type Project, type Service } from './project.ts';
 import { contentOf, smallText } from './secrets.ts';

@@ -1,4 +1,8 @@
-/** What a service must not have, since no rewriting could keep it from the user's machine and data. */
+/**
+ * Finds the settings for which the kit refuses to start a compose file, such as `privileged` or `network_mode: host`.
+ * They would let a container reach the user's machine and data, and no rewriting of the file could prevent that.
+ */
+
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Project, Service } from './project.ts';

@@ -1,4 +1,8 @@
-/** Compose files for tests that have no Compose: they are written in the form that it would print. */
+/**
+ * Builds compose projects and clusters for unit tests, in the form that `docker compose config` would print, so that
+ * those tests need no Docker Compose.
+ */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
