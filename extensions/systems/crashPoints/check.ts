@@ -1,4 +1,9 @@
-/** DK-1 to DK-4: what a store must do on the states that a crash or a failed call leaves. */
+/**
+ * Turns the results of restarting a store on simulated crash states into violations and facts for the certificate. The
+ * store must keep its acknowledged writes (DK-1) and serve again (DK-2) after a crash at any file operation, also if
+ * one unsynced page is lost (DK-3). After a failed write or sync, it must lose no acknowledged write (DK-4).
+ */
+
 import { amount, figure } from '../../../reports/cases/figures.ts';
 import type { Check } from '../checks.ts';
 import type { Store } from '../driver.ts';

@@ -1,5 +1,6 @@
 /*
- * The states of a whole cluster, in the order in which they are tried.
+ * Combines the states that a crash could leave on each node's disk into states of the whole cluster, and orders them so
+ * that the store is first restarted on those most likely to show a flaw.
  *
  * A node cannot be set back alone, since the others would remember what it has told them later. So every state is one
  * instant of all nodes. One of them has some state of its disk, and the others:
@@ -8,6 +9,7 @@
  * - lose power too, with all that they have not synced; or
  * - lose power too, and the leader then stays down, so that its disk cannot make up for the others'.
  */
+
 import { grouped } from '../../../model/util/lists.ts';
 import { type Crash, type CrashState, type CrashStates, crashStates, type DiskModel } from '../disk/index.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../sampling.ts';

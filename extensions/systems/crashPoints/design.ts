@@ -1,4 +1,9 @@
-/** What a search needs to know of a store's design. A sharded store has only its application's reads judged. */
+/**
+ * Answers questions about a store's design from its driver, such as whether the store can do without its leader. The
+ * answers decide which crash states are tried and what is demanded on them. Of a sharded store, only the application's
+ * reads are judged.
+ */
+
 import type { Replicated, Store } from '../driver.ts';
 import { isDynamic, isLazy, toleratedOutages } from '../replicated/quorum.ts';
 

@@ -1,4 +1,8 @@
-/** The writes and syncs of a clean recording as calls that can be made to fail, in the order in which they are tried. */
+/**
+ * Lists the writes and syncs in a strace recording of a store's servers as system calls that a later run can fail with
+ * `EIO` or `ENOSPC`, in the order in which they are tried.
+ */
+
 import { grouped } from '../../../model/util/lists.ts';
 import { type Injection, injectionAt, type Operation } from '../disk/index.ts';
 import { eachFormFirst, formOfText, inTurns, spread } from '../sampling.ts';

@@ -1,4 +1,8 @@
-/** Looks for the ids of a search in the bytes of files. A store that encodes or compresses its ids shows none. */
+/**
+ * Looks for the ids of the kit's test writes in the bytes of a store's files, to tell which disks hold a write and from
+ * when on it is synced there. A store that encodes or compresses its ids shows none.
+ */
+
 import { type DiskModel, type Image, pathsIn } from '../disk/index.ts';
 
 /** The ids that `writer.ts` makes. They are too long to occur by chance. */

@@ -1,11 +1,13 @@
 /*
- * Tries the states of a recording, and records what became of each. A state that fails counts only after its controls:
+ * Restarts a store on each crash state that it is given, and records in the history whether the store kept its
+ * acknowledged writes. To avoid false alarms, a state that fails counts only after these controls:
  *
  * - Where changes through `mmap` are missing from the states, the store must do without them at the end of the recording.
  * - What may be a matter of time or of a busy port must happen again, on the state built anew and with more time.
  * - Without the leader, the followers must show all writes after a mere kill. If the leader is fixed, a lacking id
  *   must also be in their files after that kill, and not after the power loss.
  */
+
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { scratchBeside } from '../../../fixtures/files.ts';

@@ -1,4 +1,8 @@
-/** Keeps a state that has failed, with a script that starts the servers on it. A maintainer then needs no kit. */
+/**
+ * Saves the nodes' folders of a crash state on which a store has failed, with a script `start.sh` that starts the
+ * servers on them. The store's maintainer can then reproduce the failure without the kit.
+ */
+
 import { isUtf8 } from 'node:buffer';
 import { chmodSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

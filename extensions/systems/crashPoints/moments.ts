@@ -1,4 +1,8 @@
-/** What the store is made to do while it is recorded. Each moment begins with all nodes stopped. */
+/**
+ * Scripts the activities ("moments") that a store goes through while strace records its file operations, such as taking
+ * writes, compacting or letting a follower catch up. Crash states are then derived from the recording. Each moment
+ * begins with all nodes stopped.
+ */
 
 import type { Store } from '../driver.ts';
 import { cannotRefill } from '../replicated/quorum.ts';

@@ -1,4 +1,9 @@
-/** What a history has of crash points. The writes and reads of a search are no events of their own, since its states branch. */
+/**
+ * Defines the events that the fault `crash-points` adds to a history: the outcome of each restart on a simulated crash
+ * state, and the totals of a step. It also says which property an outcome breaks. The single writes and reads are not
+ * recorded, since the store is set back between the states.
+ */
+
 import {
   type Fitting,
   flag,

@@ -1,4 +1,8 @@
-/** What the search asks of the machine on which the servers run. `service.ts` answers. */
+/**
+ * Declares the calls by which the fault `crash-points` saves, records and rewrites the folders of a store's servers.
+ * `service.ts` implements them beside the driver, which may be in another process, so they carry only plain data.
+ */
+
 import type { Explanation, Rules } from '../disk/index.ts';
 import type { Choice } from './clusterStates.ts';
 

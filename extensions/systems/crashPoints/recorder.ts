@@ -1,4 +1,8 @@
-/** Makes the recordings of one search, and sees to it that they show all there is. */
+/**
+ * Runs a store under strace while the kit writes to it, to get the recordings from which crash states are built. It
+ * refuses a recording that has missed changes to the files, or whose store keeps its data outside the nodes' folders.
+ */
+
 import type { Run } from '../run.ts';
 import { Data } from '../store/data.ts';
 import type { Acknowledgement } from './clusterStates.ts';

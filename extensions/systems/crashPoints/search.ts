@@ -1,5 +1,6 @@
 /*
- * One step of crash points. It leaves the store as if all its nodes had been killed.
+ * Carries out one step of the fault `crash-points`, which tests whether a store survives a crash at any of its file
+ * operations. The step leaves the store as if all its nodes had been killed.
  *
  * 1. The nodes are stopped, and their folders are saved.
  * 2. They are started under strace and live through one moment (`moments.ts`), with writes of the search's own.
@@ -8,6 +9,7 @@
  *
  * To fail calls, steps 2 and 3 are repeated from the saved folders, each time with another call failing.
  */
+
 import type { Store } from '../driver.ts';
 import { MethodFailure, type Run } from '../run.ts';
 import { Data } from '../store/data.ts';

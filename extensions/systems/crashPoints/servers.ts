@@ -1,4 +1,8 @@
-/** Starts, stops and watches the servers during a search. To the other checks, all nodes are stopped meanwhile. */
+/**
+ * Starts and stops a store's nodes while the fault `crash-points` tries its states, and notices servers that end by
+ * themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
+ */
+
 import type { Store } from '../driver.ts';
 import { DriverError, problemOf, type Run, withCauses } from '../run.ts';
 import { asReplicated } from './design.ts';

@@ -1,7 +1,9 @@
 /*
- * All that crash points do to the folders of a machine. It runs where the driver runs, which may be another process,
- * so it takes and gives only plain data. The kit stops the servers before it asks for a change of their folders.
+ * Implements the calls of `protocol.ts` for the fault `crash-points`: it saves the servers' folders, records them with
+ * strace, and rewrites them to crash states. It runs where the driver runs, which may be another process, so it takes
+ * and gives only plain data. The kit stops the servers before it asks for a change of their folders.
  */
+
 import { DiskModel, explain, type Image, type Rules, TooMuchData, type Trace, unseenIn } from '../disk/index.ts';
 import { type Machine, nodeOf } from '../nemesis/machine.ts';
 import { isRunning } from '../support/output.ts';

@@ -1,4 +1,8 @@
-/** The step of crash points, as fixtures store it. */
+/**
+ * Declares the scenario step of the fault `crash-points`, which restarts a store on the states that a crash could leave
+ * on its disks, with the parameters that a fixture can give that step.
+ */
+
 import type { Search } from './observations.ts';
 
 /** The name of the fault and of its step. */

@@ -1,4 +1,8 @@
-/** Starts the programs of a machine behind strace, and reads what they have done to their folders. */
+/**
+ * Has a store's servers started under strace, and turns the trace files into the list of file operations on each
+ * server's folder. The fault `crash-points` builds its crash states from these lists.
+ */
+
 import { chownSync, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Folder, type Image, interpret, readCalls, straceWords, type Trace, type TraceOptions } from '../disk/index.ts';

@@ -1,4 +1,8 @@
-/** Starts the store on the state that is in its folders, and sees what it has. */
+/**
+ * Starts a store on the crash state that has been written into its folders, reads from it, and stops it again. The
+ * outcome says whether the store served, kept all acknowledged writes, and returned nothing that nobody wrote.
+ */
+
 import { withCauses } from '../run.ts';
 import { ids } from '../workloads/ids.ts';
 import { fetchValue } from '../workloads/values.ts';

@@ -1,4 +1,8 @@
-/** The writes of a search. Their ids differ from those of the scenarios, and they vanish when the folders are put back. */
+/**
+ * Sends the writes with which the fault `crash-points` loads a store, and notes when each is acknowledged. Their ids
+ * differ from those of other steps, and the writes vanish when the nodes' folders are put back.
+ */
+
 import type { Store } from '../driver.ts';
 import type { Run } from '../run.ts';
 import { valueFor } from '../workloads/values.ts';

@@ -1,4 +1,8 @@
-/** Applies operations to an image. Inodes and pages are copied when they first change, so the image itself stays as it is. */
+/**
+ * Applies recorded file operations to an image, the copy of a folder in memory, to build what the folder holds after a
+ * crash. Inodes and pages are copied when they first change, so the original image stays as it is.
+ */
+
 import { emptyInode, type Image, type Inode, type Operation, PAGE, pagesOf } from './recording.ts';
 
 interface DraftInode extends Inode {

@@ -1,4 +1,8 @@
-/** A crash in words: when it came, what it took, and which file systems allow that. */
+/**
+ * Explains a simulated crash in words for a report: after which file operation it came, which unsynced changes it lost,
+ * and on which file systems that can happen.
+ */
+
 import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
 import { type Operation, PAGE } from './recording.ts';
 

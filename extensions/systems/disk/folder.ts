@@ -1,4 +1,8 @@
-/** Reads a real folder into an image, and gives a real folder the contents of an image. */
+/**
+ * Reads a real folder into an image, its copy in memory, and rewrites a real folder to match an image. The kit thus
+ * saves a program's data and puts simulated crash states in its place.
+ */
+
 import {
   chmodSync,
   closeSync,

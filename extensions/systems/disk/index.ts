@@ -1,11 +1,13 @@
 /**
- * Crashes at file operations, for any program that writes to a folder:
+ * Exports the functions that simulate a crash at each file operation of any program that writes to a folder. They are
+ * used in this order:
  *
  * 1. `new Folder(path).read()` takes an image of the folder.
  * 2. The program runs behind `straceWords`. `interpret(readCalls(...))` gives its operations.
  * 3. `new DiskModel(trace)` says what is safe when, and `unseenIn` whether the trace has missed anything.
  * 4. `crashStates` enumerates, `folder.write(model.imageAfter(state))` rebuilds, and `explain` words a finding.
  */
+
 export { type Explanation, explain } from './explanation.ts';
 export { differences, Folder, TooMuchData } from './folder.ts';
 export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';

@@ -1,6 +1,6 @@
 /*
- * What a disk may hold after a crash. By default the model allows only what ext4, XFS or btrfs do with their default
- * options; `realDisks.long.test.ts` provokes each loss on them.
+ * Models what a disk may hold after a crash, given a program's recorded file operations. By default the model allows
+ * only what ext4, XFS or btrfs do with their default options; `realDisks.long.test.ts` provokes each loss on them.
  *
  * What is safe:
  *
@@ -22,6 +22,7 @@
  * Strict POSIX replaces rule 3: a name is safe only after a sync of its folder, a file's length and attributes only
  * after a sync of the file, and any one unsafe name may be lost alone.
  */
+
 import { Draft } from './draft.ts';
 import { type Image, type Operation, pagesOf, type Recording } from './recording.ts';
 

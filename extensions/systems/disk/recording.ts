@@ -1,4 +1,7 @@
-/** What a folder holds, and the file operations that change it. */
+/**
+ * Declares the data on which crashes are simulated: an `Image` is the contents of a folder in memory, an `Operation` is
+ * one change or sync of its files, and a `Recording` is an image with the operations that a program then made.
+ */
 
 /** The unit in which the kernel writes a file's data to the disk. */
 export const PAGE = 4096;

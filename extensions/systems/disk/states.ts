@@ -1,10 +1,12 @@
 /*
- * The distinct states that the crashes of a recording can leave.
+ * Enumerates the distinct states in which a crash could leave a folder, given the recorded file operations of a program
+ * and the rules of `model.ts`.
  *
  * Two crashes leave the same state if the same changes survive them. Each change, and each page of a write, has a
  * random-looking tag, and a set of changes is known by the XOR of its tags. So one pass finds all states without
  * building any of them.
  */
+
 import { countBelow, formOfText } from '../sampling.ts';
 import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
 import { type Operation, pagesOf } from './recording.ts';

@@ -1,4 +1,8 @@
-/** Whether a recording has seen all that happened to its folder. States are worth judging only then. */
+/**
+ * Checks that a strace recording has caught every change to a folder, by comparing the folder as rebuilt from the
+ * recording with the real one. Crash states from an incomplete recording would prove nothing.
+ */
+
 import { differences } from './folder.ts';
 import type { Image } from './recording.ts';
 import type { Trace } from './strace/interpreter.ts';

@@ -1,3 +1,9 @@
+/**
+ * Defines the fault `corruption`, which flips a bit in a data file of one stopped node or truncates the file, restarts
+ * the node, and finally replaces it. Its scenarios test that the damage reaches neither readers nor the other nodes'
+ * data.
+ */
+
 import * as fc from 'fast-check';
 import { between, oneOf, optional } from '../../../model/util/schema.ts';
 import { damage } from '../nemesis/damage.ts';

@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `crash`, whose steps kill nodes and start them again, and its fixed scenarios. Unlike in a power
+ * loss, the operating system keeps all that the nodes have written.
+ */
+
 import { heal, rolesOf, scenario, stop, writers } from '../replicated/scenario.ts';
 import { situations } from '../replicated/situations.ts';
 import type { Fault } from './fault.ts';

@@ -1,3 +1,9 @@
+/**
+ * Defines the fault `crash-points`, which restarts a store on the states that a crash at a file operation could leave,
+ * and makes single writes and syncs fail. This file has its step and its fixed scenarios, and `crashPoints/search.ts`
+ * does the work.
+ */
+
 import * as fc from 'fast-check';
 import { between, flag, oneOf, optional, text } from '../../../model/util/schema.ts';
 import type { FixedGoal } from '../checks.ts';

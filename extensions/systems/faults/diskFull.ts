@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `disk-full`, whose steps fill the disks of nodes and make room again. Its fixed scenarios test that
+ * a store loses no write that it has acknowledged meanwhile.
+ */
+
 import type { Replicated } from '../driver.ts';
 import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';
 import { heal, hold, type ReplicatedGoal, rolesOf, stop, write, writers } from '../replicated/scenario.ts';

@@ -1,4 +1,9 @@
-/** What a fault is. Each has one file in this folder, and a line in `index.ts`. */
+/**
+ * Declares `Fault`, the interface that each fault of a store implements: its steps, the driver methods that it needs,
+ * and its fixed scenarios. `Cluster` is what those steps act on. Each fault has one file in this folder, and a line in
+ * `index.ts`.
+ */
+
 import type * as fc from 'fast-check';
 import type { AnyMembers, Members } from '../../../model/util/schema.ts';
 import type { FixedGoal } from '../checks.ts';

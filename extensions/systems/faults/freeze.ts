@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `freeze`, whose steps suspend nodes and resume them. A frozen node keeps its connections open, but
+ * answers nothing.
+ */
+
 import type { Nodes } from '../store/nodes.ts';
 import type { Fault } from './fault.ts';
 

@@ -1,4 +1,8 @@
-/** The words in which faults write their goals. */
+/**
+ * Provides helpers with which the faults in this folder declare their goals. A goal is a fixed scenario with a
+ * situation that it must bring about, such as "the fault took effect", before its properties may pass.
+ */
+
 import type { FixedGoal, Step } from '../checks.ts';
 import type { FaultStep } from './step.ts';
 

@@ -1,4 +1,8 @@
-/** Counts what each fault has hit on one system, so that a certificate can name what it has not. */
+/**
+ * Counts from a history how often each fault has hit the leader, a follower, a majority or all nodes, idle or under
+ * load. A certificate can then name the combinations that were not tried.
+ */
+
 import type { CheckContext, Checker, Follower } from '../history/checker.ts';
 import type { FaultEvent } from '../history/events.ts';
 import { Membership } from '../store/membership.ts';

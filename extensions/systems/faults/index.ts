@@ -1,3 +1,5 @@
+/** Lists all faults that the kit can inject into a replicated or sharded store. */
+
 import { corruption } from './corruption.ts';
 import { crash } from './crash.ts';
 import { crashPoints } from './crashPoints.ts';

@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `partition`, which drops the packets between some nodes and the others, in both directions or in
+ * one, and its fixed scenarios. Clients still reach every node.
+ */
+
 import * as fc from 'fast-check';
 import { oneOf, optional } from '../../../model/util/schema.ts';
 import type { Replicated } from '../driver.ts';

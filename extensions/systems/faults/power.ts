@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `power`, which kills nodes at one instant and discards what they have not synced to disk. Its fixed
+ * scenarios find stores that acknowledge a write before it is synced.
+ */
+
 import type { Replicated } from '../driver.ts';
 import { cutPower } from '../nemesis/powerLoss.ts';
 import { isDynamic, toleratedOutages } from '../replicated/quorum.ts';

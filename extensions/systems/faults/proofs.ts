@@ -1,4 +1,8 @@
-/** Whether a fault has had any effect, as far as its history shows. */
+/**
+ * Looks in a history for evidence that an injected fault had an effect: a proof from the driver, or a write that failed
+ * or a server that exited under the fault. A fault's fixed scenarios need such evidence to count.
+ */
+
 import { record, texts, words } from '../../../model/util/schema.ts';
 import { answerOf } from '../answers.ts';
 import type { Checker } from '../history/checker.ts';

@@ -1,3 +1,8 @@
+/**
+ * Defines the fault `rolling-restart`, which shuts nodes down gracefully and starts them again one after the other, as
+ * in an upgrade, and its fixed scenarios.
+ */
+
 import * as fc from 'fast-check';
 import { flag, optional } from '../../../model/util/schema.ts';
 import type { Replicated } from '../driver.ts';

@@ -1,4 +1,8 @@
-/** Which faults a run uses. */
+/**
+ * Decides which faults a run injects, from the option `--nemesis` and from the driver's methods and promises. It gives
+ * the reason for each fault that is left out, for the report.
+ */
+
 import { didYouMean } from '../../../model/util/closest.ts';
 import { adviceFor } from '../advice.ts';
 import type { Store, SystemDriver } from '../driver.ts';

@@ -1,4 +1,8 @@
-/** What the kinds of stores derive from the list of faults. */
+/**
+ * Turns the list of faults into scenario steps for replicated and sharded stores. It builds the schema of those steps,
+ * draws random ones, carries a step out on a cluster, and ends all faults.
+ */
+
 import * as fc from 'fast-check';
 import type { AnyMembers, SchemaOf } from '../../../model/util/schema.ts';
 import type { Step } from '../checks.ts';

@@ -1,4 +1,8 @@
-/** Damages a file where it holds data. Most bytes of a fresh store are preallocated zeros, which nothing reads. */
+/**
+ * Flips a bit in a node's data file or truncates the file, for the fault `corruption`. It chooses a place that holds
+ * data, since most bytes of a fresh store are preallocated zeros, which nothing reads.
+ */
+
 import { createReadStream, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { chmod, open, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';

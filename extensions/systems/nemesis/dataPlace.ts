@@ -1,4 +1,8 @@
-/** Where a server has put the acknowledged writes. The loss of a disk proves something only if they lie on that disk. */
+/**
+ * Finds out whether a server keeps its acknowledged writes in the folder that the kit gave it, by looking at its files.
+ * A simulated power loss of that folder's disk proves something only if the data lies there.
+ */
+
 import { closeSync, constants, openSync, readdirSync, readFileSync, readlinkSync, readSync, statSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { unlessGone } from '../support/processTree.ts';

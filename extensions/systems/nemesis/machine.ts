@@ -1,4 +1,8 @@
-/** The machine on which a driver's `Processes` run. It sees their folders and programs, and so can inject faults. */
+/**
+ * Provides `Machine`, which tracks the folders and servers that a driver creates with the helper `Processes`, so that
+ * the kit can inject faults into them. Where those faults need it, it gives each node a network and a disk of its own.
+ */
+
 import type { ChildProcess } from 'node:child_process';
 import { basename } from 'node:path';
 import { imageIfSmall } from '../disk/folder.ts';

@@ -1,4 +1,9 @@
-/** Decides once where a driver runs: in the kit's process, or in namespaces if the faults that were asked for need them. */
+/**
+ * Wraps the function that opens a driver, so that the driver gets the faults which `--nemesis` or the driver itself
+ * asks for. If those faults need Linux namespaces, the driver is loaded in a separate process inside them, and
+ * otherwise it runs in the kit's process.
+ */
+
 import { faults } from '../faults/index.ts';
 import { namesIn, strayName } from '../faults/selection.ts';
 import { within } from '../run.ts';

@@ -1,4 +1,8 @@
-/** Cuts the power of nodes whose folders are disks of the kit, and says what that proves. */
+/**
+ * Simulates a power loss for local nodes whose folders are on disks that the kit controls: it kills them and discards
+ * their unsynced data. It returns a sentence that proves the effect, or the reason to doubt it.
+ */
+
 import { relative } from 'node:path';
 import type { Machine } from './machine.ts';
 

@@ -1,4 +1,8 @@
-/** The faults that the kit adds to a driver whose servers run under `Processes`. */
+/**
+ * Adds the methods that inject faults, such as `cutPower` and `cutLinks`, to a driver that starts its servers with the
+ * helper `Processes`. For a fault that the machine or the driver does not allow, it gives the reason instead.
+ */
+
 import { isObject } from '../../../model/util/json.ts';
 import { FAULT as CRASH_POINTS } from '../crashPoints/step.ts';
 import { faults } from '../faults/index.ts';

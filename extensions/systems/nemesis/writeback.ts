@@ -1,4 +1,8 @@
-/** The kernel's settings that decide how long an unsynced write stays at risk. */
+/**
+ * Reads the Linux settings `vm.dirty_*`, which decide how long a write stays unsynced, and words them as a note for
+ * reports. A simulated power loss can take only what the kernel has not yet written back.
+ */
+
 import { readFileSync } from 'node:fs';
 import { unlessGone } from '../support/processTree.ts';
 

@@ -1,4 +1,8 @@
-/** How strace is started: to record file operations, to slow syncs down, and to fail a call or pause at it. */
+/**
+ * Builds the strace command line that records a program's file operations, and can also slow its syncs down, fail one
+ * system call or pause at it. It also tests whether strace works on this machine.
+ */
+
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { messageOf } from '../../../../fixtures/errors.ts';

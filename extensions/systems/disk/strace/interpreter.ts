@@ -1,4 +1,8 @@
-/** Turns system calls into the operations on one folder. */
+/**
+ * Turns the system calls that strace has recorded into the writes, renames, syncs and other operations on one folder,
+ * from which crash states are built. It also notes what the trace cannot show, such as files changed through `mmap`.
+ */
+
 import { grouped } from '../../../../model/util/lists.ts';
 import type { Change, Image, Operation, Recording } from '../recording.ts';
 import { type Call, cloneCalls, textOf, writeCalls } from './calls.ts';

@@ -1,4 +1,8 @@
-/** What the kernel keeps for each traced thread: its descriptors and its working directory. */
+/**
+ * Tracks the open file descriptors and the working directory of each thread while a trace of strace is interpreted, so
+ * that the descriptors and relative paths in its system calls can be resolved.
+ */
+
 import { posix } from 'node:path';
 import { type Call, textOf } from './calls.ts';
 

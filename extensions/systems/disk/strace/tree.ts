@@ -1,4 +1,8 @@
-/** The names and lengths in a folder while a trace is being read, so that paths can be resolved as the kernel did. */
+/**
+ * Tracks the names and file lengths in a folder while a trace of strace is interpreted, so that the paths in its system
+ * calls can be resolved as the kernel did.
+ */
+
 import { posix } from 'node:path';
 import { type Change, emptyInode, type Image, type Inode, ROOT } from '../recording.ts';
 
