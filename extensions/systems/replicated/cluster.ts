@@ -1,4 +1,8 @@
-/** What steps and faults do with a replicated store. */
+/**
+ * Provides `ReplicatedCluster`, the operations on one open replicated store from which scenario steps and faults are
+ * built. It writes and reads, runs the background load, replaces nodes, forces a failover, and ends all faults.
+ */
+
 import { wrongAnswer } from '../answers.ts';
 import type { Replicated } from '../driver.ts';
 import type { Cluster } from '../faults/fault.ts';

@@ -1,7 +1,9 @@
 /**
- * Gives each fault that outlasts its step to each target, under load and idle. The fault comes three times in a
- * scenario, since a flaw may need more than one: once on a cluster at rest, and then twice in quick succession.
+ * Generates the fixed scenarios of a replicated store that combine each lasting fault with each target (a follower, the
+ * leader, a majority, all nodes), under load and idle. The fault comes three times in a scenario, since a flaw may need
+ * more than one: once on a cluster at rest, and then twice in quick succession.
  */
+
 import type { Replicated } from '../driver.ts';
 import type { Fault } from '../faults/fault.ts';
 import { stepsOf, wasInForce } from '../faults/goals.ts';

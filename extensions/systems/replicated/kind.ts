@@ -1,3 +1,9 @@
+/**
+ * Defines replicated stores, in which every node holds each item or its share of it, as one of the three kinds of
+ * system that the kit tests. The definition ties together the members that a driver must have, the steps, the faults,
+ * the scenarios and the checks.
+ */
+
 import { adviceFor } from '../advice.ts';
 import type { Replicated } from '../driver.ts';
 import { targets } from '../faults/hits.ts';

@@ -1,4 +1,8 @@
-/** Waits for what a replicated store must do: take a write, answer a read, and bring its copies level. Checkers judge the waits. */
+/**
+ * Retries writes and reads on a replicated store until it takes a write, answers a read or has the same data on all
+ * nodes, or until a deadline passes. The waits are recorded in the history, where the checkers judge them.
+ */
+
 import type { Replicated } from '../driver.ts';
 import { type Run, Stopped } from '../run.ts';
 import type { Client } from '../store/client.ts';

@@ -1,4 +1,9 @@
-/** A fault that the driver has failed to inject would look like a write without a quorum. */
+/**
+ * Verifies that a driver's faults really work, by asking a stopped, frozen or cut-off node for writes that it cannot
+ * have. A fault that the driver has failed to inject would otherwise be blamed on the store, as a write without a
+ * quorum.
+ */
+
 import type { Replicated } from '../driver.ts';
 import { DriverError } from '../run.ts';
 import type { Client } from '../store/client.ts';

@@ -1,4 +1,8 @@
-/** What a quorum can do under the faults in force. It follows from which nodes run, and who reaches whom. */
+/**
+ * Computes from a replicated store's declared quorum and the faults in force which nodes can have stored a write, and
+ * whether writes and reads must succeed now. Both the steps of a scenario and the checkers rely on these functions.
+ */
+
 import { referenceWriteRules } from '../../../model/writeQuorum/rules.ts';
 import { adviceFor, hasFailed } from '../advice.ts';
 import type { Replicated, Store } from '../driver.ts';

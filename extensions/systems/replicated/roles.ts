@@ -1,4 +1,8 @@
-/** Turns the roles in a step into the names of nodes. */
+/**
+ * Resolves the roles by which scenario steps refer to nodes, such as `leader` or `follower1`, into the names of a
+ * replicated store's nodes. It asks the driver which node leads.
+ */
+
 import { wrongAnswer } from '../answers.ts';
 import type { Replicated } from '../driver.ts';
 import { MethodFailure, type Run } from '../run.ts';

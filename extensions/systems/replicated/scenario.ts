@@ -1,4 +1,7 @@
-/** The words in which fixed scenarios are written. Each scenario ends by healing and reading. */
+/**
+ * Provides the shorthands with which the fixed scenarios of a replicated store are written in code, such as the steps
+ * `write` and `stop('leader')`. No scenario needs a last step that ends its faults and reads: the kit always does that.
+ */
 
 import type { Check, FixedGoal } from '../checks.ts';
 import type { Replicated } from '../driver.ts';

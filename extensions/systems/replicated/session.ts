@@ -1,4 +1,8 @@
-/** Plays steps on a replicated store. */
+/**
+ * Plays the steps of a scenario on one open replicated store, and afterwards ends all faults and reads the data. It
+ * judges nothing: the checkers in `checks/` do that from the recorded history.
+ */
+
 import type { Replicated } from '../driver.ts';
 import type { FaultStep } from '../faults/fault.ts';
 import { inject } from '../faults/steps.ts';

@@ -1,3 +1,8 @@
+/**
+ * Names the situations that a scenario on a replicated store must bring about before a property may pass, such as a
+ * crash of the leader. Each text completes the report's sentence "no run has shown that ...".
+ */
+
 /** What the history of a replicated store can show. Each completes "no run has shown that ...". */
 export const situations = {
   crashedAfterWrite: 'all nodes crashed after an acknowledged write',

@@ -1,4 +1,7 @@
-/** The form of a step on a replicated store. `steps.ts` has its schema and its words. */
+/**
+ * Declares the types of the steps in a scenario for a replicated store. `steps.ts` has their schema and their wording.
+ */
+
 import type { FaultStep } from '../faults/step.ts';
 
 /**

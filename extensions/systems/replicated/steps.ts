@@ -1,4 +1,8 @@
-/** The steps of a scenario on a replicated store. */
+/**
+ * Defines the schema and the wording of the steps in a scenario for a replicated store. It also says what a driver
+ * lacks to take a step, and which simpler steps to try when a failed scenario is shrunk.
+ */
+
 import {
   between,
   type Cases,

@@ -1,4 +1,8 @@
-/** What steps and faults do with a sharded store. */
+/**
+ * Provides `ShardedCluster`, the operations on one open sharded store from which scenario steps and faults are built.
+ * It writes and reads, stops and replaces nodes, slows the copying of shards down, and waits for repairs and moves.
+ */
+
 import type { Cluster } from '../faults/fault.ts';
 import { endFaults } from '../faults/steps.ts';
 import { DriverError, type Run, Stopped } from '../run.ts';

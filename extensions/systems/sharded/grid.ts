@@ -1,7 +1,9 @@
 /**
- * Lets each fault that can hit all nodes spread from one to a majority and then to all, under load and idle. The nodes
- * of a sharded store tend to start slowly, and this needs only one recovery for three targets.
+ * Generates the fixed scenarios of a sharded store in which a fault spreads from one node to a majority and then to
+ * all, under load and idle. The nodes of such a store tend to start slowly, and this needs only one recovery for the
+ * three cases.
  */
+
 import type { Fault } from '../faults/fault.ts';
 import { placesOf, stepsOf, wasInForce } from '../faults/goals.ts';
 import type { Sharded } from './driver.ts';

@@ -1,3 +1,9 @@
+/**
+ * Defines sharded stores, in which each shard has replicas on some of the nodes, as one of the three kinds of system
+ * that the kit tests. The definition ties together the members that a driver must have, the steps, the faults, the
+ * scenarios and the checks.
+ */
+
 import { targets, targetsIn } from '../faults/hits.ts';
 import { faultIn } from '../faults/steps.ts';
 import type { Kind } from '../kind.ts';

@@ -1,3 +1,9 @@
+/**
+ * Tracks which nodes of a sharded store hold the replicas of each shard, and which shards are being copied, from the
+ * driver's answers to `placement()` and `copies()` in a history. Both the checkers and the steps of a scenario read
+ * this state.
+ */
+
 import { flag, listOf, number, open, optional, words } from '../../../model/util/schema.ts';
 import { answerOf } from '../answers.ts';
 import type { CheckContext, Follower, View } from '../history/checker.ts';

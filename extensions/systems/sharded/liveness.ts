@@ -1,4 +1,8 @@
-/** Waits for what a sharded store must do: take writes, complete and balance its replicas, and hold its data. Checkers judge the waits. */
+/**
+ * Polls a sharded store until it takes writes, has completed and balanced its replicas, or shows all its data, or until
+ * a deadline passes. The waits are recorded in the history, where the checkers judge them.
+ */
+
 import type { Copy, Dataset } from '../store/dataset.ts';
 import { Waits } from '../store/waits.ts';
 import { shortfallIn } from './checks/contents.ts';

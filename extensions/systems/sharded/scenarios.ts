@@ -1,4 +1,8 @@
-/** The fixed scenarios that the checks of a sharded store share. */
+/**
+ * Defines the fixed scenarios that several checks of a sharded store share, such as the loss of a node or the joining
+ * of an empty one, and fits them to the methods that a driver has.
+ */
+
 import type { Check, FixedGoal } from '../checks.ts';
 import type { Sharded } from './driver.ts';
 import { situations } from './situations.ts';

@@ -1,3 +1,8 @@
+/**
+ * Plays the steps of a scenario on one open sharded store, and afterwards ends all faults and reads the data. It judges
+ * nothing: the checkers in `checks/` do that from the recorded history.
+ */
+
 import type { FaultStep } from '../faults/fault.ts';
 import { inject } from '../faults/steps.ts';
 import type { Session } from '../kind.ts';

@@ -1,3 +1,8 @@
+/**
+ * Names the situations that a scenario on a sharded store must bring about before a property may pass, such as a crash
+ * during a repair. Checkers note them when a history shows them, and reports quote their texts.
+ */
+
 import type { CheckContext } from '../history/checker.ts';
 
 /** Notes a situation that says more than the faults and calls of its scenario do, and so also belongs in the certificate. */

@@ -1,4 +1,5 @@
-/** The form of a step on a sharded store. `steps.ts` has its schema and its words. */
+/** Declares the types of the steps in a scenario for a sharded store. `steps.ts` has their schema and their wording. */
+
 import type { FaultStep } from '../faults/step.ts';
 
 /** The steps that are no fault's. */

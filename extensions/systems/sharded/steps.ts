@@ -1,3 +1,8 @@
+/**
+ * Defines the schema and the wording of the steps in a scenario for a sharded store. It also says what a driver lacks
+ * to take a step, and draws random scenarios.
+ */
+
 import * as fc from 'fast-check';
 import { between, type Cases, listOf, matching, type SchemaOf, unionOf } from '../../../model/util/schema.ts';
 import type { Action, Fault } from '../faults/fault.ts';

@@ -1,4 +1,8 @@
-/** Writes and reads through a driver. Every answer enters the history, also one that comes after the kit gave up. */
+/**
+ * Sends the kit's writes and reads to a replicated or sharded store through its driver, and validates the answers.
+ * Every answer is recorded in the history, also one that comes after the kit has given up waiting.
+ */
+
 import { wrongAnswer } from '../answers.ts';
 import type { Answer, Store } from '../driver.ts';
 import type { Reply } from '../history/events.ts';

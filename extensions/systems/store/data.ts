@@ -1,3 +1,9 @@
+/**
+ * Tracks, from the history of a store, every write with its answer and what the latest reads have returned. The
+ * checkers use this state to find lost, stale and invented data, and scenarios use it to know how much has been
+ * written.
+ */
+
 import type { Answer } from '../driver.ts';
 import type { CheckContext, Follower, View } from '../history/checker.ts';
 import type { Call, HistoryEvent, Reply } from '../history/events.ts';

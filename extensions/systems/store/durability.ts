@@ -1,4 +1,8 @@
-/** DU-1: reads return what was acknowledged. A write that one lacks is lost, or the read was stale, or only late. */
+/**
+ * Checks in the history of a replicated or sharded store that a read returns every write acknowledged before it (DU-1).
+ * When a read lacks a write, later reads decide whether the write is reported as lost or the read as stale.
+ */
+
 import { counted } from '../../../model/util/words.ts';
 import type { Checker, Violation } from '../history/checker.ts';
 import type { Waited } from '../history/events.ts';

@@ -1,4 +1,8 @@
-/** What a certificate says of a scenario: which nodes had which fault for how long, and what clients got meanwhile. */
+/**
+ * Writes the sentences of a certificate about each scenario on a store: which nodes had which fault for how long, and
+ * how many writes and reads succeeded meanwhile. This checker reads the history and reports no violation.
+ */
+
 import { grouped, sumOf } from '../../../model/util/lists.ts';
 import { amount, durationText, figure } from '../../../reports/cases/figures.ts';
 import { faults } from '../faults/index.ts';

@@ -1,4 +1,8 @@
-/** What the application has got when it fetched the values of single ids. */
+/**
+ * Tracks the calls of the driver's `readValue()` in a history, so that checkers know which ids have a value that is
+ * wrong, absent or unreadable, and which calls were never answered.
+ */
+
 import type { Call, Reply } from '../history/events.ts';
 import { type ValueState, valueStates } from '../workloads/values.ts';
 import type { Dataset, Write } from './dataset.ts';

@@ -1,4 +1,8 @@
-/** What the replicated and the sharded kind have in common. */
+/**
+ * Holds the parts that `replicated/kind.ts` and `sharded/kind.ts` share in defining their kinds of store: the driver
+ * members of every store, the methods that a run can do without, the checkers that only observe, and the list of what
+ * is not tried.
+ */
 
 import { adviceFor } from '../advice.ts';
 import type { Check } from '../checks.ts';

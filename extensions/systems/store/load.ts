@@ -1,4 +1,8 @@
-/** Writers and readers that go on beside the steps of a scenario. */
+/**
+ * Runs the background load on a store: concurrent writers and readers that go on while the steps of a scenario inject
+ * faults.
+ */
+
 import type { Run } from '../run.ts';
 import type { Client } from './client.ts';
 import type { Dataset } from './dataset.ts';

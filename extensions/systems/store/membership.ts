@@ -1,3 +1,5 @@
+/** Tracks, from a history, which nodes a cluster has and which of them leads, for the checkers to look up. */
+
 import type { CheckContext, Follower, View } from '../history/checker.ts';
 
 /** Which nodes a cluster has and which of them leads, as its history shows it. */

@@ -1,4 +1,8 @@
-/** Stops and starts the nodes of a store, and records its faults. */
+/**
+ * Provides `Nodes`, which stops, starts, resumes and replaces the nodes of a store through its driver, and records in
+ * the history when a fault begins and ends. The faults in `faults/` are built from these operations.
+ */
+
 import { isObject } from '../../../model/util/json.ts';
 import type { Store } from '../driver.ts';
 import type { Effect, FaultEvent } from '../history/events.ts';

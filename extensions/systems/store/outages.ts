@@ -1,4 +1,8 @@
-/** The faults that are in force. Each is kept under its own name, so one fault cannot end or erase another. */
+/**
+ * Tracks, from a history, which faults are in force on which nodes and network links, so that checkers know which nodes
+ * are down and which can reach each other. Each fault is kept under its own name, so one cannot end or erase another.
+ */
+
 import type { CheckContext, Follower, View } from '../history/checker.ts';
 import type { Effect, FaultEvent, HistoryEvent } from '../history/events.ts';
 import { Membership } from './membership.ts';

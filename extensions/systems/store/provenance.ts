@@ -1,4 +1,8 @@
-/** WQ-6: reads return nothing but writes that may have happened. */
+/**
+ * Checks in the history of a replicated or sharded store that reads return no write that was answered as failed, no id
+ * that nobody wrote, and no value other than the one written (WQ-6).
+ */
+
 import type { Checker, Violation } from '../history/checker.ts';
 import { DriverError } from '../run.ts';
 import { Data } from './data.ts';

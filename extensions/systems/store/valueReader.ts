@@ -1,4 +1,8 @@
-/** Decides which values are fetched: a sample during faults, and once they are over all new ones and the older ones in turn. */
+/**
+ * Fetches stored values by the driver's `readValue()`, to see whether they are intact. It takes a sample during faults,
+ * and once they are over fetches all new values, and the older ones in turn.
+ */
+
 import type { Store } from '../driver.ts';
 import type { Run } from '../run.ts';
 import { fetchValue, type ValueState } from '../workloads/values.ts';

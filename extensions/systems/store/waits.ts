@@ -1,3 +1,8 @@
+/**
+ * Provides `Waits`, the base class with which the kit waits for a replicated or sharded store: it has the deadlines,
+ * the retries and the wait for a new system to serve. The `liveness.ts` of each kind of store extends it.
+ */
+
 import type { Store } from '../driver.ts';
 import { DriverError, MethodFailure, type Run, seconds } from '../run.ts';
 import type { Client } from './client.ts';

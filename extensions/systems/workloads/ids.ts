@@ -1,3 +1,8 @@
+/**
+ * Defines the basic workload of every store: each write adds a new id (`w1`, `w2` and so on), and each read lists all
+ * ids. An acknowledged id that a later read lacks shows a lost write.
+ */
+
 import { wrongAnswer } from '../answers.ts';
 import { valueFor } from './values.ts';
 import type { Workload } from './workload.ts';

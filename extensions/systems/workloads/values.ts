@@ -1,4 +1,8 @@
-/** The bytes that are stored under an id, where a driver has `readValue`. They follow from the id, so a history need not hold them. */
+/**
+ * Generates the value that is stored under each id where a driver has `readValue()`, and compares a fetched value with
+ * it. The value is computed from the id, so a history need not hold it.
+ */
+
 import { createHash } from 'node:crypto';
 import { wrongAnswer } from '../answers.ts';
 import type { Store } from '../driver.ts';

@@ -1,4 +1,9 @@
-/** WQ-3 and WQ-13: an acknowledged write is on a quorum. */
+/**
+ * Checks in the history of a replicated store that each acknowledged write is on a quorum of nodes (WQ-3), and that no
+ * write is acknowledged while fewer nodes than the quorum run (WQ-13). The file also has the fixed scenarios that take
+ * the quorum away.
+ */
+
 import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
 import type { Replicated } from '../../driver.ts';
 import type { Checker, Violation } from '../../history/checker.ts';

@@ -1,4 +1,7 @@
-/** WQ-12 and RD-1: writes succeed and reads are answered while a quorum runs. */
+/**
+ * Checks in the history of a replicated store that writes succeed (WQ-12) and reads are answered (RD-1) while a quorum
+ * of nodes runs. The file also has the fixed scenarios that test this.
+ */
 
 import type { Exemption } from '../../checks.ts';
 import type { Replicated } from '../../driver.ts';

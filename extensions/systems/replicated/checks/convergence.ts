@@ -1,4 +1,8 @@
-/** SC-24, SC-11 and CL-4: once faults are over, every node has every write, and all hold the same. */
+/**
+ * Checks in the history of a replicated store that, once faults are over, every node catches up (SC-24), a node with an
+ * empty disk gets a complete copy (SC-11), and all nodes hold the same data (CL-4). The file also has the fixed
+ * scenarios that test this.
+ */
 
 import type { Exemption } from '../../checks.ts';
 import type { Replicated } from '../../driver.ts';

@@ -1,4 +1,9 @@
-/** Finds the situations that the goals of the other checks ask for. */
+/**
+ * Notes which situations the history of a replicated store shows, such as a crash of the leader after an acknowledged
+ * write. This checker reports no violation: its notes decide whether the properties of other checks were tested enough
+ * to pass.
+ */
+
 import type { Replicated } from '../../driver.ts';
 import type { CheckContext, Follower } from '../../history/checker.ts';
 import { Data } from '../../store/data.ts';

@@ -1,4 +1,8 @@
-/** CL-1: a short outage needs no full copy. */
+/**
+ * Checks that a follower of a replicated store catches up after a short outage without a full copy of the data (CL-1).
+ * It compares the driver's counter `fullCopies()` before and after the outage.
+ */
+
 import type { Checker } from '../../history/checker.ts';
 import { Membership } from '../../store/membership.ts';
 import { type ReplicatedCheck, scenario, stop, write } from '../scenario.ts';

@@ -1,3 +1,5 @@
+/** Lists the checks that judge the history of a replicated store. */
+
 import { crashStates } from '../../crashPoints/check.ts';
 import { observers } from '../../store/kind.ts';
 import type { ReplicatedCheck } from '../scenario.ts';

@@ -1,4 +1,8 @@
-/** DU-1 on a replicated store, with the scenarios in which a write could be lost or a stale node be read. */
+/**
+ * Declares the check that a read of a replicated store returns every write acknowledged before it (DU-1), with the
+ * fixed scenarios in which a write could be lost or a stale node be read. The checker is in `store/durability.ts`.
+ */
+
 import type { Replicated } from '../../driver.ts';
 import { placesOf } from '../../faults/goals.ts';
 import { durability } from '../../store/durability.ts';

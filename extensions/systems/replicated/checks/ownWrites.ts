@@ -1,4 +1,9 @@
-/** WQ-6 on a replicated store. Writes fail when the quorum is lost, so it shares the scenarios of `acknowledgements.ts`. */
+/**
+ * Declares the check that a read of a replicated store returns no failed write, and nothing that nobody wrote (WQ-6).
+ * The checker is in `store/provenance.ts`. Writes fail when the quorum is lost, so the scenarios are those of
+ * `acknowledgements.ts`.
+ */
+
 import { provenance } from '../../store/provenance.ts';
 import type { ReplicatedCheck } from '../scenario.ts';
 import { situations } from '../situations.ts';

@@ -1,4 +1,9 @@
-/** CL-1, and what else the crash of one node in a cluster at rest shows. */
+/**
+ * Checks that a node of a sharded store which returns from a short outage receives only the writes that it missed, and
+ * no full copy of a shard (CL-1). It also notes for the certificate which missed writes, overwrites and deletions the
+ * node was seen to catch up on.
+ */
+
 import type { CheckContext, Follower } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import { Data } from '../../store/data.ts';

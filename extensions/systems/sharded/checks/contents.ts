@@ -1,4 +1,8 @@
-/** SC-24: once faults are over, the store takes writes, and the replicas that it lists as complete have all of them. */
+/**
+ * Checks in the history of a sharded store that, once faults are over, the store takes writes again, and that the
+ * replicas which it lists as complete hold all acknowledged writes (SC-24).
+ */
+
 import { countOf } from '../../../../model/util/lists.ts';
 import { counted } from '../../../../model/util/words.ts';
 import type { Checker, Violation } from '../../history/checker.ts';

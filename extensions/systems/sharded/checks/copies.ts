@@ -1,4 +1,9 @@
-/** What must hold at every listing, unless a fault of the machines has made it unreliable. */
+/**
+ * Checks a sharded store's listings of replicas and of running shard copies: no node sends or receives more copies at
+ * once than its limit (SL-1), and a move neither drops the old replica early (LB-8) nor goes to a node that has the
+ * shard (LB-14). Listings that a fault such as a partition has made unreliable are not judged.
+ */
+
 import { referenceSlotRules } from '../../../../model/slots/rules.ts';
 import { grouped } from '../../../../model/util/lists.ts';
 import { counted } from '../../../../model/util/words.ts';

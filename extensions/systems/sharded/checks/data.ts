@@ -1,4 +1,8 @@
-/** DU-1 and WQ-6 on a sharded store: reads return what was acknowledged, and nothing else. */
+/**
+ * Declares the checks that a read of a sharded store returns every write acknowledged before it (DU-1), and no failed
+ * or invented write (WQ-6). Their checkers are in `store/durability.ts` and `store/provenance.ts`.
+ */
+
 import { durability } from '../../store/durability.ts';
 import { provenance } from '../../store/provenance.ts';
 import { busyOutage, outage, type ShardCheck } from '../scenarios.ts';

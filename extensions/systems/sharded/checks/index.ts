@@ -1,3 +1,5 @@
+/** Lists the checks that judge the history of a sharded store. */
+
 import { crashStates } from '../../crashPoints/check.ts';
 import { observers } from '../../store/kind.ts';
 import type { ShardCheck } from '../scenarios.ts';

@@ -1,4 +1,9 @@
-/** SC-11, SC-24, LB-10 and SL-4: repairs and moves come to their end. */
+/**
+ * Checks that a sharded store finishes its repairs and moves in time. The replicas of a lost node are rebuilt (SC-11),
+ * no shard stays short of replicas (SC-24), replicas end up evenly spread (LB-10), and copies resume after a crash
+ * (SL-4).
+ */
+
 import type { Checker, Violation } from '../../history/checker.ts';
 import type { Waited } from '../../history/events.ts';
 import { seconds } from '../../run.ts';
