@@ -1,4 +1,8 @@
-/** Drivers as the kit uses them: without the optional methods that have never worked, and without secrets in their names. */
+/**
+ * Wraps a user's driver before the kit uses it. One wrapper drops the optional methods that have never worked, and
+ * another gives aliases to nodes whose names hold secrets, such as a URL with a password.
+ */
+
 import { isObject } from '../../model/util/json.ts';
 import { adviceFor, hasFailed } from './advice.ts';
 import type { SystemDriver } from './driver.ts';

@@ -1,4 +1,8 @@
-/** What a run says about the optional members that a driver lacks. */
+/**
+ * Words the explanation that reports give when a driver lacks an optional method: the known reason, or else the advice
+ * to add the method.
+ */
+
 import type { SystemDriver } from './driver.ts';
 
 type Reasons = Pick<SystemDriver, 'unavailable'>;

@@ -1,3 +1,8 @@
+/**
+ * Provides the library functions `checkSystem`, which runs scenarios on a real store or backup job, and `checkHistory`,
+ * which judges the stored histories of an earlier run. Both give the verdict that `certify` would, and write no files.
+ */
+
 import { fileURLToPath } from 'node:url';
 import { type CaseResult, type CaseVerdict, caseVerdict, searchCases } from '../../engine/search/index.ts';
 import { notTriedIn } from '../../reports/cases/figures.ts';

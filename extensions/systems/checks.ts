@@ -1,4 +1,8 @@
-/** What a check is: some properties, the checker that judges them, and the fixed scenarios that put them to the test. */
+/**
+ * Declares `Check`, the interface by which promises of a real system are tested. A check has some properties, the
+ * checker that judges them from a history, and the fixed scenarios that must have run before they may pass.
+ */
+
 import type { SubjectName } from '../../properties/questions/index.ts';
 import type { Checker } from './history/checker.ts';
 

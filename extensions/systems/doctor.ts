@@ -1,4 +1,8 @@
-/** What `doctor` tries on a real system: each sort of step once, by the shortest fixed scenario that has it. */
+/**
+ * Builds the list of things that the command `doctor` tries on a user's driver. It plays each sort of step once, by the
+ * shortest fixed scenario that has it, and reports which faults are available and which properties cannot pass.
+ */
+
 import type { Check, Finding } from '../../adapters/check.ts';
 import type { SystemDriver } from './driver.ts';
 import type { Instance, Played } from './instance.ts';

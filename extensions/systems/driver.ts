@@ -1,4 +1,9 @@
-/** What users implement. The kit does all waiting, retrying and timing out. */
+/**
+ * Declares the interfaces of a driver: the object that a user writes so that the kit can write to a store, read from
+ * it, and stop and start its nodes. The kit does all waiting, retrying and timing out. `sharded/driver.ts` and
+ * `backups/driver.ts` extend these interfaces for sharded stores and backup jobs.
+ */
+
 import type { CallCrashPoints } from './crashPoints/protocol.ts';
 import type { Link } from './history/events.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Exports the public API `tabletproof/systems`: the types, clients and helpers with which users write a driver for a
+ * real store or backup job, and the functions that check one.
+ */
+
 /** `tabletproof/systems`: what the driver of a real system needs. */
 export type { Backups, Snapshot, StoreFaults, StoreRequest } from './backups/driver.ts';
 export { backupJob } from './backups/job/open.ts';

@@ -1,4 +1,8 @@
-/** One open system, from `open()` to `close()`. */
+/**
+ * Manages the life of one system under test: it opens and validates the driver, plays scenarios on it while they pass,
+ * and closes it with all its processes.
+ */
+
 import { messageOf } from '../../fixtures/errors.ts';
 import type { ProgramLog } from '../../reports/cases/kind.ts';
 import { aliasesFor, withAliases, withoutMethods } from './adapted.ts';

@@ -1,4 +1,9 @@
-/** How a kind of system contributes its steps, fixed scenarios and checks. `kinds.ts` lists the kinds. */
+/**
+ * Declares `Kind`, the interface by which each kind of system (replicated stores, sharded stores and backup jobs) gives
+ * the kit its steps, fixed scenarios and checks. It also declares a scenario, and the `Session` that plays one on a
+ * driver. `kinds.ts` lists the kinds.
+ */
+
 import type * as fc from 'fast-check';
 import type { SchemaOf } from '../../model/util/schema.ts';
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';

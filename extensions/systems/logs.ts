@@ -1,4 +1,8 @@
-/** What reports and messages quote of a system's programs. */
+/**
+ * Collects the last lines of the logs of a system's servers, without secrets. Reports attach them to a violation, and
+ * error messages quote them when a system does not start.
+ */
+
 import type { ProgramLog } from '../../reports/cases/kind.ts';
 import { clip } from '../../reports/text.ts';
 import { within } from './run.ts';

@@ -1,4 +1,9 @@
-/** What a scenario has shown, as the search and the reports take it. A stored history goes the same way. */
+/**
+ * Converts the result of a played scenario into the failures and evidence that the kit's search for violations and its
+ * reports take, for live runs and stored histories alike. It also cuts a failed scenario down to the steps that led to
+ * the failure.
+ */
+
 import type { CaseFailure, Checked, RunSummary } from '../../engine/search/index.ts';
 import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '../../reports/cases/kind.ts';
 import { offeredBy } from './faults/selection.ts';

@@ -1,4 +1,8 @@
-/** Which properties a driver is checked for, and by which fixed scenarios. */
+/**
+ * Plans a run on a real system from the driver's methods and the user's options: which properties are checked, which
+ * fixed scenarios run in which order, and what is left out for which reason.
+ */
+
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Goal } from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';

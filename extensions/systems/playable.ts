@@ -1,4 +1,8 @@
-/** Whether a scenario, which may come from a file, fits a driver. */
+/**
+ * Checks that a driver can play a scenario, which may come from a fixture file: the kind of system, the size of the
+ * cluster and the methods that the steps need must all fit. Otherwise it throws an error that says what is lacking.
+ */
+
 import { TargetError } from '../../adapters/adapter.ts';
 import type { SystemDriver } from './driver.ts';
 import type { Instance } from './instance.ts';

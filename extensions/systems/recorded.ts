@@ -1,4 +1,8 @@
-/** An open system together with its history. */
+/**
+ * Wraps one open system (an `Instance`), so that the events of all scenarios played on it go to one history file. It
+ * adds to the result of each scenario the account that reports give of those events.
+ */
+
 import { findingKey, type RunOptions, type StrayRun } from '../../engine/search/index.ts';
 import { noObservations, type Observations } from './history/checking.ts';
 import type { HistoryEvent, Opened } from './history/events.ts';

@@ -1,4 +1,8 @@
-/** How reports show and store the scenarios of real systems. */
+/**
+ * Describes a scenario on a real system for the reports: its steps in words with their results, its timeline and the
+ * servers' logs. It also names the fixture format in which such a scenario is stored for replay.
+ */
+
 import type { CaseDescription, CaseKind } from '../../reports/cases/kind.ts';
 import type { Step } from './checks.ts';
 import { systemFixture } from './fixture.ts';

@@ -1,4 +1,9 @@
-/** What a session uses to call its driver and to wait. All of that enters the history. */
+/**
+ * Provides `Run`, through which the steps of a scenario call the driver and wait, with time limits. `Run` records each
+ * call, answer, fault and wait in the history and hands it to the checkers. The file also defines the errors that blame
+ * the driver and not the system.
+ */
+
 import { setMaxListeners } from 'node:events';
 import { messageOf } from '../../fixtures/errors.ts';
 import { isObject } from '../../model/util/json.ts';

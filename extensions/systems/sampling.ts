@@ -1,4 +1,8 @@
-/** The order in which to try the points of a run when there is no time for all of them. */
+/**
+ * Orders a long list of points at which a fault could be tried, such as the requests of a backup job or the states of a
+ * crashed disk. If time runs out, those tried so far cover the different sorts of point and are spread over the list.
+ */
+
 import { grouped } from '../../model/util/lists.ts';
 
 const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;

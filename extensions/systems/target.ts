@@ -1,4 +1,9 @@
-/** A real system as the search engine sees it. */
+/**
+ * Provides `SystemTarget`, through which the kit's engine runs, replays and shrinks scenarios on a real store or backup
+ * job. It reuses an open system while scenarios pass, opens a new one after a failure, and can keep several open at
+ * once.
+ */
+
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check } from '../../adapters/check.ts';
 import type { Checked, RunSummary } from '../../engine/search/index.ts';

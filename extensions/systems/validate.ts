@@ -1,4 +1,8 @@
-/** Checks what a driver's file has opened, which may have been written without types. */
+/**
+ * Validates the driver object that a user's file returns, which may have been written without types. It recognises the
+ * kind of system, checks the type of each member, and points out names that look misspelt.
+ */
+
 import { closest, didYouMean } from '../../model/util/closest.ts';
 import type { SystemDriver } from './driver.ts';
 import { type AnyKind, type MemberType, propertiesOf } from './kind.ts';

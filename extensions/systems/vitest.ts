@@ -1,4 +1,8 @@
-/** `tabletproof/systems/vitest`. */
+/**
+ * Exports `conformance` as `tabletproof/systems/vitest`. It declares a vitest test that checks a real store or backup
+ * job, writes the same report as `certify`, and fails unless the system conforms.
+ */
+
 import { parse } from 'node:path';
 import { test } from 'vitest';
 import { caseRecord } from '../../reports/cases/record.ts';

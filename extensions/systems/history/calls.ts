@@ -1,4 +1,8 @@
-/** The calls and answers of a history. There can be millions, so they are kept in columns, by their lines. */
+/**
+ * Indexes the driver calls and answers of one history, so that reports can quote them, count them and plot their
+ * latencies. There can be millions, so they are kept in arrays by their line numbers, and not as objects.
+ */
+
 import { type CallSeries, callOutcomes, sumCounted, type Totals } from '../../../engine/search/index.ts';
 import { amount } from '../../../reports/cases/figures.ts';
 import { clip } from '../../../reports/text.ts';

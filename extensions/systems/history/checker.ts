@@ -1,4 +1,8 @@
-/** A checker is a fold over a history. It has no clock and calls no driver, so a stored history gives the same results. */
+/**
+ * Declares `Checker`, a function that reads the events of a history in order and reports violations, and the context
+ * through which it reports. A checker has no clock and calls no driver, so a stored history gives the same results.
+ */
+
 import type { GridCell, Hit } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 

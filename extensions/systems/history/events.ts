@@ -1,4 +1,8 @@
-/** The history of one open system: all that the kit did and saw, in order. An event is known by its line, from 1. */
+/**
+ * Declares the events of a history: the ordered record of all calls, answers, faults and waits on one system under
+ * test, from which checkers reach their verdict. An event is known by its line number, from 1.
+ */
+
 import type { Purpose } from '../../../engine/search/index.ts';
 
 /** The first event. */

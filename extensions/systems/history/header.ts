@@ -1,4 +1,8 @@
-/** The first event of a history has all that checkers may know of the driver. */
+/**
+ * Builds the first event of a history, which stores the driver's settings and the names of its methods. From that event
+ * it also sets up the checkers, so that a history can be judged without the system.
+ */
+
 import { version as kit } from '../../../reports/version.ts';
 import { membersIn } from '../adapted.ts';
 import type { SystemDriver } from '../driver.ts';

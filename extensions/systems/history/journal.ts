@@ -1,4 +1,8 @@
-/** What reports tell of a history. It comes from the events alone, so a stored history gives the same report. */
+/**
+ * Follows the events of a history, and gives reports an account of each scenario: its totals, its faults, and the
+ * events that prove each violation, in words. It uses only the events, so a stored history gives the same report.
+ */
+
 import type { EventInWords, RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
 import { highestHits, sumCounted } from '../../../engine/search/index.ts';
 import { figure } from '../../../reports/cases/figures.ts';

@@ -1,4 +1,8 @@
-/** Events that are no calls, with a schema by which checkers validate them. */
+/**
+ * Provides `observation`, which defines a sort of history event that is no driver call, such as the start of a backup
+ * run. The definition records such an event, and validates it against a schema when a checker reads it back.
+ */
+
 import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
 import type { SchemaOf } from '../../../model/util/schema.ts';
 import type { Run } from '../run.ts';

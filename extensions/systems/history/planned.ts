@@ -1,4 +1,9 @@
-/** A stored run is judged by the fixed scenarios that it set out to play, and not by those that were added since. */
+/**
+ * Tells whether a stored run had planned a given fixed scenario, so that its histories are not judged by scenarios that
+ * the kit has gained since. For histories that do not list their plan, it has the names of the first release's
+ * scenarios.
+ */
+
 import type { Opened } from './events.ts';
 
 /** The fixed scenarios of the release whose histories do not list them yet. */

@@ -1,4 +1,8 @@
-/** Gives the verdict on stored histories, by the rules of a search but without the system. */
+/**
+ * Judges the stored history files of an earlier run again, without the system, and adds their results up to a verdict
+ * by the same rules as a live run. `checkHistory` and the target `recording:` use it.
+ */
+
 import {
   addChecked,
   addSummaries,

@@ -1,4 +1,8 @@
-/** The form of a line of a stored history (`schemas/history.schema.json`). */
+/**
+ * Defines the schema against which each line of a stored history file is validated. It is published as
+ * `schemas/history.schema.json`.
+ */
+
 import { purposes } from '../../../engine/search/index.ts';
 import {
   anything,

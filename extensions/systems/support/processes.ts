@@ -1,3 +1,8 @@
+/**
+ * Provides `Processes`, the helper with which a driver starts, kills and freezes its servers as local processes, each
+ * node in a scratch folder. It keeps their logs, and removes all processes and folders however the kit ends.
+ */
+
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, closeSync, existsSync, lchownSync, mkdirSync, mkdtempSync, openSync, readdirSync } from 'node:fs';

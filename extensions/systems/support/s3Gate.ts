@@ -1,4 +1,8 @@
-/** Stands between a job and its store, and decides what becomes of each request. */
+/**
+ * Provides `S3Gate`, the HTTP server between a backup job and its S3 store at which the kit injects faults. It forwards
+ * each request, refuses it, drops its answer, or cuts a listing down to one entry per page.
+ */
+
 import { createHash } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';

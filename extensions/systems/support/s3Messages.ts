@@ -1,4 +1,8 @@
-/** What the proxy reads in requests of the S3 API, and how it refuses them. */
+/**
+ * Classifies the S3 requests of a backup job as uploads, deletions, reads or listings, and finds the keys that they
+ * touch. It also builds the XML error replies with which the proxy in `s3Gate.ts` refuses them.
+ */
+
 import type { PlainReply } from '../../../adapters/objects/signedRequest.ts';
 import { batchOf } from '../../server/s3/batchDelete.ts';
 import { errorDocument } from '../../server/s3/errors.ts';

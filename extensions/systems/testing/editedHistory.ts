@@ -1,4 +1,7 @@
-/** A history whose reads and answers a test can change. No line is added or removed, so events still cite each other. */
+/**
+ * Records the history of a correct store in memory, and lets a test falsify its reads and answers to see whether the
+ * checkers notice. No line is added or removed, so events still cite each other.
+ */
 
 import * as fc from 'fast-check';
 import { sample } from '../../../properties/fastCheck.ts';

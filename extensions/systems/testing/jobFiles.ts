@@ -1,4 +1,8 @@
-/** Job files for tests, and the ways to run them. */
+/**
+ * Provides helpers for the kit's own tests that write the YAML file of a backup job, open the job, and run a script or
+ * a fixed scenario on it.
+ */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';

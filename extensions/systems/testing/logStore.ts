@@ -1,4 +1,8 @@
-/** A store in real files, for the tests of crash points. `logStore.py` is its server, and lists its flaws. */
+/**
+ * Provides the driver of a small store that writes real files, on which the kit's own tests try the fault
+ * `crash-points`. Its server is `logStore.py`, which lists the flaws that can be switched on.
+ */
+
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';

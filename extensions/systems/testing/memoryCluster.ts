@@ -1,4 +1,8 @@
-/** A replicated store in this process, with switches for flaws and for what a sound design may do differently. */
+/**
+ * Simulates a replicated store in memory for the kit's own tests. Its switches turn on flaws, which the kit must find,
+ * or unusual but correct behaviour, which the kit must not report.
+ */
+
 import type { Answer, MachineFaults, Replicated } from '../driver.ts';
 import type { Link } from '../history/events.ts';
 

@@ -1,4 +1,8 @@
-/** Recordings for tests: of a real shell script, or written down operation by operation. */
+/**
+ * Builds recordings of file operations for the tests of the crash simulation in `disk/`, either by running a shell
+ * script under strace or from lines such as `create a` and `sync a`.
+ */
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,8 @@
-/** The designs of the stores in memory on which the kit tests itself. Every one of them keeps its promises. */
+/**
+ * Draws random designs, such as leaderless or sharded, for the stores in memory on which the kit tests itself. Every
+ * design keeps its promises unless a flaw is added, so a violation on it is a false alarm.
+ */
+
 import * as fc from 'fast-check';
 
 /** How a store is built. */

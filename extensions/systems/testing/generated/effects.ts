@@ -1,4 +1,8 @@
-/** What a generated flaw does when it strikes. Each effect changes the answers of a sound driver, and so fits many designs. */
+/**
+ * Lists the misbehaviours, such as losing acknowledged writes, that can be planted in a generated store in memory to
+ * test whether the kit finds them. Each changes the answers of a correct driver, and so fits many designs.
+ */
+
 import type { Answer } from '../../driver.ts';
 import { pause } from '../memoryCluster.ts';
 import { type Design, repairsLazily } from './design.ts';

@@ -1,7 +1,9 @@
 /**
- * A sound store in which every node holds each write, or one shard of it. A node's data is a set of changes that only
- * grows, so catching up and elections merge sets. Every change is on the disk before it is acknowledged.
+ * Simulates the nodes of a correct replicated store in memory, with quorum writes, elections and repair, for the kit's
+ * tests of itself. A node's data is a set of changes that only grows, so catching up and elections merge sets. Every
+ * change is on the simulated disk before it is acknowledged.
  */
+
 import type { Answer } from '../../driver.ts';
 import type { Link } from '../../history/events.ts';
 import { never, pause } from '../memoryCluster.ts';

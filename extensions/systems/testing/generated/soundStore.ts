@@ -1,4 +1,8 @@
-/** The driver of a sound store in memory, for any design. It has every fault. */
+/**
+ * Builds the driver of a correct store in memory for any design of `design.ts`, with methods that simulate the faults.
+ * The kit's own tests expect no violation on it, and plant flaws in it that must be found.
+ */
+
 import type { MachineFaults, Replicated } from '../../driver.ts';
 import type { Sharded } from '../../sharded/driver.ts';
 import { never, pause } from '../memoryCluster.ts';

@@ -1,4 +1,8 @@
-/** Draws a store in memory: a design, and none or one flaw. The store itself knows whether it has broken a promise. */
+/**
+ * Draws and opens a random store in memory, of some design and with one planted flaw or none. The store itself tells
+ * when it has broken a promise, so tests can compare the kit's verdict with the truth.
+ */
+
 import * as fc from 'fast-check';
 import type { Answer } from '../../driver.ts';
 import { type Design, designs, hasLeader } from './design.ts';

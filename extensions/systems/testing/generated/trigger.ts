@@ -1,4 +1,8 @@
-/** Tells a generated flaw when it strikes: under which fault, on which role, idle or under load, and from which time on. */
+/**
+ * Watches the calls to a generated store's driver, and sets off the store's planted flaw when its condition holds: a
+ * certain fault hits a certain role, such as the leader, idle or under load, for the nth time.
+ */
+
 import type { Link } from '../../history/events.ts';
 import { pause } from '../memoryCluster.ts';
 import type { GeneratedDriver } from './soundStore.ts';
