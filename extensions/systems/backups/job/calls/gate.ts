@@ -11,6 +11,7 @@ import { Scope } from '../../../support/scope.ts';
 import { entryAt } from '../fence/layout.ts';
 import {
   type CallName,
+  CONTINUE,
   errorNumbers,
   NOTIFICATION_BYTES,
   numberOf,
@@ -38,7 +39,6 @@ const OF_THE_SYSTEM = /^\/(usr\/(lib|share)|lib|lib64|etc\/ld\.so|sys)\b(?!.*\.\
 const AT_FDCWD = -100;
 const LONGEST_PATH = 4096;
 const MOST_LINKS = 40;
-const CONTINUE = 1;
 
 /** A call that waits. Paths are those that the calling process sees. Its methods throw if that process has ended. */
 export class Call {

@@ -4,6 +4,7 @@
  * within a process, and a script starts a new process for nearly every call, whereas a seccomp filter is inherited by
  * all of them. Node.js cannot install such a filter, so a few lines of Perl do.
  */
+import { constants } from 'node:fs';
 
 /** By the name of a call: its numbers on x86-64 and on ARM64, which lacks the older calls. */
 const numbers = {
@@ -80,15 +81,30 @@ export function numberOf(name: CallName): number | undefined {
 /** The sizes of the kernel's `seccomp_notif` and `seccomp_notif_resp`, which the relay passes on unchanged. */
 export const NOTIFICATION_BYTES = 80;
 export const RESPONSE_BYTES = 24;
+/** The flag of a response that lets the call happen. */
+export const CONTINUE = 1;
+
+const WRITING_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC;
+/** A pattern of Perl for the path of a library or a locale. It must end within what was read, and must not climb. */
+const LIBRARY = String.raw`^/(usr/lib|usr/share/locale|lib|lib64|etc/ld\.so)\b(?![^\0]*\.\.)[^\0]*\0`;
 
 /**
  * Installs the filter and becomes the command. A process outside the filter relays between the kernel and the kit until
  * the last descendant of the command has ended. It gets the filter's descriptor by sharing its table for a moment.
+ * Most opens are those of a program that starts. They concern no backup, so the relay lets them pass without asking.
+ * It loads no module, since even Socket takes longer to load than most commands take to run.
  */
-const RELAY = String.raw`use Socket;
-my ($address, $filter, $clone, $prctl, $seccomp, $ppoll, @command) = @ARGV;
-socket(my $kit, AF_UNIX, SOCK_STREAM, 0) and socketpair(my $here, my $there, AF_UNIX, SOCK_STREAM, 0) or die "socket: $!\n";
-connect($kit, pack_sockaddr_un($address)) or die "connect: $!\n";
+const RELAY = String.raw`
+my ($address, $filter, $clone, $prctl, $seccomp, $ppoll, $openat, @command) = @ARGV;
+sub reads_library {
+  my ($process, $call, $name, $flags) = unpack('x8 L x4 l x20 Q L', shift);
+  return if $call != $openat or $flags & ${WRITING_FLAGS};
+  open(my $memory, '<', "/proc/$process/mem") or return;
+  my $path;
+  sysseek($memory, $name, 0) and sysread($memory, $path, 256) and $path =~ m{${LIBRARY}};
+}
+socket(my $kit, 1, 1, 0) and socketpair(my $here, my $there, 1, 1, 0) or die "socket: $!\n";    # AF_UNIX, SOCK_STREAM
+connect($kit, pack('S Z108', 1, $address)) or die "connect: $!\n";
 my $sharer = syscall($clone + 0, 0x400 | 17, 0, 0, 0, 0);    # CLONE_FILES | SIGCHLD
 if ($sharer == 0) {
   recv($there, my $number, 16, 0);
@@ -104,7 +120,9 @@ if ($sharer == 0) {
       sysread($kit, $data, ${RESPONSE_BYTES}) or exit;
       ioctl($kernel, 0xc0182101, $data);    # SECCOMP_IOCTL_NOTIF_SEND
     } elsif ($called & 1) {
-      ioctl($kernel, 0xc0502100, $data) and syswrite($kit, $data, ${NOTIFICATION_BYTES});    # SECCOMP_IOCTL_NOTIF_RECV
+      ioctl($kernel, 0xc0502100, $data) or next;    # SECCOMP_IOCTL_NOTIF_RECV
+      if (reads_library($data)) { ioctl($kernel, 0xc0182101, my $passed = pack('a8 x12 L', $data, ${CONTINUE})) }
+      else { syswrite($kit, $data, ${NOTIFICATION_BYTES}) }
     } elsif ($called) { exit }
   }
 }
@@ -195,6 +213,6 @@ function filterFor({ calls, openFlags }: Watch): Buffer {
 
 /** The words to put before a command, so that each of these calls waits for an answer from the Unix socket. */
 export function relayWords(socket: string, watched: Watch): readonly string[] {
-  const ownCalls = (['clone', 'prctl', 'seccomp', 'ppoll'] as const).map((name) => `${numberOf(name)}`);
+  const ownCalls = (['clone', 'prctl', 'seccomp', 'ppoll', 'openat'] as const).map((name) => `${numberOf(name)}`);
   return ['perl', '-e', RELAY, '--', socket, filterFor(watched).toString('hex'), ...ownCalls];
 }
