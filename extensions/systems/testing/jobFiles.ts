@@ -9,7 +9,7 @@ import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts
 import type { Backups } from '../backups/driver.ts';
 import { Fence } from '../backups/job/fence/fence.ts';
 import { backupJob } from '../backups/job/open.ts';
-import { checkSystem } from '../check.ts';
+import { checkSystem, type SystemOptions } from '../check.ts';
 import type { OpenSystem } from '../driver.ts';
 import { Scope } from '../support/scope.ts';
 
@@ -33,7 +33,7 @@ export async function outputOf(script: string, keys: object = {}, folder?: strin
 
 /** The message of the first finding in the fixed scenarios with this text in their names, or else the verdict. */
 export async function outcomeOf(keys: object, scenario: string): Promise<string> {
-  const options = { scenarios: [scenario], runs: 0, bail: true, shrink: 0, jobs: 1 };
+  const options: SystemOptions = { scenarios: [scenario], runs: 0, bail: true, shrinkExecutions: 0, jobs: 1 };
   const { findings, verdict, interrupted } = await checkSystem(jobOf(keys), options);
   return findings[0]?.failure.message ?? interrupted?.message ?? verdict;
 }

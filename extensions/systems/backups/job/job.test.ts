@@ -113,7 +113,13 @@ describe.runIf(process.platform === 'linux')('a job that writes to a bucket', { 
   test('is refused the time of a listed object only on the real clock, and the verdict says so', async () => {
     const list = 'curl -fsS "$AWS_ENDPOINT_URL/$BUCKET?list-type=2"';
     const backup = `${overwriting.backup} && ${list} && { curl -fsSI $URL || curl -fsS -X DELETE $URL; }`;
-    const options = { runs: 0, bail: true, properties: ['SN-2'], scenarios: ['refuse each request once'] };
+    const options = {
+      runs: 0,
+      bail: true,
+      shrinkExecutions: 0,
+      properties: ['SN-2'],
+      scenarios: ['refuse each request once'],
+    };
     const checked = (clock: object) => checkSystem(jobOf({ ...overwriting, backup, keepDays: 1, ...clock }), options);
     expect(await checked({})).toMatchObject({
       findings: [],
