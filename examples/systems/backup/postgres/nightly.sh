@@ -4,7 +4,8 @@ set -euo pipefail
 
 cd "$BACKUP_DIR"
 exec 9<. && flock 9
-pg_dump --format=custom >.unfinished
+# Without the pipe, pg_dump reports success if the disk fills up at the end of the dump.
+pg_dump --format=custom | cat >.unfinished
 sync .unfinished
 mv .unfinished "$(date +%Y%m%d-%H%M%S).dump"
 
