@@ -57,8 +57,8 @@ describe('validate', () => {
     expect(await said('deviation: []\nprofile: starrocks-main\n')).toContain('did you mean deviations?');
     expect(await said('frontnds: []\n')).toContain('did you mean frontends?');
     expect(await said('frontend: []\n', 'cluster_snapshot.yaml')).toContain('did you mean frontends?');
-    expect(await said('services:\n  a: {}\n')).toMatch(
-      /none of the files .*: at its top it has services; expected cluster_sn/,
+    expect(await said('pipelines:\n  a: {}\n')).toMatch(
+      /none of the files .*: at its top it has pipelines; expected cluster_sn/,
     );
   });
 

@@ -1,6 +1,7 @@
 # MariaDB with semi-synchronous replication. The primary waits a day for a replica. With TIMEOUT_MS=10000, which is
 # MariaDB's default, it gives up after ten seconds and acknowledges writes that no replica has.
-# With WAIT_POINT=AFTER_SYNC, a partition can stop all writes: see ../found/mariadb-waits-for-a-lost-ack.bug-report.md.
+# With WAIT_POINT=AFTER_SYNC, a partition can stop all writes:
+# see examples/systems/found/mariadb-waits-for-a-lost-ack.bug-report.md.
 x-db: &db
   image: mariadb:10.11
   volumes: [/var/lib/mysql]
