@@ -13,7 +13,7 @@ export { differences, Folder, TooMuchData } from './folder.ts';
 export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';
 export { type CallPlace, type Image, type Inode, type Operation, pathsIn, type Recording } from './recording.ts';
 export { type CrashState, type CrashStates, crashStates } from './states.ts';
-export { hasPaused, readCalls } from './strace/calls.ts';
+export { readCalls } from './strace/calls.ts';
 export { type Injection, injectionAt, straceObstacle, straceWords, type TraceOptions } from './strace/command.ts';
 export { interpret, type Trace } from './strace/interpreter.ts';
 export { unseenIn } from './unseen.ts';

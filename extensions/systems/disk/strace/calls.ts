@@ -148,9 +148,3 @@ export function readCalls(files: readonly string[]): readonly Call[] {
     .flatMap((file) => new TraceReader(file).calls)
     .sort((one, other) => effectiveMs(one) - effectiveMs(other));
 }
-
-/** Whether an injection with the effect `pause` has stopped a process. SIGCONT lets it go on. */
-export function hasPaused(file: string): boolean {
-  for (const line of linesOf(file)) if (line.endsWith('--- stopped by SIGSTOP ---')) return true;
-  return false;
-}

@@ -1,6 +1,6 @@
 /**
- * Builds the strace command line that records a program's file operations, and can also slow its syncs down, fail one
- * system call or pause at it. It also tests whether strace works on this machine.
+ * Builds the strace command line that records a program's file operations, and can also slow its syncs down or fail one
+ * system call. It also tests whether strace works on this machine.
  */
 
 import { execFile } from 'node:child_process';
@@ -19,10 +19,8 @@ export interface Injection {
   readonly nth: number;
   /** Counts only the calls with this path, as `CallPlace` gives it. No other call is then recorded. */
   readonly path?: string;
-  /** A call that fails has no effect. `pause` lets the call happen, and stops its process with SIGSTOP. */
-  readonly effect: 'EIO' | 'ENOSPC' | 'pause';
-  /** Also hits each later call. */
-  readonly onward?: boolean;
+  /** A call that fails has no effect. */
+  readonly effect: 'EIO' | 'ENOSPC';
 }
 
 /** What strace does beside recording. */
@@ -57,10 +55,9 @@ export function injectionAt(place: CallPlace, effect: Injection['effect'], aim: 
   return aim === 'path' ? { call, nth: nthOnPath, path, effect } : { call, nth, effect };
 }
 
-function injectionWords({ call, nth, path, effect, onward }: Injection): readonly string[] {
-  const action = effect === 'pause' ? 'signal=STOP' : `error=${effect}`;
-  const when = `when=${Math.min(nth, LAST_INJECTABLE)}${onward ? '+' : ''}`;
-  return [`--inject=${call}:${action}:${when}`, ...(path === undefined ? [] : ['-P', path])];
+function injectionWords({ call, nth, path, effect }: Injection): readonly string[] {
+  const when = Math.min(nth, LAST_INJECTABLE);
+  return [`--inject=${call}:error=${effect}:when=${when}`, ...(path === undefined ? [] : ['-P', path])];
 }
 
 /**
@@ -73,8 +70,8 @@ export function straceWords(file: string, { delaysMs = {}, injection }: TraceOpt
     locate('strace'),
     '-DD',
     '--follow-forks',
-    // The filter spares the program a stop at each other call. But strace cannot deliver a signal from it.
-    ...(injection?.effect === 'pause' ? [] : ['--seccomp-bpf']),
+    // The filter spares the program a stop at each other call.
+    '--seccomp-bpf',
     '--quiet=all',
     '--decode-fds=path',
     '--strings-in-hex=all',
@@ -82,7 +79,7 @@ export function straceWords(file: string, { delaysMs = {}, injection }: TraceOpt
     '-ttt',
     '-T',
     `--output=${file}`,
-    `--signal=${injection?.effect === 'pause' ? 'STOP' : 'none'}`,
+    '--signal=none',
     '--raw=read,readv',
     `--trace=${RECORDED},${Object.values(REFUSED).join()}`,
     ...Object.entries(REFUSED).map(([error, calls]) => `--inject=${calls}:error=${error}`),

@@ -1,21 +1,9 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { folderWith, traced } from '../../testing/recordings.ts';
-import {
-  crashStates,
-  DiskModel,
-  differences,
-  Folder,
-  hasPaused,
-  injectionAt,
-  straceObstacle,
-  straceWords,
-  unseenIn,
-} from '../index.ts';
+import { crashStates, DiskModel, differences, Folder, injectionAt, straceObstacle, unseenIn } from '../index.ts';
 
 const SETUP = 'mkdir -p old/sub; seq 3000 >old/sub/f; ln old/sub/f hard; ln -s old/sub link; touch -d 2020-02-02 hard';
 const python = (code: string): string => `python3 -c 'import ctypes, mmap, os, threading\n${code}'`;
@@ -105,22 +93,6 @@ describe.skipIf(await straceObstacle())('with strace', () => {
     expect(failing('write(f, 2 bytes at 2)', 'path')).toEqual([1, ['write(f) failed with ENOSPC']]);
     expect(readFileSync(join(folder.path, 'f'), 'utf8')).toBe('a\n');
     expect(failing('fsync(f)', 'count')).toEqual([1, ['fsync(f) failed with ENOSPC']]);
-  });
-
-  test('a process pauses after one call, and goes on', async () => {
-    const { path } = folderWith('');
-    const file = join(tempFolder(), 'trace');
-    const injection = { call: 'write', nth: 2, path: join(path, 'f'), effect: 'pause' } as const;
-    const [program, ...args] = straceWords(file, { injection });
-    const child = spawn(program, [...args, 'bash', '-c', script], {
-      cwd: path,
-      timeout: 60_000,
-      killSignal: 'SIGKILL',
-    });
-    await vi.waitUntil(() => hasPaused(file), { timeout: 30_000 });
-    expect(readFileSync(injection.path, 'utf8')).toBe('a\nb\n');
-    child.kill('SIGCONT');
-    expect(await once(child, 'exit')).toEqual([0, null]);
   });
 });
 
