@@ -209,7 +209,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(answers.length).toBe(asked.length);
     expect(shown.length).toBe(asked.length);
     for (const [nth, form] of shown.entries()) expect(answers[nth]).toMatch(form);
-    const [, tables = ''] = /its `tables`\s+are:\n\n```json\n(.*?)```/s.exec(page) ?? [];
+    const [, tables = ''] = /`tables` of the observation is:\n\n```json\n(.*?)```/s.exec(page) ?? [];
     expect(JSON.parse(answers[3] ?? '').changes.tables).toEqual(JSON.parse(tables));
   });
 

@@ -111,7 +111,9 @@ const provocations: readonly Provocation[] = [
 describe.each(['ext4', 'XFS', 'btrfs'])('%s', (name) => {
   const kind = name.toLowerCase();
 
-  test.runIf(has(kind)).each([false, true])('does what findings say of it; journal committed: %s', (commits) => {
+  // A finding says that a loss can happen. The kernel may spoil an attempt by writing back early, as XFS does every 30 s.
+  const attempts = { retry: 3 };
+  test.runIf(has(kind)).each([false, true])('loses what findings say; journal committed: %s', attempts, (commits) => {
     const cases = provocations.filter((each) => each.commits === commits);
     for (const { model, kept, rule, leaves, run } of powerLoss(kind, cases, commits)) {
       const leavesThat = (crash: Crash) => isDeepStrictEqual(sketchOf(model.imageAfter(crash)), leaves);

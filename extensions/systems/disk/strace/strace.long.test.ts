@@ -3,7 +3,16 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { folderWith, traced } from '../../testing/recordings.ts';
-import { crashStates, DiskModel, differences, Folder, injectionAt, straceObstacle, unseenIn } from '../index.ts';
+import {
+  crashStates,
+  DiskModel,
+  differences,
+  Folder,
+  injectionAt,
+  straceObstacle,
+  straceWords,
+  unseenIn,
+} from '../index.ts';
 
 const SETUP = 'mkdir -p old/sub; seq 3000 >old/sub/f; ln old/sub/f hard; ln -s old/sub link; touch -d 2020-02-02 hard';
 const python = (code: string): string => `python3 -c 'import ctypes, mmap, os, threading\n${code}'`;
