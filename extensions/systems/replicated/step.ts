@@ -19,3 +19,6 @@ export type OwnStep =
 
 /** `stepSchema` says what each does. */
 export type ReplicatedStep = OwnStep | FaultStep;
+
+/** The longest time that a step `wait` may let pass. */
+export const LONGEST_WAIT_MS = 600_000;

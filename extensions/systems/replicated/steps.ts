@@ -19,7 +19,7 @@ import { faults } from '../faults/index.ts';
 import { lackingFor } from '../faults/selection.ts';
 import { actionOf, faultCases } from '../faults/steps.ts';
 import { rolesOf } from './scenario.ts';
-import type { NodeRef, OwnStep, ReplicatedStep } from './step.ts';
+import { LONGEST_WAIT_MS, type NodeRef, type OwnStep, type ReplicatedStep } from './step.ts';
 
 const movingRoles = new Map([
   ['newLeader', 'the node that leads next'],
@@ -34,7 +34,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
   startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
-  wait: ['Lets time pass.', { ms: between(0, 600_000) }],
+  wait: ['Lets time pass.', { ms: between(0, LONGEST_WAIT_MS) }],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
   countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],

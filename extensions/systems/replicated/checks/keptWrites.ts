@@ -23,13 +23,20 @@ import {
   writers,
 } from '../scenario.ts';
 import { answeredBeside, FORMER_LEADER, situations } from '../situations.ts';
-import type { NodeRef } from '../step.ts';
+import { LONGEST_WAIT_MS, type NodeRef } from '../step.ts';
 import { mayNeedOperator } from './availability.ts';
 
 const properties = ['DU-1'];
 
 function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
   return scenario(`${stale} starts alone`, writers, stop(stale), write, stop(...others), start(stale), patientRead);
+}
+
+/** The last resort for a node that starts slowly, and on which the client is stuck while it is frozen. */
+function startsAloneSlowly(stale: NodeRef, others: readonly NodeRef[], { settleMs }: Replicated) {
+  const outage = [stop(stale), write, stop(...others), start(stale)];
+  const wait = { do: 'wait', ms: Math.min(settleMs, LONGEST_WAIT_MS) } as const;
+  return scenario(`${stale} starts alone, and is given time`, ...outage, wait, patientRead);
 }
 
 /** Some nodes answer nobody until they have joined. The restart keeps the write out of the frozen node's sockets. */
@@ -50,7 +57,8 @@ function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Replicated)
   const started = startsAlone(stale, others);
   if (driver.freeze === undefined) return started;
   if (isDynamic(driver)) return [...resumesAfterEviction(stale, others), ...started];
-  return driver.readNode ? [...started, ...resumesAlone(stale, others)] : resumesAlone(stale, others);
+  if (driver.readNode === undefined) return resumesAlone(stale, others);
+  return [...started, ...resumesAlone(stale, others), ...startsAloneSlowly(stale, others, driver)];
 }
 
 /** The application may read from any one node, so each takes its turn while the others are taken away. */
