@@ -46,7 +46,8 @@ export default async function open(_size?: number, moreVariables: Record<string,
     dynamicQuorum: false,
     // A node that has missed a write gets its shard when the object is next read, or from a scanner that takes hours.
     lazyRepair: true,
-    settleMs: 40_000,
+    // A key stays locked for up to two minutes if the node that was writing it is killed.
+    settleMs: 130_000,
     jobs: 3,
     serverVersion: (await processes.run('minio', ['--version'])).replace(/ version| \(.*/gs, ''),
     start,
