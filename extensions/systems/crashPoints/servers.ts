@@ -1,6 +1,6 @@
 /**
- * Starts and stops a store's nodes while the fault `crash-points` tries its states, and notices servers that end by
- * themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
+ * Starts and stops a store's nodes on each state of their disks that a crash could leave, and notices servers that end
+ * by themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
  */
 
 import type { Store } from '../driver.ts';

@@ -1,7 +1,7 @@
 /**
- * Verifies that a driver's faults really work, by asking a stopped, frozen or cut-off node for writes that it cannot
- * have. A fault that the driver has failed to inject would otherwise be blamed on the store, as a write without a
- * quorum.
+ * Verifies that a driver's faults really work, by reading the copy of a stopped, frozen or cut-off node. If that copy
+ * has writes that were made during the fault, the driver has failed to inject it. That failure would otherwise be blamed
+ * on the store, as a write without a quorum.
  */
 
 import type { Replicated } from '../driver.ts';
