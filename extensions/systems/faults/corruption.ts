@@ -11,7 +11,7 @@ import { canLoseDisk, cannotRefill } from '../replicated/quorum.ts';
 import { write, writers } from '../replicated/scenario.ts';
 import { stayIdle } from '../sharded/scenarios.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
-import { placesOf, stepsOf, survives } from './goals.ts';
+import { extra, placesOf, stepsOf, survives } from './goals.ts';
 
 const name = 'corruption';
 const ways = ['flip', 'truncate'] as const;
@@ -60,6 +60,11 @@ const action: Action<Damage> = {
 
 const damaged = (parameters: Damage, node: string): FaultStep => stepsOf(name, parameters)(node);
 
+/** Damages three places in turn, since a flaw may need its fault more than once. */
+function damagedThrice(node: string): readonly FaultStep[] {
+  return [damaged({ pick: 1000 }, node), damaged({ how: 'truncate', pick: 7000 }, node), damaged({ pick: 9000 }, node)];
+}
+
 /** A file of one node is damaged. That must not cost the others' data. */
 export const corruption: Fault = {
   name,
@@ -79,21 +84,16 @@ export const corruption: Fault = {
     return [
       survives(name, 'a bit flips in a file of one node', writers, damaged({ how: 'flip', pick: 5000 }, 'follower1')),
       survives(name, 'a file of one node is truncated', write, damaged({ how: 'truncate', pick: 5000 }, 'follower1')),
+      extra(survives(name, 'files are damaged three times, idle', write, ...damagedThrice('follower1'))),
+      extra(survives(name, 'files are damaged three times, under load', writers, ...damagedThrice('follower1'))),
     ];
   },
   shardedGoals(driver) {
-    const flipped = survives(
-      name,
-      'a bit flips in a file of one node',
-      damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? ''),
-    );
-    const truncated = survives(
-      name,
-      'a file of one node is truncated, idle',
-      stayIdle,
-      write,
-      damaged({ how: 'truncate', pick: 3000 }, 'node1'),
-    );
-    return driver.replicas > 1 ? [flipped, { ...truncated, isExtra: true }] : [];
+    if (driver.replicas === 1) return [];
+    return [
+      survives(name, 'a bit flips in a file of one node', damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? '')),
+      extra(survives(name, 'files are damaged three times, idle', stayIdle, write, ...damagedThrice('node1'))),
+      extra(survives(name, 'files are damaged three times, under load', ...damagedThrice('node1'))),
+    ];
   },
 };

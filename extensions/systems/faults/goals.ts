@@ -35,6 +35,16 @@ export function survives<const Steps extends readonly Step[]>(
   return { properties: ['DU-1'], situation: tookEffect(fault), scenarios: [{ name, steps }] };
 }
 
+/** The same goal as one that runs only if there is time, and on which no verdict waits. */
+export function extra<Goal>(goal: Goal): Goal & { readonly isExtra: true } {
+  return { ...goal, isExtra: true };
+}
+
+/** The same steps three times in a row, since a flaw may need its fault more than once. */
+export function thrice<Each extends Step>(...steps: readonly Each[]): readonly Each[] {
+  return [...steps, ...steps, ...steps];
+}
+
 /** The nodes by their places in the driver's list: `node1`, `node2` and so on. */
 export function placesOf({ nodes }: { readonly nodes: readonly string[] }): readonly string[] {
   return nodes.map((_, nth) => `node${nth + 1}`);

@@ -22,9 +22,10 @@ import {
   writers,
 } from '../replicated/scenario.ts';
 import { settle, stayIdle } from '../sharded/scenarios.ts';
+import type { ShardStep } from '../sharded/step.ts';
 import type { Nodes } from '../store/nodes.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
-import { placesOf, stepsOf, survives } from './goals.ts';
+import { extra, placesOf, stepsOf, survives, thrice } from './goals.ts';
 
 const name = 'partition';
 const ways = ['apart', 'bridge', 'outgoing', 'incoming'] as const;
@@ -152,7 +153,12 @@ export const partition: Fault = {
     const all = placesOf(driver);
     const first = cut('apart', ...all.slice(0, 1));
     const steps = [first, write, settle, cut('apart', ...all.slice(-1)), write];
-    const idle = survives(name, 'a node is cut off, idle', stayIdle, write, ...steps, settle, first, write);
-    return driver.replicas > 1 ? [survives(name, 'a node is cut off', ...steps), { ...idle, isExtra: true }] : [];
+    const again = thrice<ShardStep>(first, write, settle);
+    if (driver.replicas === 1) return [];
+    return [
+      survives(name, 'a node is cut off', ...steps),
+      extra(survives(name, 'a node is cut off three times, idle', stayIdle, write, ...again)),
+      extra(survives(name, 'a node is cut off three times, under load', ...again)),
+    ];
   },
 };

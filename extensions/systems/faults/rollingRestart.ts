@@ -9,7 +9,7 @@ import type { Replicated } from '../driver.ts';
 import { type ReplicatedGoal, rolesOf, write, writers } from '../replicated/scenario.ts';
 import { stayIdle } from '../sharded/scenarios.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
-import { placesOf, stepsOf, survives } from './goals.ts';
+import { extra, placesOf, stepsOf, survives } from './goals.ts';
 
 const name = 'rolling-restart';
 const IN_TURN = 'the nodes are shut down in turn';
@@ -47,12 +47,15 @@ const action: Action<Pace> = {
 const patiently = stepsOf<Pace>(name, { patient: true });
 
 function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
-  const slowly = patiently(...rolesOf(driver));
+  const roles = rolesOf(driver);
+  const leader = patiently(driver.leader ? 'newLeader' : 'leader');
+  // Both the leader and a follower are shut down three times, since a flaw may need its fault more than once.
+  const slowly = [patiently(...roles), leader, leader, patiently(...roles.slice(0, 1))];
   const served = { properties: ['DU-1', 'WQ-12', 'RD-1'], isExtra: true };
   return [
-    survives(name, IN_TURN, writers, stepsOf(name)(...rolesOf(driver))),
-    { ...survives(name, 'nodes are shut down for a while, idle', write, slowly), ...served },
-    { ...survives(name, 'nodes are shut down for a while, under load', writers, slowly), ...served },
+    survives(name, IN_TURN, writers, stepsOf(name)(...roles)),
+    { ...survives(name, 'nodes are shut down for a while, idle', write, ...slowly), ...served },
+    { ...survives(name, 'nodes are shut down for a while, under load', writers, ...slowly), ...served },
   ];
 }
 
@@ -73,9 +76,6 @@ export const rollingRestart: Fault = {
   replicatedGoals,
   shardedGoals: (driver) => [
     survives(name, IN_TURN, stepsOf(name)(...placesOf(driver))),
-    {
-      ...survives(name, 'nodes are shut down for a while, idle', stayIdle, write, patiently(...placesOf(driver))),
-      isExtra: true,
-    },
+    extra(survives(name, 'nodes are shut down for a while, idle', stayIdle, write, patiently(...placesOf(driver)))),
   ],
 };

@@ -5,13 +5,14 @@
  */
 
 import type { Fault } from '../faults/fault.ts';
-import { placesOf, stepsOf, wasInForce } from '../faults/goals.ts';
+import { placesOf, stepsOf, thrice, wasInForce } from '../faults/goals.ts';
 import type { Sharded } from './driver.ts';
 import { type ShardGoal, settle, stayIdle } from './scenarios.ts';
+import type { ShardStep } from './step.ts';
 
 const write = { do: 'write' } as const;
 
-/** The goals of the grid. The fault spreads twice in each, since a flaw may need it more than once. */
+/** The goals of the grid. The fault spreads three times in each. */
 export function gridGoals(faults: readonly Fault[], driver: Sharded): readonly ShardGoal[] {
   const all = placesOf(driver);
   const majority = all.slice(0, Math.floor(all.length / 2) + 1);
@@ -20,10 +21,21 @@ export function gridGoals(faults: readonly Fault[], driver: Sharded): readonly S
     const hit = stepsOf(action.name);
     const spread = [hit(...all.slice(0, 1)), write, hit(...majority), write, hit(...all)];
     const goal = { properties: ['DU-1', 'WQ-6', 'SC-24'], situation: wasInForce(name), isExtra: true };
-    const steps = [write, ...spread, settle, ...spread];
+    const steps = [write, ...thrice<ShardStep>(...spread, settle)];
     return [
       { ...goal, scenarios: [{ name: `${name} spreads to all nodes, idle`, steps: [stayIdle, ...steps] }] },
       { ...goal, scenarios: [{ name: `${name} spreads to all nodes, under load`, steps }] },
     ];
   });
+}
+
+/** Loses a disk three times, idle and under load. Each lost node is replaced at once. */
+export function lostDiskGoals(driver: Sharded): readonly ShardGoal[] {
+  if (driver.replace === undefined || driver.replicas === 1) return [];
+  const goal = { properties: ['DU-1', 'SC-24'], situation: wasInForce('loss'), isExtra: true };
+  const steps = [write, ...thrice<ShardStep>({ do: 'lose', node: 1 }, { do: 'start' }, write, settle)];
+  return [
+    { ...goal, scenarios: [{ name: 'a disk is lost three times, idle', steps: [stayIdle, ...steps] }] },
+    { ...goal, scenarios: [{ name: 'a disk is lost three times, under load', steps }] },
+  ];
 }

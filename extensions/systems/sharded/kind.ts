@@ -10,7 +10,7 @@ import type { Kind } from '../kind.ts';
 import { dispensableOnStores, notTriedOn, storeMembers } from '../store/kind.ts';
 import { checks } from './checks/index.ts';
 import type { Sharded } from './driver.ts';
-import { gridGoals } from './grid.ts';
+import { gridGoals, lostDiskGoals } from './grid.ts';
 import { ShardSession } from './session.ts';
 import type { ShardStep } from './step.ts';
 import { describeStep, faultsOf, lacking, machineFaults, randomScenario, stepSchema } from './steps.ts';
@@ -45,6 +45,7 @@ export const sharded: Kind<Sharded, ShardStep> = {
       ...ofChecks,
       ...offered.flatMap((fault) => fault.shardedGoals?.(driver) ?? []),
       ...gridGoals(offered, driver),
+      ...lostDiskGoals(driver),
     ];
   },
   faults: machineFaults,

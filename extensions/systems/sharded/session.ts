@@ -95,7 +95,7 @@ export class ShardSession implements Session<ShardStep> {
     const cluster = this.#cluster;
     if (node === undefined || !cluster.nodes.outages.isFaultless) return;
     await this.#regainControl();
-    if (losesDisk) await cluster.startLoad();
+    if (losesDisk && !this.#staysIdle) await cluster.startLoad();
     if (!(await cluster.liveness.until(() => true)) || !cluster.canLose(node)) return;
     this.#isForgotten = false;
     await cluster.stop(node, losesDisk);

@@ -23,7 +23,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   lose: ['The same, and its disk is lost.', { node }],
   write: ['Writes a batch, and reads all.', {}],
   startWriters: ['Starts writers and readers at full speed, as every fault but `crash` does.', {}],
-  stayIdle: ['Keeps the faults of the machines from starting writers, until the scenario ends.', {}],
+  stayIdle: ['Keeps faults from starting writers, until the scenario ends.', {}],
   start: ['Ends all faults, and starts the nodes that are down.', {}],
   addNode: ['Adds an empty node.', {}],
   throttle: ['Slows copies down until the next `settle`.', {}],

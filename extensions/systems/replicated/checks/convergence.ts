@@ -131,16 +131,14 @@ function abandonedWrite(driver: Replicated): ReplicatedGoal {
 }
 
 /** Without `readNode`, only the application's reads tell whether these disks were filled. */
-function lostInTurn(driver: Replicated): ReplicatedGoal {
-  const steps = followersOf(driver)
-    .slice(0, 2)
-    .map((node) => ({ do: 'replace', node }) as const);
-  return {
-    properties: ['DU-1', 'SC-11'],
-    situation: wasInForce('crash'),
-    isExtra: true,
-    scenarios: scenario('disks are lost in turn, idle', write, ...steps),
-  };
+function lostInTurn(driver: Replicated): readonly ReplicatedGoal[] {
+  const [first = 'follower1', second = first] = followersOf(driver);
+  const steps = [first, second, first].map((node) => ({ do: 'replace', node }) as const);
+  const goal = { properties: ['DU-1', 'SC-11'], situation: wasInForce('crash'), isExtra: true };
+  return [
+    { ...goal, scenarios: scenario('disks are lost in turn, idle', write, ...steps) },
+    { ...goal, scenarios: scenario('disks are lost in turn, under load', writers, ...steps) },
+  ];
 }
 
 function goals(driver: Replicated): readonly ReplicatedGoal[] {
@@ -173,7 +171,7 @@ function goals(driver: Replicated): readonly ReplicatedGoal[] {
     ...(survivesOutage && hasFailover ? [abandonedWrite(driver)] : []),
     ...(survivesOutage && driver.compact ? [compacted] : []),
     emptied,
-    ...(driver.replace && cannotRefill(driver) === undefined ? [lostInTurn(driver)] : []),
+    ...(driver.replace && cannotRefill(driver) === undefined ? lostInTurn(driver) : []),
   ];
 }
 
