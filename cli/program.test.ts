@@ -146,7 +146,7 @@ test('spec lists the clauses with their properties, and what the kit has for eac
   );
   expect([spec.code, covered.code]).toEqual([0, 0]);
   const one = await tabletproof(['spec', 'r03']);
-  expect(one.out).toMatch(/^R03 \(replication\): a load succeeds exactly when/);
+  expect(one.out).toMatch(/^R03 \(replication\): a write succeeds exactly when/);
   expect(one.out).toContain('majority-of-even-is-half');
   const property = (await tabletproof(['spec', 'wq-8'])).out.replace(/\s+/g, ' ');
   expect(property).toMatch(

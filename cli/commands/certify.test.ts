@@ -15,7 +15,7 @@ describe('certify', () => {
   test('of the reference prints every property and writes a report', { tags: 'long' }, async () => {
     const out = join(folder, 'reference');
     const { code, out: text, err } = await tabletproof(['certify', ...short, '--verbose', '--out', out]);
-    expect(text).toMatch(/^property +level +verdict +exercised +clauses +promise\n/);
+    expect(text).toMatch(/^property +level +verdict +exercised +clauses +promise$/m);
     expect(text).toMatch(/\nWQ-1 +must +pass +\d+ +R03 +\w/);
     expect(text).toContain(`report: ${join(out, 'report.html')}`);
     // So few runs leave something vacuous.

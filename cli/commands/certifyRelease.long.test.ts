@@ -128,7 +128,8 @@ test('a run that was killed goes on with what it had found', { timeout: 300_000 
   // The time is used up, so whatever is reported comes from the checkpoint.
   const resumed = await certify(...endless, '--resume', '--time', '1s');
   expect(resumed.err).toContain('resuming after');
-  expect(resumed.out).toContain('wrong number of rows (SQL-11)');
+  // The kill may have come before the finding was confirmed, and the two cases are worded differently.
+  expect(resumed.out).toMatch(/wrong number of rows \(SQL-11\)|SQL-11: wrong number of rows/);
   expect(saved()).toBe('');
 });
 

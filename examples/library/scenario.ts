@@ -32,7 +32,7 @@ console.log(sound.failures.length, sound.trace[2]?.outcome.kind); // prints 0 re
 // `Rules` lists every decision that can be replaced.
 const rules = withFault({ loadSucceeds: () => true });
 const faulty = await executeScenario(memoryAdapter(profile, { rules }), scenario, judges, profile);
-console.log(faulty.failures[0]?.message); // prints the load succeeded, but tablet 10011 (t1.p1[0]) has 2 of 3 replicas with its data
+console.log(faulty.failures[0]?.message); // prints the write succeeded, but tablet 10011 (t1.p1[0]) has 2 of 3 replicas with its data
 
 // The same for clusters with shared data: no job starts after the first hour.
 const sharedData = { volumes: [{ name: 'v1', location: 's3://bucket/a' }], frontends: ['fe1'], computeNodes: ['cn1'] };
