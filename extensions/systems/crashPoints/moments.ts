@@ -43,7 +43,7 @@ interface Script {
 export async function startAndWrite({ servers, writer }: Stage, isFirstStart = false): Promise<void> {
   const { driver, run } = servers;
   await servers.start();
-  const waited = await servers.waitForService(writer.write, driver.nodes, run.settleMs * (isFirstStart ? 0.5 : 2));
+  const waited = await servers.waitForService(writer.write, driver.nodes, 2 * run.settleMs);
   if (waited.is === 'exited') throw new NotRecorded(`under strace, ${waited.exit.text}`);
   if (waited.is === 'late' && isFirstStart)
     throw new NotRecorded('the store takes no write without the setup of its driver');

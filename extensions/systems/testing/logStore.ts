@@ -3,6 +3,7 @@
  * `crash-points`. Its server is `logStore.py`, which lists the flaws that can be switched on.
  */
 
+import { execFileSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -14,10 +15,12 @@ const server = fileURLToPath(new URL('logStore.py', import.meta.url));
 /** One node for each flaw, or for `none`. The client sends each write to all of them, and reads from the first. */
 export async function logStore(...flaws: readonly string[]): Promise<Replicated> {
   const processes = new Processes();
+  // The python3 of a version manager is a script, which would take longer than the server at each of hundreds of starts.
+  const python = execFileSync('python3', ['-Sc', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
   const nodes = [...'abc'].slice(0, flaws.length);
   const port = await ports(nodes);
   const start = async (node: string) =>
-    processes.start(node, 'python3', ['-S', server, flaws[nodes.indexOf(node)] ?? '', `${port[node]}`]);
+    processes.start(node, python, ['-S', server, flaws[nodes.indexOf(node)] ?? '', `${port[node]}`]);
   async function ask(node: string, line: string): Promise<readonly string[]> {
     const [status, ...words] = (await text(connect(port[node] ?? 0, '127.0.0.1').end(line))).split(' ');
     return status === 'ok' ? words : Promise.reject(new Error(`${node} gave no answer`));
