@@ -102,3 +102,24 @@ test('only the gate publishes ports, and only it is on a network that is not clo
   expect(JSON.stringify(services.a)).not.toMatch(/real-db|traefik/);
   expect(services[holderOf('a')]?.networks).toEqual({ lan: { aliases: ['a', 'real-db', 'database'] } });
 });
+
+test.each([
+  [{ subnet: '172.28.0.0/24' }, ['172.28.0.253', '172.28.0.252', '172.28.0.251']],
+  [{ subnet: '172.28.0.0/16', ip_range: '172.28.5.0/28' }, ['172.28.5.14', '172.28.5.13', '172.28.5.12']],
+  [
+    { subnet: '172.28.0.0/24', gateway: '172.28.0.253', aux_addresses: { nas: '172.28.0.251' } },
+    ['172.28.0.252', '172.28.0.250', '172.28.0.249'],
+  ],
+])('no container can take the fixed address of one that starts later, in %o', (subnet, [ofB, ofInit, ofGate]) => {
+  const at = (ipv4_address: string) => ({ networks: { lan: { ipv4_address } } });
+  const anywhere = { networks: { lan: null, default: null } };
+  const proxy = { ...at('172.28.0.254'), depends_on: { init: { condition: 'service_started' } } };
+  const networks = { lan: { ipam: { config: [{ subnet: 'fd00::/64' }, subnet] } }, default: {} };
+  const file = rewritten(clusterOf({ a: at('172.28.0.2'), b: anywhere, init: anywhere, proxy }, {}, { networks }));
+  const addressesIn = (network: string) =>
+    [holderOf('a'), holderOf('b'), 'init', 'proxy', GATE].flatMap(
+      (name) => file.services[name]?.networks?.[network]?.ipv4_address ?? [],
+    );
+  expect(addressesIn('lan')).toEqual(['172.28.0.2', ofB, ofInit, '172.28.0.254', ofGate]);
+  expect(addressesIn('default')).toEqual([]);
+});

@@ -6,9 +6,9 @@
  * - The gate relays ports on 127.0.0.1 to the services, since Docker publishes no port of a closed network.
  * - The copier fills the volumes that replace folders of the host, before any other service starts.
  */
-import { isIPv6 } from 'node:net';
 import type { Cluster, Endpoint } from '../file/cluster.ts';
 import { type Attachment, mapValues, type Network, type Service, type Settings, without } from '../file/project.ts';
+import { ipv4Subnets, withAllAddresses } from './addresses.ts';
 import type { Access, Storage, Volume } from './storage.ts';
 
 export const GATE = 'tabletproof-gate';
@@ -73,10 +73,6 @@ export function namesOf({ project }: Cluster, name: string): readonly string[] {
     ...links.map(([linked, alias]) => (linked === name ? alias : undefined)),
   ];
   return [...new Set(all.flatMap((each) => each ?? []))];
-}
-
-function ipv4Subnets({ ipam }: Network) {
-  return (ipam?.config ?? []).filter(({ subnet = '' }) => !isIPv6(subnet.replace(/\/.*/, '')));
 }
 
 /** Whether the file fixes addresses, so that only one copy of it can run at a time. */
@@ -159,13 +155,11 @@ function withHolder(name: string, service: Service, copy: Copy): Record<string, 
   };
 }
 
-function gate(cluster: Cluster, copy: Copy, networks: readonly string[], others: readonly string[]): Service {
+function gate(cluster: Cluster, copy: Copy, networks: readonly string[]): Service {
   const relays = gatePorts(cluster).map(
     ([{ service, port }, own]) =>
       `socat -b65536 TCP4-LISTEN:${own},fork,reuseaddr,nodelay,backlog=256 TCP4:${service}:${port},nodelay &`,
   );
-  // Where addresses are fixed, the gate comes last, or it could be given one of them.
-  const earlier = hasFixedSubnets(cluster) ? others.filter((name) => name !== COPIER) : [];
   return {
     ...commonSettings(copy),
     image: copy.toolImage,
@@ -176,7 +170,6 @@ function gate(cluster: Cluster, copy: Copy, networks: readonly string[], others:
     dns: ['127.0.0.1'],
     networks: Object.fromEntries([OUTER_NETWORK, ...networks].map((network) => [network, null])),
     ports: gatePorts(cluster).map(([, target]) => ({ target, host_ip: '127.0.0.1' })),
-    depends_on: Object.fromEntries(earlier.map((name) => [name, { condition: 'service_started' }])),
   };
 }
 
@@ -224,7 +217,7 @@ export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritt
     labels,
   };
   return {
-    services: { ...services, [GATE]: gate(cluster, copy, joined, Object.keys(services)) },
+    services: withAllAddresses({ ...services, [GATE]: gate(cluster, copy, joined) }, project.networks ?? {}),
     networks: {
       ...Object.fromEntries(joined.map((name) => [name, closedNetwork(project.networks?.[name] ?? {}, copy)])),
       [OUTER_NETWORK]: outer,

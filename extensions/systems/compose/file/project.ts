@@ -82,8 +82,16 @@ export interface GrantedFile {
   readonly environment?: string;
 }
 
+/** An entry of a network's `ipam.config`. */
+export interface Subnet {
+  readonly subnet?: string;
+  readonly ip_range?: string;
+  readonly gateway?: string;
+  readonly aux_addresses?: Readonly<Record<string, string>>;
+}
+
 export interface Network {
-  readonly ipam?: { readonly config?: readonly { readonly subnet?: string }[] };
+  readonly ipam?: { readonly config?: readonly Subnet[] };
 }
 
 export interface Project {
@@ -142,7 +150,14 @@ const service = open<KnownSettings>({
   ),
 });
 
-const subnets = listOf(open<{ subnet?: string }>({ subnet: optional(words) }));
+const subnets = listOf(
+  open<Subnet>({
+    subnet: optional(words),
+    ip_range: optional(words),
+    gateway: optional(words),
+    aux_addresses: optional(mapOf(words)),
+  }),
+);
 const network = open<Network>({ ipam: optional(open<NonNullable<Network['ipam']>>({ config: optional(subnets) })) });
 
 /** Checks what Compose has printed, which may be of a release that the kit does not know. */
