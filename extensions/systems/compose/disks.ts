@@ -47,8 +47,9 @@ const FILL = `filler=/disks/$1/.tabletproof-filler
 const FREE = 'rm -f /disks/$1/.tabletproof-filler; sync /disks/$1';
 const EXPECT_MEMORY = `[ $(findmnt --bytes --noheadings --output AVAIL /images) != 0 ] ||
   { echo "the engine's memory for disks has run out"; exit 1; }`;
+/** The filler is left out, since reading its gigabytes would take longer than the fault may. */
 const FIND_MARK = `mark=$1; shift
-  find "$@" -name "*$mark*" ! -name '.tabletproof-*' | grep -q . || grep -rqaF -D skip -e "$mark" "$@" && echo found || :`;
+  find "$@" -name "*$mark*" ! -name '.tabletproof-*' | grep -q . || grep -rqaFz -D skip --exclude='.tabletproof-*' -e "$mark" "$@" && echo found || :`;
 
 /** What the disks of one copy are made with. */
 export interface DiskOptions {
