@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { ReadOptions } from '../../adapters/clusterSnapshotFile/read.ts';
 import { decodeText } from '../../adapters/documents/decode.ts';
@@ -28,12 +29,14 @@ import { expectedKeys, yamlKindOf } from './yamlKinds.ts';
 /**
  * Checks a file as what it is meant to be, which its name and what stands at its top tell.
  *
- * @param path the file; `-` is standard input.
+ * @param path the file, or compose files with commas between them; `-` is standard input.
  * @param options the leader and the profile, for a `cluster_snapshot.yaml`.
  * @throws MissingInputError when there is no such file or it cannot be read.
  * @throws DataError when it is far too large, or no good recording.
  */
 export async function checkFile(path: string, options: ReadOptions, context: Context): Promise<CheckedFile> {
+  if (/\.ya?ml,/i.test(path) && !existsSync(path))
+    return (await import('../../extensions/systems/cli/checkCompose.ts')).checkComposeFiles(path);
   if (/\.jsonl(\.gz)?$/i.test(path) && (await holdsHistories(path))) {
     await (await import('../../extensions/systems/history/read.ts')).expectWholeHistory(path);
     return { kind: 'history' };

@@ -20,6 +20,14 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
     const check = (value: unknown) => checkBlockForm(isObject(value) ? value['x-tabletproof'] : undefined);
     return checkedAs({ parse: parseAnyYaml, check }, text, 'block for a compose file');
   }
-  storageFor(clusterIn(await readComposeFiles(path)), new Map());
+  return checkComposeFiles(path);
+}
+
+/**
+ * @param target one file, or several with commas between them.
+ * @throws DataError
+ */
+export async function checkComposeFiles(target: string): Promise<CheckedFile> {
+  storageFor(clusterIn(await readComposeFiles(target)), new Map());
   return { kind: 'compose file' };
 }
