@@ -23,6 +23,11 @@ x-tabletproof:
   dynamicQuorum: false
   lazyRepair: true
   settleMs: 45000
+  # mc reports success also if a drive is offline, and so was not healed. The kit repeats a repair that fails.
   repair:
     - service: minio1
-      run: MC_HOST_own="http://$$MINIO_ROOT_USER:$$MINIO_ROOT_PASSWORD@127.0.0.1:9000" mc admin heal --recursive --force own
+      run: |
+        export MC_HOST_own="http://$$MINIO_ROOT_USER:$$MINIO_ROOT_PASSWORD@127.0.0.1:9000"
+        case $$(mc admin info own) in *'4 drives online'*) ;; *) echo 'a drive is offline'; exit 1 ;; esac
+        healed=$$(mc admin heal --recursive --force --json own)
+        case $$healed in *'"state":"offline"'* | *'"state":"missing"'*) echo 'an object lacked a shard'; exit 1 ;; esac
