@@ -15,6 +15,7 @@ import { Engine } from './engine/engine.ts';
 import { composeSystem } from './index.ts';
 
 const IMAGE = 'valkey/valkey:9';
+const DISK_GIGABYTES = 3;
 const soon = { timeout: 120_000, interval: 200 };
 
 /** Written with the habits of public files. The image has only a shell and the server. */
@@ -52,17 +53,24 @@ const inside = (service: string, script: string) => docker('exec', containerOf(s
 const reaches = (from: string, host: string, port = 6379) =>
   !/Could not connect/.test(inside(from, `valkey-cli -t 2 -h ${host} -p ${port} ping 2>&1 || :`));
 
+/** Loop devices belong to the whole machine, where other tests may have some. Those of this test have a size of their own. */
+function disks(): readonly string[] {
+  const lister = ['--list', '--noheadings', '--raw', '--output', 'NAME,BACK-FILE'];
+  return lines(execFileSync('losetup', lister, { encoding: 'utf8' })).filter((line) => {
+    const [, name, file] = /^\/dev\/(\w+) \/(?:images\/)?(disk\d+|trial)\b/.exec(line) ?? [];
+    if (file === undefined) return false;
+    return (
+      file === 'trial' || Number(readFileSync(`/sys/block/${name}/size`, 'utf8')) * 512 === DISK_GIGABYTES * 2 ** 30
+    );
+  });
+}
+
 function everything() {
-  const loopDevices = readdirSync('/sys/block').filter((name) => name.startsWith('loop'));
-  const backingFileOf = (name: string) =>
-    readdirSync(`/sys/block/${name}`).includes('loop')
-      ? readFileSync(`/sys/block/${name}/loop/backing_file`, 'utf8')
-      : '';
   return {
     containers: lines(docker('ps', '-aq')),
     volumes: lines(docker('volume', 'ls', '-q')),
     networks: lines(docker('network', 'ls', '-q')),
-    disks: loopDevices.map(backingFileOf).filter((file) => /^\/(images\/)?(disk\d+|trial)$/m.test(file)),
+    disks: disks(),
   };
 }
 
@@ -78,7 +86,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
     const texts = {
       'compose.yaml': composeFile,
       'compose.override.yaml': 'services: { replica: { hostname: overridden } }',
-      'tabletproof.yaml': 'x-tabletproof: { client: redis, nodes: [primary, replica], jobs: 1 }',
+      'tabletproof.yaml': `x-tabletproof: { client: redis, nodes: [primary, replica], jobs: 1, diskGigabytes: ${DISK_GIGABYTES} }`,
       '.env': "PASSWORD='s3cr$et pass'",
       'real-data/keep.txt': 'precious',
       'settings/server.conf': 'precious',
@@ -96,7 +104,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
       'infinity',
     );
     docker('exec', 'cache-primary', 'sh', '-c', 'echo precious >/data/keep.txt');
-    before = everything();
+    before = { ...everything(), disks: [] };
     driver = await scope.run(composeSystem(files.join()));
   });
 
@@ -192,6 +200,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
   });
 
   test('after the end nothing is left, and the volume and the folders are as they were', async () => {
+    expect(disks().length).toBeGreaterThanOrEqual(2);
     await driver.close();
     await expect.poll(everything, soon).toEqual(before);
     expect(docker('exec', 'cache-primary', 'sh', '-c', 'ls /data; cat /data/keep.txt')).toBe('keep.txt\nprecious');
@@ -206,6 +215,11 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
     await expect.poll(() => containerOf('primary'), soon).not.toBe('');
     kit.kill('SIGKILL');
     await expect.poll(everything, soon).toEqual(before);
+  });
+
+  test('validate takes both files as the target names them', () => {
+    const said = execFileSync(process.execPath, [builtProgram, 'validate', files.join()], { encoding: 'utf8' });
+    expect(said).toMatch(/^valid .* compose file$/m);
   });
 
   test('a means that does not work gives its cause', async () => {
