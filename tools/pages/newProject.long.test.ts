@@ -74,9 +74,10 @@ describe('the README', { timeout: TIMEOUT_MS }, () => {
     await expectWithDocker('needs Docker', 'valkey');
   });
 
-  test.runIf(hasEngine && isWhole)('MariaDB and MinIO conform (needs Docker and root)', () =>
-    expectWithDocker('needs Docker and several minutes', 'mariadb minio'),
-  );
+  test.runIf(hasEngine && isWhole)('MariaDB conforms, and MinIO does not (needs Docker and root)', async () => {
+    await expectWithDocker('needs Docker and MariaDB', 'mariadb');
+    await expectWithDocker('needs Docker and MinIO', 'minio');
+  });
 });
 
 /** The page shows one real run. This leaves open what depends on timing: numbers, answers, and which node is first. */
