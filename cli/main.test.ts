@@ -52,6 +52,7 @@ describe('over the wire', { tags: 'long' }, () => {
       '10',
       '--shrink',
       '5',
+      '--bail',
       '--format',
       'json',
       '--out',

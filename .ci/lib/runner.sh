@@ -130,6 +130,9 @@ main() {
   # What stages share: installed programs, the tarball and their results. A stage may read it as another user.
   work=$(mktemp -d)
   chmod 755 "$work"
+  mkdir "$work/bin"
+  # The python3 of a version manager is a script that takes longer than Python itself, and tests start it hundreds of times.
+  ! type -P python3 >/dev/null || ln -s "$(python3 -c 'import sys; print(sys.executable)')" "$work/bin/python3"
   export TABLETPROOF_CI_WORK=$work TABLETPROOF_TEST_WHOLE=$whole
   trap finish EXIT
   if [ $# -gt 0 ]; then in_turn "$@"; else all_stages; fi
