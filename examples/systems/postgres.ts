@@ -2,7 +2,7 @@
 // Needs postgres, initdb and pg_basebackup on the PATH, and: npm install --save-dev pg
 import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Processes, ports, postgresClient, type Replicated, retry } from 'tabletproof/systems';
 
@@ -28,6 +28,8 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
       'synchronous_standby_names=ANY 1 (b, c)',
       ...moreSettings,
     ];
+    // A crash during a start can leave this file empty, and the server then waits for an operator to remove it.
+    rmSync(join(processes.folder(node), 'data', 'postmaster.pid'), { force: true });
     processes.start(node, 'postgres', ['-D', 'data', ...settings.flatMap((each) => ['-c', each])], options);
   }
 
