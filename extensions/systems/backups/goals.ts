@@ -64,7 +64,7 @@ export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolea
 /** One run with each fault, so that even a slow job has soon met them all. The later scenarios decide. */
 function firstTries(): readonly Goal[] {
   const ofSource = sourceFaults.filter((fault) => fault !== 'changing' && fault !== 'empty');
-  const faults: readonly FirstFault[] = ['outage', ...ofSource, ...sweptFaults, 'empty'];
+  const faults: readonly FirstFault[] = ['outage', ...ofSource, ...sweptFaults, 'refuse-retries', 'empty'];
   return faults.map((fault) => {
     const step = { do: 'once', fault } as const;
     const ofFault = sourceFaults.find((each) => each === fault);
