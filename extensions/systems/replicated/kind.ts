@@ -35,8 +35,9 @@ function notTried(driver: Replicated): readonly string[] {
   return [
     `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
     `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', or in a bridged or one-way partition' : ''}`,
+    'demanding that writes fail while the disks of a majority are full, since a store may have set space aside',
     ...(hasFailover
-      ? []
+      ? ['judging a stall beside one frozen or cut-off node that does not come again with another node']
       : ['whether a follower keeps its copy through a crash or a power loss, since the fixed leader refills it']),
     ...(driver.compact ? [] : [`catching up after the log was discarded (${adviceFor(['compact'], driver)})`]),
     ...(driver.dynamicQuorum === undefined && isDynamic(driver)
