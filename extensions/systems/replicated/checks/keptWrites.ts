@@ -33,9 +33,10 @@ function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
 }
 
 /** The last resort for a node that starts slowly, and on which the client is stuck while it is frozen. */
-function startsAloneSlowly(stale: NodeRef, others: readonly NodeRef[], { settleMs }: Replicated) {
-  const outage = [stop(stale), write, stop(...others), start(stale)];
-  const wait = { do: 'wait', ms: Math.min(settleMs, LONGEST_WAIT_MS) } as const;
+function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Replicated): ReplicatedGoal['scenarios'] {
+  if (driver.readNode === undefined || driver.freeze === undefined) return [];
+  const outage = [stop(stale), write, stop(...all.filter((each) => each !== stale)), start(stale)];
+  const wait = { do: 'wait', ms: Math.min(driver.settleMs, LONGEST_WAIT_MS) } as const;
   return scenario(`${stale} starts alone, and is given time`, ...outage, wait, patientRead);
 }
 
@@ -57,8 +58,7 @@ function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Replicated)
   const started = startsAlone(stale, others);
   if (driver.freeze === undefined) return started;
   if (isDynamic(driver)) return [...resumesAfterEviction(stale, others), ...started];
-  if (driver.readNode === undefined) return resumesAlone(stale, others);
-  return [...started, ...resumesAlone(stale, others), ...startsAloneSlowly(stale, others, driver)];
+  return driver.readNode ? [...started, ...resumesAlone(stale, others)] : resumesAlone(stale, others);
 }
 
 /** The application may read from any one node, so each takes its turn while the others are taken away. */
@@ -72,8 +72,12 @@ function staleReadGoals(driver: Replicated): readonly ReplicatedGoal[] {
     scenarios,
   });
   const places = placesOf(driver);
+  const waysFor = (stale: NodeRef) => [
+    ...leftBehind(stale, places, driver),
+    ...startsAloneSlowly(stale, places, driver),
+  ];
   const ofNodes = driver.nodes.flatMap((node, nth) =>
-    node === driver.fixedLeader ? [] : goal(node, leftBehind(`node${nth + 1}`, places, driver)),
+    node === driver.fixedLeader ? [] : goal(node, waysFor(`node${nth + 1}`)),
   );
   if (driver.leader === undefined || driver.freeze === undefined) return ofNodes;
   return [...ofNodes, goal(FORMER_LEADER, leftBehind('leader', rolesOf(driver), driver).toReversed())];
