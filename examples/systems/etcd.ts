@@ -31,7 +31,7 @@ export default async function open(size = 3, ...moreFlags: string[]): Promise<Re
     quorum: (size + 1) / 2,
     monotonicReads: true,
     settleMs: 20_000,
-    jobs: 3,
+    jobs: 4,
     start,
     stop: processes.stop,
     freeze: processes.freeze,

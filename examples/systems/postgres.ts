@@ -30,7 +30,9 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
     ];
     // A crash during a start can leave this file empty, and the server then waits for an operator to remove it.
     rmSync(join(processes.folder(node), 'data', 'postmaster.pid'), { force: true });
-    processes.start(node, 'postgres', ['-D', 'data', ...settings.flatMap((each) => ['-c', each])], options);
+    const args = ['-D', 'data', ...settings.flatMap((each) => ['-c', each])];
+    // After SIGTERM, PostgreSQL would wait until all clients have gone.
+    processes.start(node, 'postgres', args, { ...options, stopSignal: 'SIGINT' });
   }
 
   async function clone(node: string) {
@@ -54,7 +56,7 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
     nodes,
     quorum: 2,
     settleMs: 20_000,
-    jobs: 3,
+    jobs: 4,
     notPromised: { 'CL-1': 'only an operator makes a full copy' },
     start,
     stop: processes.stop,

@@ -69,7 +69,7 @@ export const rollingRestart: Fault = {
   supply: {
     methods: (machine, { settleMs }) => ({
       stopGracefully: async (node) =>
-        (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended after SIGTERM` : undefined,
+        (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended on request` : undefined,
     }),
   },
   actions: [action],

@@ -50,7 +50,7 @@ describe.runIf(process.platform === 'linux')('without namespaces', () => {
   test('SIGTERM reaches a server behind a shell, and only its own files are damaged', async () => {
     const { call, scope, driver } = await opened('plain', 'corruption,rolling-restart');
     await call('ask', 'a', 'save/data');
-    expect(await call('stopGracefully', 'a')).toBe('a ended after SIGTERM');
+    expect(await call('stopGracefully', 'a')).toBe('a ended on request');
     expect(await scope.logs()).toContainEqual({ name: 'a', text: 'goodbye\n' });
     expect(await call('stopGracefully', 'a')).toBeUndefined();
     expect(await call('damageFile', 'a', 'flip', 2)).toContain('of data was flipped');

@@ -75,14 +75,14 @@ export async function untilAll(state: keyof typeof threadStates, ids: readonly n
 }
 
 /**
- * Sends SIGTERM to a server alone, which ends its workers in its own order, and gives its id. A shell around it would
+ * Sends a signal to a server alone, which ends its workers in its own order, and gives its id. A shell around it would
  * not pass the signal on, so its children get it.
  */
-export function askToEnd(id: number, tree = treeOf(id)): readonly number[] {
+export function askToEnd(id: number, signal: NodeJS.Signals, tree = treeOf(id)): readonly number[] {
   const isShell = /\/(ba|da|z)?sh$/.test(unlessGone(() => [readlinkSync(`/proc/${id}/exe`)]).join());
   const children = isShell ? tree.filter(({ parent }) => parent === id) : [];
-  if (children.length > 0) return children.flatMap((child) => askToEnd(child.id, tree));
-  return unlessGone(() => (process.kill(id, 'SIGTERM') ? [id] : []));
+  if (children.length > 0) return children.flatMap((child) => askToEnd(child.id, signal, tree));
+  return unlessGone(() => (process.kill(id, signal) ? [id] : []));
 }
 
 /** False if the group has ended. */

@@ -112,6 +112,14 @@ describe.runIf(process.platform === 'linux')('Processes', { tags: 'long' }, () =
   });
 });
 
+test('a server is shut down by its own signal', async () => {
+  const processes = open();
+  const server = "process.on('SIGTERM', () => {}); console.log('ready'); setInterval(() => {}, 1000)";
+  processes.start('a', process.execPath, ['--eval', server], { stopSignal: 'SIGINT' });
+  await vi.waitUntil(() => processes.log('a').includes('ready'), patience);
+  expect(await processes.terminate('a', patience.timeout)).toBe(true);
+});
+
 test('no port is given twice', async () => {
   const given = [await ports(['a', 'b']), await ports(['a', 'b'])];
   expect(new Set(given.flatMap(Object.values)).size).toBe(4);

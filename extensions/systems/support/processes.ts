@@ -35,6 +35,12 @@ export interface ProgramOptions {
   readonly unprivileged?: boolean;
 }
 
+/** How the server of a node is started. */
+export interface ServerOptions extends ProgramOptions {
+  /** The signal that shuts it down cleanly while clients are connected; SIGTERM when absent. */
+  readonly stopSignal?: NodeJS.Signals;
+}
+
 /** How a command is run to its end. */
 export interface RunOptions extends ProgramOptions {
   /** The node in whose folder it runs, and with which it is stopped and frozen. */
@@ -57,6 +63,7 @@ export class Processes implements Resource {
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
   readonly #servers = new Map<string, ChildProcess>();
+  readonly #stopSignals = new Map<string, NodeJS.Signals | undefined>();
   readonly #launches = new Map<string, Launch>();
   readonly #daemons = new WeakSet<ChildProcess>();
   readonly #crashes = new Map<string, string>();
@@ -84,12 +91,13 @@ export class Processes implements Resource {
    *
    * @throws Error if the program is not installed, or the node is running.
    */
-  start(node: string, program: string, args: readonly string[] = [], options: ProgramOptions = {}): void {
+  start(node: string, program: string, args: readonly string[] = [], options: ServerOptions = {}): void {
     if (this.#servers.has(node)) throw new Error(`${node} is already running`);
     const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
     try {
       const child = this.#spawn(node, program, args, log, options);
       this.#noteLaunch(node, child);
+      this.#stopSignals.set(node, options.stopSignal);
       child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
       // Before the guard kills the rest of the group, which shows that the server has daemonized.
       child.prependListener('exit', () => this.#noteEnd(node, child, endOf(child)));
@@ -139,12 +147,12 @@ export class Processes implements Resource {
     await kill(this.#childrenOf(node));
   };
 
-  /** Sends SIGTERM to the server of a node, and says whether it has ended in time. What is left is then killed. */
+  /** Sends the server of a node its `stopSignal`, and says whether it has ended in time. What is left is then killed. */
   async terminate(node: string, timeoutMs: number): Promise<boolean> {
     const server = this.#servers.get(node);
     if (server?.pid === undefined) return false;
     this.#servers.delete(node);
-    const ids = askToEnd(server.pid);
+    const ids = askToEnd(server.pid, this.#stopSignals.get(node) ?? 'SIGTERM');
     const hasEnded = await (process.platform === 'linux'
       ? untilAll('ended', ids, timeoutMs)
       : once(server, 'exit', { signal: AbortSignal.timeout(timeoutMs) }).then(Boolean, () => false));
