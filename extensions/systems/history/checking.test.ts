@@ -4,7 +4,7 @@ import { replicated } from '../replicated/kind.ts';
 import { canReachQuorum, outlook } from '../replicated/quorum.ts';
 import { Outages } from '../store/outages.ts';
 import { memoryCluster } from '../testing/memoryCluster.ts';
-import type { FaultEvent } from './events.ts';
+import type { FaultEvent, Untimed } from './events.ts';
 import { checkingFor, headerOf } from './header.ts';
 
 const driver = memoryCluster('fixed leader');
@@ -50,4 +50,23 @@ test('delayed links are not taken for cut ones, and do not end a partition', () 
     { ...slow, edge: 'ends' },
   ).view(Outages);
   expect(canReachQuorum(driver, cut)).toBe(false);
+});
+
+test('a read counts as answered although an older read is answered after it', () => {
+  const header = headerOf(replicated, driver, { checked: ['RD-1'], settleMs: 1000 });
+  const failureAfter = (...answered: readonly number[]) => {
+    const checking = checkingFor(header);
+    const events: readonly Untimed[] = [
+      header,
+      { type: 'fault', fault: 'crash', edge: 'begins', nodes: ['b'], text: 'crashed', effect: 'stopped' },
+      { type: 'call', method: 'read' },
+      { type: 'call', method: 'read' },
+      ...answered.map((call) => ({ type: 'answer', call, added: [], removed: [] }) as const),
+      { type: 'waited', for: 'read', since: 3, ms: 20, isLate: false },
+    ];
+    for (const event of events) checking.take({ atMs: 0, ...event });
+    return checking.failure?.property;
+  };
+  expect(failureAfter(4, 3)).toBeUndefined();
+  expect(failureAfter(3)).toBe('RD-1');
 });

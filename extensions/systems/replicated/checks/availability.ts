@@ -46,6 +46,8 @@ class Availability {
   readonly #stalls = { write: [] as (readonly string[])[], read: [] as (readonly string[])[] };
   /** The line of the last read of the application that was refused, and not merely left hanging. */
   #refusedRead = 0;
+  /** The lines of the answered read that was sent last. The answer to an older read may come after its answer. */
+  #newestRead = { called: 0, answered: 0 };
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #membership: Membership;
@@ -62,6 +64,8 @@ class Availability {
   readonly follow: Follower = (event, line, call) => {
     if (event.type === 'scenario') for (const stalls of Object.values(this.#stalls)) stalls.length = 0;
     if (event.type === 'answer' && call?.method === 'read' && event.error !== undefined) this.#refusedRead = line;
+    const own = this.#data.ids.copy();
+    if (own.called > this.#newestRead.called) this.#newestRead = { called: own.called, answered: own.answered };
     if (event.type !== 'waited' || outlook(this.driver, this.#outages) !== 'must') return;
     if (event.for === 'read') this.#judgeRead(event);
     else if (['write', 'service overdue', 'service'].includes(event.for)) this.#judgeWrite(event);
@@ -80,10 +84,10 @@ class Availability {
 
   #judgeRead(wait: Waited): void {
     const { context } = this;
-    const copy = this.#data.ids.copy();
+    const { called, answered } = this.#newestRead;
     context.checked('RD-1');
-    if (copy.called > wait.since) {
-      context.saw(situations.readInOutage, ...this.#faultLines, copy.answered);
+    if (called > wait.since) {
+      context.saw(situations.readInOutage, ...this.#faultLines, answered);
       return;
     }
     const onlyHangs = this.#refusedRead < wait.since && this.#unreachable.length > 0;
