@@ -5,8 +5,14 @@ import { run } from '../../cli/program.ts';
 import { anchorsOf } from './markdown.ts';
 import { pages } from './pages.ts';
 
-/** The commits of StarRocks that identify a source or a build. Any other is taken for one of the kit. */
+/** The commits of StarRocks that identify a source or a build. */
 const starRocksCommits = ['ad83983', 'de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
+
+/** The commits of backup scripts that have no releases. A commit that is in neither list is taken for one of the kit. */
+const scriptCommits = [
+  ...['36a0878', 'ee17125', '44f4e8b', 'ecb08ff', 'c0b2ccd'],
+  ...['50aff0d', '013fe72', 'd257e5d', 'e317585'],
+];
 
 /** This page names commits of the kit to identify the versions of file formats. */
 const FORMATS_PAGE = 'fixtures/released/README.md';
@@ -61,7 +67,8 @@ test('no page names a commit of the kit', () => {
   const named = pages
     .filter(({ path }) => path !== FORMATS_PAGE)
     .flatMap(({ path, text }) => [...text.matchAll(hash)].map(([commit]) => ({ path, commit })));
-  expect(named.filter(({ commit }) => !starRocksCommits.includes(commit.slice(0, 7)))).toEqual([]);
+  const foreign = [...starRocksCommits, ...scriptCommits];
+  expect(named.filter(({ commit }) => !foreign.includes(commit.slice(0, 7)))).toEqual([]);
 });
 
 test('exit codes have one table', () => {
