@@ -13,7 +13,7 @@ import { isWornOut, Load } from '../store/load.ts';
 import { Nodes } from '../store/nodes.ts';
 import { Liveness } from './liveness.ts';
 import { Probes } from './probes.ts';
-import { canLoseDisk, canReachQuorum, canSeeRefill, isDynamic, isLazy, outlook } from './quorum.ts';
+import { canLoseDisk, canReachQuorum, canSeeRefill, isDynamic, isLazy, isLeaderless, outlook } from './quorum.ts';
 import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
@@ -69,14 +69,14 @@ export class ReplicatedCluster implements Cluster {
   }
 
   async write(): Promise<void> {
-    const { client, liveness, nodes } = this;
+    const { liveness, nodes } = this;
     if (this.hasQuorum) {
       if (!(await liveness.write())) return liveness.readOnce(liveness.glanceMs);
       await this.#probes.expectCrashes();
       await this.#load.advance(WRITES.inAStep, liveness.glanceMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
-      await Promise.all([client.write(liveness.glanceMs), liveness.readOnce(liveness.glanceMs)]);
+      await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.glanceMs)]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
   }
@@ -181,6 +181,12 @@ export class ReplicatedCluster implements Cluster {
       return;
     for (const node of nodes)
       await run.retry({ method: 'fullCopies', node, kept: (value) => ({ value }) }, () => count(node));
+  }
+
+  /** The client of a store without a leader may first try the nodes that are down, and a write to those proves nothing. */
+  async #writeWithoutQuorum(): Promise<void> {
+    const tries = isLeaderless(this.driver) ? this.driver.nodes.length : 1;
+    for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.glanceMs);
   }
 
   async #writeWithout(node: string): Promise<void> {

@@ -98,6 +98,21 @@ test('a quorum that is lowered after ten seconds shows, although each write is r
   expect(failed(await check(open, { properties: ['WQ-13'], bail: true }))).toEqual(['WQ-13']);
 });
 
+test('without a leader, a lowered quorum shows on an idle cluster although the client first tries a dead node', async () => {
+  const open = (): Replicated => {
+    const sound = changed({ leader: undefined })();
+    const [stopped, tried] = [new Set<string>(), new Set<string>()];
+    const write: Replicated['write'] = async (id) => {
+      if (stopped.size < 2) return sound.write(id);
+      return tried.add(id).size > stopped.size ? 'ok' : 'failed';
+    };
+    const stop = (node: string) => sound.stop(node).then(() => stopped.add(node));
+    return { ...sound, write, stop, start: (node) => sound.start(node).then(() => stopped.delete(node)) };
+  };
+  const options = { properties: ['WQ-13'], scenarios: ['too many nodes crash, idle'], bail: true };
+  expect(failed(await check(open, options))).toEqual(['WQ-13']);
+});
+
 test('a read that turns to a follower after a timeout shows', async () => {
   const open = (): Replicated => {
     const sound = memoryCluster('fixed leader');

@@ -29,7 +29,7 @@ const node = matching(`^(leader|(follower|node)[1-9][0-9]?|${[...movingRoles.key
 
 const ownCases: Cases<OwnStep, 'do'> = {
   write: [
-    'Writes until one write is acknowledged, and under a fault then reads. Without a quorum it tries each once.',
+    'Writes until one write is acknowledged, and under a fault then reads. Without a quorum it tries each only briefly.',
     { patient: optional('Without a quorum, keeps writing and waits for the answers.', flag) },
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
