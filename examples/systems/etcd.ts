@@ -32,6 +32,7 @@ export default async function open(size = 3, ...moreFlags: string[]): Promise<Re
     monotonicReads: true,
     settleMs: 20_000,
     jobs: 4,
+    notPromised: { corruption: 'etcd serves a damaged database unless its initial corruption check is turned on' },
     start,
     stop: processes.stop,
     freeze: processes.freeze,

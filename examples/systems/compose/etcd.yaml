@@ -27,3 +27,5 @@ x-tabletproof:
   nodes: [etcd1, etcd2, etcd3]
   quorum: 2
   monotonicReads: true
+  notPromised:
+    corruption: etcd serves a damaged database unless its initial corruption check is turned on
