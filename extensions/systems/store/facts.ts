@@ -50,12 +50,14 @@ function share(done: number, sent: number, noun: string, verb: string): string {
   return `${done === 0 ? 'none' : figure(done)} of ${amount(sent, noun)} ${done <= 1 ? 'was' : 'were'} ${verb}`;
 }
 
-function sentenceOf({ condition, began, writes, reads }: Period, endMs: number): string {
+function sentenceOf({ condition, began, hasLasted, writes, reads }: Period, endMs: number): string {
+  const ms = endMs - began.atMs;
+  // A node that is restarted at once leaves the calls of that moment no time, so their count would read like an outage.
+  if (!hasLasted && ms < MOMENT_MS && writes.acknowledged === 0) return condition;
   const calls = [
     ...(writes.sent > 0 ? [share(writes.acknowledged, writes.sent, 'write', 'acknowledged')] : []),
     ...(reads.sent > 0 ? [share(reads.answered, reads.sent, 'read', 'answered')] : []),
   ];
-  const ms = endMs - began.atMs;
   const lasted = `${condition} for ${durationText(ms)}`;
   if (calls.length > 0) return `${lasted}, in which ${calls.join(' and ')}`;
   return ms < MOMENT_MS ? condition : lasted;
