@@ -39,6 +39,7 @@ interface Search extends Omit<Options, 'time'> {
   readonly opened: OpenCaseTarget;
   readonly openedBaseline: OpenCaseTarget | undefined;
   readonly timeLimitMs: number | undefined;
+  readonly afterViolationMs: number | undefined;
   readonly isBrief: boolean | undefined;
 }
 
@@ -72,10 +73,10 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     });
     const openedBaseline =
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
-    const { runs, shrink, time, isBrief } = limits(options, opened, isGiven);
+    const { time, runs, ...otherLimits } = limits(options, opened, isGiven);
     const timeLimitMs = searchTime('cases', time, performance.now() - startMs);
     const record = await search(
-      { ...options, kind, opened, openedBaseline, runs, shrink, timeLimitMs, isBrief },
+      { ...options, kind, opened, openedBaseline, runs, ...otherLimits, timeLimitMs },
       session,
       context,
     );
@@ -95,11 +96,13 @@ function baselineName({ baseline }: Options, entry: CaseTargetEntry): string | u
 
 /** The target's own defaults stand in for the options that the user has left out. */
 function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven: (option: string) => boolean) {
+  const isBrief = target.isUsuallyBrief && !isGiven('runs') && !isGiven('shrink');
   return {
     runs: isGiven('runs') ? runs : Math.min(target.usualRuns ?? runs, UNLIMITED_RUNS),
     shrink: isGiven('shrink') ? shrink : (target.usualShrink ?? shrink),
     time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
-    isBrief: target.isUsuallyBrief && !isGiven('runs') && !isGiven('shrink'),
+    afterViolationMs: isBrief && time === undefined ? target.usualAfterViolationMs : undefined,
+    isBrief,
   };
 }
 
@@ -126,6 +129,7 @@ async function search(given: Search, session: Session, context: Context): Promis
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     isBrief: given.isBrief,
+    afterViolationMs: given.afterViolationMs,
     onCase: follower.begin,
     onProgress: (soFar, phase) => {
       latest = soFar;

@@ -20,6 +20,8 @@ export interface Limits {
   readonly endMs: EndMs;
   /** The first violation ends the search. */
   readonly bail?: boolean | undefined;
+  /** Everything must also be over so long after the first violation. */
+  readonly afterViolationMs?: number | undefined;
   /** Ends the search as interrupted. */
   readonly signal?: AbortSignal | undefined;
   /** Whether cases are left without which there is no verdict. Neither the time nor `bail` keeps them from running. */
@@ -44,6 +46,7 @@ export class Budget {
   readonly #reserves: Reserves;
   readonly #end: EarlyEnd;
   #bailedAtMs = never;
+  #violatedAtMs = never;
   #error: unknown;
 
   /** @param end where an early end is recorded */
@@ -55,7 +58,8 @@ export class Budget {
 
   /** When everything must be over. */
   get endMs(): EndMs {
-    return this.#limits.signal?.aborted ? 0 : this.#limits.endMs;
+    const { signal, endMs, afterViolationMs = never } = this.#limits;
+    return signal?.aborted ? 0 : Math.min(endMs, this.#violatedAtMs + afterViolationMs);
   }
 
   /** When repeating and shrinking must end. */
@@ -102,8 +106,9 @@ export class Budget {
     return Math.min(this.endMs, this.#bailedAtMs + ms);
   }
 
-  /** Ends the search if the user has asked for `bail`. */
+  /** Starts the time after a violation, and ends the search if the user has asked for `bail`. */
   noteViolation(): void {
+    this.#violatedAtMs = Math.min(this.#violatedAtMs, performance.now());
     if (this.#limits.bail === true) this.#end.bailed = true;
   }
 
@@ -111,6 +116,7 @@ export class Budget {
   withdrawViolations(): void {
     delete this.#end.bailed;
     this.#bailedAtMs = never;
+    this.#violatedAtMs = never;
   }
 
   /** After a bail this starts the one short time that all findings share, also those that shrinking meets. */

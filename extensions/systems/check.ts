@@ -44,14 +44,23 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
   readonly notTried?: readonly string[];
 }
 
-/** Opens, searches and closes a system. */
-export async function searchSystem(system: OpenSystem, options: SystemOptions & Pick<HistoryPlace, 'out'>) {
+/**
+ * Opens, searches and closes a system.
+ * @param usualTimeMs the time limit if the options have none.
+ */
+export async function searchSystem(
+  system: OpenSystem,
+  options: SystemOptions & Pick<HistoryPlace, 'out'>,
+  usualTimeMs?: number,
+) {
   const file = options.replayTarget?.replace(/^system:/, '');
   const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
   const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
   const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
   const isBrief = options.runs === undefined && options.shrinkExecutions === undefined;
-  const searching = searchCases(target, { ...options, seed, runs, shrinkExecutions, isBrief });
+  const afterViolationMs = isBrief && options.timeLimitMs === undefined ? target.usualAfterViolationMs : undefined;
+  const limits = { runs, shrinkExecutions, isBrief, afterViolationMs, timeLimitMs: options.timeLimitMs ?? usualTimeMs };
+  const searching = searchCases(target, { ...options, seed, ...limits });
   return { target, seed, result: await searching.finally(() => target.close?.()) };
 }
 

@@ -67,6 +67,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   targetsOf?(fault: Fault, driver: Driver): readonly string[];
   /** How many random scenarios run unless the user says so; 5 when absent. */
   readonly runs?: number;
+  /** How long a run goes on after its first violation unless the user says so; to its end when absent. */
+  readonly afterViolationMs?: number;
   /** The most random steps in one of them; 10 when absent. */
   readonly maxSteps?: number;
   /** What shrinking tries in the place of a step that it cannot drop. */

@@ -88,6 +88,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly usualShrink = 30;
   readonly isUsuallyBrief = true;
   readonly usualTimeMs = USUAL_TIME_MS;
+  readonly usualAfterViolationMs: number | undefined;
   readonly usualRuns: number;
   readonly source?: string;
   readonly lanes: number;
@@ -116,6 +117,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     this.#kind = first.kind;
     this.#prepared = prepared(first.kind, first.driver, options);
     this.usualRuns = options.scenarios?.length ? 0 : (first.kind.runs ?? 5);
+    this.usualAfterViolationMs = first.kind.afterViolationMs;
     if (options.source !== undefined) this.source = options.source;
     this.lanes = options.jobs ?? first.driver.jobs ?? 1;
     if (!Number.isInteger(this.lanes) || this.lanes < 1)

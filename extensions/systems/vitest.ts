@@ -35,12 +35,7 @@ export function conformance({ system, replayTarget, out: given, ...options }: Sy
   // The kit has its own time limits, and a retry would hide a race.
   test(`${name} conforms`, { timeout: 0, retry: 0 }, async () => {
     expectReportFolder(out);
-    const { target, result, seed } = await searchSystem(system, {
-      timeLimitMs: USUAL_TIME_MS,
-      replayTarget,
-      ...options,
-      out,
-    });
+    const { target, result, seed } = await searchSystem(system, { replayTarget, ...options, out }, USUAL_TIME_MS);
     const record = caseRecord(reporting, target, result, { target: replayTarget, seed });
     const report = caseReport(reporting, record, { out, complete: true });
     writeCaseReport(report);

@@ -101,6 +101,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly isUsuallyBrief?: boolean;
   /** The time limit where the user gives neither `--time` nor `--runs`. */
   readonly usualTimeMs?: number;
+  /** How long a brief search goes on after its first violation, where the user gives no `--time`. */
+  readonly usualAfterViolationMs?: number | undefined;
   /** What it calls its release. */
   readonly version?: string | undefined;
   /** The user's own file, at which SARIF and annotations show findings. */

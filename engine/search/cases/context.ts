@@ -22,6 +22,8 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly shrinkExecutions: number;
   /** For the whole search, shrinking included. */
   readonly timeLimitMs?: number | undefined;
+  /** A further time limit, which begins at the first violation. */
+  readonly afterViolationMs?: number | undefined;
   /** The first violation ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
   /** After a violation no generated case begins, and a finding is shrunk for at most a minute. It suits a target that is slow. */

@@ -30,8 +30,10 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
   }
 
   run({ cases, run, place }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
-    const { target, options } = this.#context;
-    const [scenarios, how] = [cases.map(({ value }) => value), this.#whileSearching('search', endMs)];
+    const { target, options, budget } = this.#context;
+    const [scenarios, planned] = [cases.map(({ value }) => value), this.#whileSearching('search', endMs)];
+    // A finding in another lane can bring the end of the search forward.
+    const how = { ...planned, isOver: () => planned.isOver() || isOver(budget.searchEndMs) };
     if (target.batch !== undefined && run > 0) return target.batch.run(scenarios, how);
     options.onCase?.(place);
     return Promise.all(scenarios.map((each) => this.#runOnTarget(each, { ...how, ...(run > 0 && { run }) })));

@@ -14,16 +14,17 @@ export const BRIEF_SHRINK_MS = 60_000;
 const REPLAY_AFTER_BAIL_MS = 45_000;
 
 type Timing = Pick<CaseTarget<never, never>, 'rerunMs' | 'attempts'>;
+type Limits = Pick<CaseOptions<never, never>, 'timeLimitMs' | 'afterViolationMs' | 'shrinkExecutions'>;
 
 /** A target that knows how long its runs take gets no more than its findings need, and so none before the first. */
 export function reservesFor(
   target: Timing,
-  { timeLimitMs = 0, shrinkExecutions }: Pick<CaseOptions<never, never>, 'timeLimitMs' | 'shrinkExecutions'>,
+  { timeLimitMs, afterViolationMs, shrinkExecutions }: Limits,
   { findings }: CaseResult,
 ): Reserves {
   const count = (status: FindingStatus): number => findings.filter((each) => each.status === status).length;
   const reserve = (share: number, runsPerFinding: number): number => {
-    const mostMs = share * Math.min(timeLimitMs, LONGEST_MS);
+    const mostMs = share * Math.min(afterViolationMs ?? timeLimitMs ?? 0, LONGEST_MS);
     if (target.rerunMs === undefined) return mostMs;
     return Math.min(mostMs, (count('violation') + count('note')) * runsPerFinding * target.rerunMs());
   };

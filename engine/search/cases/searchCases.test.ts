@@ -225,6 +225,16 @@ describe('where each run takes ten seconds', () => {
     expect(clock.seconds).toBeLessThanOrEqual(100);
   });
 
+  test('the time after a violation begins with it, and has room for further cases and for shrinking', async () => {
+    const { clock, target } = slow(failingIf(hasLarge));
+    const stored = [...Array.from({ length: 50 }, () => [1]), [1, 99, 2, 3]];
+    const limits = { runs: Number.POSITIVE_INFINITY, timeLimitMs: 9_000_000, afterViolationMs: 300_000 };
+    const { findings, runs } = await searched(target, { ...limits, stored });
+    expect(clock.seconds).toBeLessThanOrEqual(810);
+    expect(runs).toBeGreaterThan(5);
+    expect(findings[0]?.shrinkExecutions).toBeGreaterThan(3);
+  });
+
   test('a known bug does not hide that a fixed case had no time', async () => {
     const { target } = slow(failingIf(hasLarge, { known: 'large numbers are lost' }));
     const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases: [{ name: 'zero', scenario: [0] }] }];

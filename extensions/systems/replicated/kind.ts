@@ -51,6 +51,8 @@ function notTried(driver: Replicated): readonly string[] {
 export const replicated: Kind<Replicated, ReplicatedStep> = {
   name: 'replicated',
   marker: 'quorum',
+  // Each failure costs a new cluster and a long wait for what is missing, and cannot change the verdict any more.
+  afterViolationMs: 270_000,
   members: {
     ...storeMembers,
     quorum: 'count',
