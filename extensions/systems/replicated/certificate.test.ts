@@ -110,6 +110,28 @@ describe('values', () => {
     expect(totals?.lost).toBeGreaterThanOrEqual(10);
   });
 
+  test('a write whose value is gone before its name is counted once', async () => {
+    const open = () => {
+      const store = storeWith(objects)();
+      const gone = new Set<string>();
+      let hasCrashed = false;
+      return {
+        ...store,
+        stop(node: string) {
+          hasCrashed = true;
+          return store.stop(node);
+        },
+        read: async () => (await store.read()).filter((id) => !gone.has(id)),
+        async readValue(id: string) {
+          if (hasCrashed && id === 'w1') gone.add(id);
+          return gone.has(id) ? undefined : store.readValue?.(id);
+        },
+      };
+    };
+    const { findings } = await check(open, options);
+    expect(findings[0]?.failure.message).toMatch(/^1 acknowledged write is lost: w1 \(waited/);
+  });
+
   test('a driver that ignores them is told so', async () => {
     const open = () => {
       const store = storeWith(objects)();

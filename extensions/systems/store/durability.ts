@@ -73,14 +73,18 @@ function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number)
   return { ...loss, message: loss.message + pagingHint(first.set.copy()) };
 }
 
-/** Adds the writes that are still listed, but whose values are unreadable or wrong. */
-function withLostValues(loss: Violation | undefined, fetches: readonly Fetch[], data: Data, step: number) {
+/** Adds the further writes whose values are absent, unreadable or wrong. */
+function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], data: Data, step: number) {
+  const known = new Set(loss?.lost);
+  const fetches = failing.filter(({ write }) => !known.has(nameOf(write)));
   const [first] = fetches;
   if (first === undefined) return loss;
   const writes = fetches.map(({ write }) => write);
   const ofValues = lossOf(writes, first.answered, step);
   const how = first.state === 'unreadable' ? `cannot be read${data.thrownBy('readValue')}` : `is ${first.state}`;
-  const message = `${ofValues.message}; ${first.write.key} is listed, but its value ${how}`;
+  const { key } = first.write;
+  const value = data.ids.copy().held.has(key) ? `${key} is listed, but its value` : `the value of ${key}`;
+  const message = `${ofValues.message}; ${value} ${how}`;
   if (loss === undefined) return { ...ofValues, message };
   return {
     ...loss,
