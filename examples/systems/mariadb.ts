@@ -1,5 +1,6 @@
 // MariaDB Galera Cluster: three nodes that all take writes.
 // Needs mariadbd, mariadb-install-db, rsync and lsof on the PATH, and Galera 4.
+// A full disk can make a node skip a transaction, which is a bug of Galera 26.4.23. The kit then reports a violation.
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { mysqlClient, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
