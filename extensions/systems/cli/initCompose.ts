@@ -8,7 +8,7 @@ import { join, relative, sep } from 'node:path';
 import { UsageError } from '../../../cli/errors.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { blankProposal, proposalFor } from '../compose/file/proposal.ts';
-import { readComposeFiles } from '../compose/file/read.ts';
+import { expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
 
 /** The files to write, and what to tell the user then. */
 export interface ComposeStart {
@@ -39,7 +39,9 @@ conformance({
 export async function composeStart(given: string | undefined, folder: string): Promise<ComposeStart> {
   const target = given ?? usualNames.find((name) => existsSync(name));
   if (target === undefined) throw new UsageError('there is no compose file here; name it: init compose FILE');
-  const { project } = await readComposeFiles(target);
+  const merged = await readComposeFiles(target);
+  expectFewContainers(merged);
+  const { project } = merged;
   const own = namedFiles(target).map(fromRoot);
   const command = (files: readonly string[]) =>
     `check it with: npx tabletproof certify --target system:${files.join(',')}`;

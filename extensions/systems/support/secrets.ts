@@ -6,7 +6,7 @@ import { shared } from './shared.ts';
 
 /** A long search opens thousands of systems, each with a new password. Those that were used last are kept. */
 const MOST_SECRETS = 500;
-const NAME = '(?:pass(?:word|wd|phrase)?|pwd|secret|token|auth|key|credentials?)';
+const NAME = '(?:pass(?:word|wd|phrase)?|pwd|secret|token|auth|(?<!val)key|credentials?)';
 const OPTION = new RegExp(`^-[\\w.-]*${NAME}$`, 'i');
 const SETTING = new RegExp(
   `(?:${NAME}=|-\\w*${NAME} +|(?:identified by|password) (?='))('[^']*'|"[^"]*"|[^\\s;&]+)`,

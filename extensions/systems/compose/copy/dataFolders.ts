@@ -3,9 +3,9 @@ import { readdirSync } from 'node:fs';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Block } from '../file/block.ts';
 import type { Cluster } from '../file/cluster.ts';
+import { statOf } from '../file/hostPaths.ts';
 import type { Mount } from '../file/project.ts';
 import { holdsData } from '../file/protocols.ts';
-import { statOf } from './hostPaths.ts';
 
 /** The folders that each service's image declares by `VOLUME`. */
 export type ImageVolumes = ReadonlyMap<string, readonly string[]>;

@@ -13,12 +13,12 @@ import { relative } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import type { Cluster } from '../file/cluster.ts';
+import { isSystemPath, specialKind, statOf, survey } from '../file/hostPaths.ts';
+import { smallText } from '../file/mounted.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { errorOf } from '../file/read.ts';
 import { refusal } from '../file/safety.ts';
-import { smallText } from '../file/secrets.ts';
 import { dataFoldersOf, type ImageVolumes, isForData, normalized, sourceKey } from './dataFolders.ts';
-import { isSystemPath, specialKind, statOf, survey } from './hostPaths.ts';
 
 const LARGEST_COPY_MB = 256;
 

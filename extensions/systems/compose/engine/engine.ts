@@ -4,13 +4,10 @@
  * ends.
  */
 
-import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { Socket } from 'node:net';
-import type { Writable } from 'node:stream';
-import { nodeArguments } from '../../support/guard.ts';
 import type { Settings } from '../file/project.ts';
 import { type Connection, connectToEngine, type Docker } from './connection.ts';
+import { type Guarding, startGuard } from './guard.ts';
 import { runCompose } from './program.ts';
 import { COPY_LABEL, RUN_LABEL, removeLabelled } from './removal.ts';
 
@@ -30,30 +27,18 @@ export interface Handover {
   readonly signal?: AbortSignal;
 }
 
-function startGuard(label: string, address: string): Writable {
-  // Detached, since Ctrl-C goes to all processes of the terminal's group.
-  const guard = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), label], {
-    detached: true,
-    stdio: ['pipe', 'ignore', 'ignore'],
-    env: { ...process.env, DOCKER_HOST: address },
-  });
-  guard.on('error', () => undefined).unref();
-  if (guard.stdin instanceof Socket) guard.stdin.unref();
-  return guard.stdin.on('error', () => undefined);
-}
-
 export class Engine {
   static #opened: Promise<Engine> | undefined;
   readonly docker: Docker;
   readonly #address: string;
   readonly #run = randomBytes(5).toString('hex');
-  readonly #guard: Writable;
+  readonly #guarding: Guarding;
   #leases = 0;
 
   private constructor({ docker, address }: Connection) {
     this.docker = docker;
     this.#address = address;
-    this.#guard = startGuard(`${RUN_LABEL}=${this.#run}`, address);
+    this.#guarding = startGuard({ address, label: `${RUN_LABEL}=${this.#run}` });
   }
 
   /** @throws TargetError if there is no engine. */
@@ -81,12 +66,7 @@ export class Engine {
       input: JSON.stringify(file).replaceAll('$', '$$$$'),
       env: { ...inherited, DOCKER_HOST: this.#address },
       signal,
-      onStart: (group) => this.#guarding(`${group}`),
+      onStart: this.#guarding,
     });
-  }
-
-  #guarding(name: string): () => void {
-    this.#guard.write(`+${name}\n`);
-    return () => void this.#guard.write(`-${name}\n`);
   }
 }

@@ -9,7 +9,7 @@ import { type Block, type Command, checkBlock, containersOf, serviceIn } from '.
 import { mapValues, optionOf, type Project, replicasOf, type Service, without } from './project.ts';
 import { blankProposal, proposalFor } from './proposal.ts';
 import { type Login, loginFor, protocols, settingOf } from './protocols.ts';
-import { type ComposeFiles, errorOf } from './read.ts';
+import { type ComposeFiles, errorOf, expectFewContainers } from './read.ts';
 import { unsafeSettings } from './safety.ts';
 import { notePassword, notePasswordsIn } from './secrets.ts';
 
@@ -132,6 +132,7 @@ function findLogin(block: Block, project: Project, candidates: readonly string[]
 
 /** @throws DataError if the block is missing or wrong, or the file asks for something unsafe. */
 export function clusterIn(files: ComposeFiles): Cluster {
+  expectFewContainers(files);
   const given = files.project;
   if (given['x-tabletproof'] === undefined) throw withoutBlock(files);
   const checked = checkBlock(given);

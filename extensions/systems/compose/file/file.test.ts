@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -7,6 +7,7 @@ import { clusterOf, projectOf } from '../testing/projects.ts';
 import { isComposeFile, overrideOf } from './names.ts';
 import type { Service } from './project.ts';
 import { proposalFor } from './proposal.ts';
+import { readComposeFiles } from './read.ts';
 import { noteSecretsOf, withoutPasswords } from './secrets.ts';
 
 test.each([
@@ -149,4 +150,48 @@ test('passwords of any length are hidden, wherever the file has them', () => {
   expect(withoutPasswords('q7x q7xy yes in-a-url in-a-script in-a-mounted-file in-a-secret')).toBe(
     '*** q7xy yes *** *** *** ***',
   );
+});
+
+test('passwords in mounted folders, health checks and hooks are hidden, and words of source code are not', () => {
+  const [folder, granted] = [tempFolder(), tempFolder()];
+  mkdirSync(join(folder, 'init'));
+  writeFileSync(join(folder, 'init', 'app.sql'), Buffer.from("-- é\nCREATE ROLE a PASSWORD 'in-a-folder';", 'latin1'));
+  writeFileSync(join(folder, 'large.sql'), `CREATE USER b IDENTIFIED BY 'in-a-dump';${' '.repeat(1_100_000)}`);
+  writeFileSync(join(folder, 'root'), 'of-a-variable\n');
+  writeFileSync(join(folder, 'login.ts'), 'let password: string;');
+  writeFileSync(join(granted, 'users.conf'), 'password = in-a-hook-and-a-config');
+  const a = {
+    environment: { MYSQL_ROOT_PASSWORD_FILE: '/sql/root' },
+    volumes: [{ type: 'bind', source: folder, target: '/sql' }],
+    healthcheck: { test: ['CMD', 'mysqladmin', 'ping', '-pin-a-check'] },
+    post_start: [{ command: ['tool', '--password=in-a-hook'] }],
+  };
+  noteSecretsOf(projectOf({ a }, { configs: { users: { file: granted } } }));
+  expect(
+    withoutPasswords('in-a-folder in-a-dump of-a-variable in-a-hook-and-a-config in-a-check in-a-hook string'),
+  ).toBe('*** *** *** *** *** *** string');
+});
+
+test('a password from an image is hidden where a log names it as one', () => {
+  const log = "statement: ALTER ROLE app PASSWORD 'in-an-image'; Access denied (using password: YES)";
+  expect(withoutPasswords(log)).toBe(log.replace('in-an-image', '***'));
+});
+
+describe('a small file that stands for much', () => {
+  test('nested aliases are refused with their line, before Compose sees them', async () => {
+    const path = join(tempFolder(), 'compose.yaml');
+    const levels = [1, 2, 3, 4, 5, 6].map((level) => `x-${level}: &a${level} [${`*a${level - 1}, `.repeat(9)}]`);
+    writeFileSync(path, ['x-0: &a0 [x]', ...levels, 'services: {a: {image: a}}'].join('\n'));
+    await expect(readComposeFiles(path)).rejects.toThrow(/compose.yaml:6:\d+: .*aliases stand for more than 100000/);
+  });
+
+  test('too many replicas are refused', () => {
+    expect(() => clusterOf({ b: { deploy: { replicas: 1001 } } })).toThrow(/compose.yaml:\d+:\d+: b has 1001 replicas/);
+  });
+
+  test('a program and a password that are far apart in one line do not belong together', () => {
+    // Without that bound, the search takes quadratic time on a dump that often names the program.
+    noteSecretsOf(projectOf({ a: { command: [`mysql ${'x'.repeat(2000)} -pfar-apart`] } }));
+    expect(withoutPasswords('far-apart')).toBe('far-apart');
+  });
 });

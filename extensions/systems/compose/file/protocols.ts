@@ -4,8 +4,8 @@
  */
 
 import type { Block, ClientName } from './block.ts';
+import { mountedText } from './mounted.ts';
 import { optionOf, type Project, type Service } from './project.ts';
-import { contentOf, smallText } from './secrets.ts';
 
 /** Names of variables, or of options if they begin with a dash. The first that a service sets counts. */
 type Sources = readonly string[];
@@ -81,16 +81,6 @@ const USUAL_DATA =
 export interface Found {
   readonly value: string;
   readonly source: string;
-}
-
-/** The content of a file in a container, if it is a secret or is mounted from the host. */
-function mountedText(project: Project, service: Service, path: string): string | undefined {
-  const granted = service.secrets?.find(({ source, target = source }) =>
-    [target, `/run/secrets/${target}`].includes(path),
-  );
-  if (granted !== undefined) return contentOf(project.secrets?.[granted.source] ?? {});
-  const mount = service.volumes?.find(({ type, target }) => type === 'bind' && target === path);
-  return mount?.source === undefined ? undefined : smallText(mount.source);
 }
 
 function valueFrom(project: Project, service: Service, source: string): string | undefined {

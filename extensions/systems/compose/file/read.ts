@@ -1,14 +1,21 @@
 /** Lets Compose read the user's files, so that anchors, variables, `.env` and overrides mean what they always do. */
 import { dirname, resolve } from 'node:path';
 import { parseAnyYaml, topOfYaml } from '../../../../adapters/documents/yaml.ts';
-import { DataError } from '../../../../fixtures/errors.ts';
+import { DataError, dataErrorOf } from '../../../../fixtures/errors.ts';
 import { readTextFile } from '../../../../fixtures/fileForm.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import { jsonIn } from '../../../../model/util/json.ts';
-import { ComposeFailure, runCompose } from '../engine/program.ts';
+import { type Guarding, startGuard } from '../engine/guard.ts';
+import { ComposeFailure, type ComposeOutput, runCompose } from '../engine/program.ts';
+import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project } from './project.ts';
 import { noteSecretsOf } from './secrets.ts';
+
+/** `limits.ts` sees neither included files nor variables, which can also stand for any amount. */
+const READ_SECONDS = 20;
+
+let guarding: Guarding | undefined;
 
 /** The user's compose files, merged. */
 export interface ComposeFiles {
@@ -45,6 +52,24 @@ function unsetVariables(warnings: string): readonly string[] {
   return names.size === 0 ? [] : [`These variables are not set, and count as empty: ${[...names].join(', ')}.`];
 }
 
+async function mergedByCompose(paths: readonly string[]): Promise<ComposeOutput> {
+  for (const path of paths) {
+    const flaws = aliasFlaws(readTextFile(path));
+    if (flaws.length > 0) throw dataErrorOf(path, flaws);
+  }
+  const args = [...paths.flatMap((path) => ['--file', resolve(path)]), 'config', '--format', 'json'];
+  const signal = AbortSignal.timeout(READ_SECONDS * 1000);
+  guarding ??= startGuard();
+  try {
+    return await runCompose(args, { signal, onStart: guarding });
+  } catch (error) {
+    if (!signal.aborted) throw error instanceof ComposeFailure ? unreadable(paths, error) : error;
+    const found = `Compose has not read the files within ${READ_SECONDS} s`;
+    const expected = 'fewer aliases and variables within each other, also in included files';
+    throw new DataError(paths.join(','), { pointer: '', found, expected });
+  }
+}
+
 /**
  * @param target one file, or several with commas between them.
  * @throws MissingInputError
@@ -55,11 +80,7 @@ export async function readComposeFiles(target: string): Promise<ComposeFiles> {
   const [first = '', ...others] = namedFiles(target);
   const override = overrideOf([first, ...others]);
   const paths = [first, ...(override === undefined ? [] : [override]), ...others];
-  for (const path of paths) readTextFile(path);
-  const args = [...paths.flatMap((path) => ['--file', resolve(path)]), 'config', '--format', 'json'];
-  const { output, warnings } = await runCompose(args).catch((error: unknown) => {
-    throw error instanceof ComposeFailure ? unreadable(paths, error) : error;
-  });
+  const { output, warnings } = await mergedByCompose(paths);
   // Compose doubles each dollar sign, so that its output can be read again.
   const checked = checkProject(jsonIn(output.replaceAll('$$', '$')));
   if ('flaws' in checked) {
@@ -95,4 +116,10 @@ export function errorOf({ paths }: ComposeFiles, flaws: readonly Flaw[]): Error 
   const [error = new Error()] = errors;
   error.message = [...new Set(errors.map(({ message }) => message))].join('\n');
   return error;
+}
+
+/** @throws DataError if the files ask for more containers than the kit will count. */
+export function expectFewContainers(files: ComposeFiles): void {
+  const flaws = replicaFlaws(files.project);
+  if (flaws.length > 0) throw errorOf(files, flaws);
 }

@@ -1,72 +1,101 @@
-/** Finds the passwords of a compose file, and keeps them out of what the kit quotes. */
-import { readFileSync, statSync } from 'node:fs';
-import { LEAST_SECRET } from '../../../../reports/redactor.ts';
+/** Finds the passwords of a compose file and of the files that it mounts, and keeps them out of what the kit quotes. */
+import { isObject } from '../../../../model/util/json.ts';
+import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
 import { noteSecrets, redact, secret } from '../../support/secrets.ts';
-import { type GrantedFile, mapValues, type Project, type Service, wordsOf } from './project.ts';
+import { contentOf, mountedText, settingsAt } from './mounted.ts';
+import { mapValues, type Project, type Service, wordsOf } from './project.ts';
 
-const LARGEST_TEXT = 1_000_000;
 const VARIABLE = /(PASS(WORD|WD)?|PWD|SECRET(_KEY)?|_AUTH)$/i;
-const NO_PASSWORD = /^(|yes|no|true|false|0|1)$/i;
-/** As in `--requirepass x`, `password = x`, `auth-pass main x`, `IDENTIFIED BY 'x'` and `-px`. */
+/** MySQL logs "(using password: YES)". */
+const NO_PASSWORD = /^(|yes|no|true|false|0|1)\)?$/i;
+/**
+ * As in `--requirepass x`, `password = x`, `auth-pass main x`, `IDENTIFIED BY 'x'` and `-px`. The password ends each
+ * match. What lies between a program and its option is bounded, or a dump that repeats "mysql" would take minutes.
+ */
 const IN_TEXT = [
-  /(?:requirepass|masterauth|primaryauth|auth-pass[ \t]+\S+|identified[ \t]+by)[ \t]+["']?([^\s"';]+)/gi,
-  /(?:password|passwd|secret(?:_?key)?)["']?(?:[ \t]*[=:][ \t]*["']?|[ \t]+["'])([^\s"';,]+)/gi,
-  /\b(?:mysql|mariadb)[\w-]*\b[^\n;|&]*?\s-p["']?([^\s"';]+)/g,
+  /(?:requirepass|masterauth|primaryauth|auth-pass[ \t]+\S+|identified(?:[ \t]+with[ \t]+\w+)?[ \t]+by)[ \t]+["']?([^\s"';]+)/gi,
+  /(?:password|passwd|pwd(?=["']?:)|secret(?:_?key)?)["']?(?:[ \t]*[=:][ \t]*["']?|[ \t]+["'])([^\s"';,]+)/gi,
+  /\b(?:mysql|mariadb)[\w-]{0,20}\b[^\n;|&]{0,300}?\s-p["']?([^\s"';]+)/g,
 ];
+/** A dump of a table of users may have any number of passwords, and each costs a pass over every log. */
+const most = { perFile: 50, inAll: 1000 };
 
-/** Passwords that are too short to be hidden wherever they stand. They are hidden where they are a word of their own. */
-const shortPasswords = new Set<string>();
+/**
+ * Passwords that are hidden only in what containers print: those that are too short to be hidden wherever they stand,
+ * and those of files, which reach the kit in no other way. A wrong guess among them renames no node.
+ */
+const ofContainers = new Set<string>();
+
+const isPassword = (word: string): boolean => !NO_PASSWORD.test(word) && !word.startsWith('$');
+
+function passwordsIn(text: string): readonly string[] {
+  const found = IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)].map(([, password = '']) => password));
+  return [...new Set(found)].filter(isPassword);
+}
 
 /** Keeps a password of any length out of reports. */
 export function notePassword(password: string): void {
-  if (NO_PASSWORD.test(password) || password.startsWith('$')) return;
-  if (password.length < LEAST_SECRET) shortPasswords.add(password);
+  if (!isPassword(password)) return;
+  if (password.length < LEAST_SECRET) ofContainers.add(password);
   else secret(password);
 }
 
-/** Notes the passwords in a script or a file of settings. */
+/** Notes the passwords in a command or a variable. */
 export function notePasswordsIn(text: string): void {
-  for (const pattern of IN_TEXT) for (const [, password = ''] of text.matchAll(pattern)) notePassword(password);
+  passwordsIn(text).forEach(notePassword);
 }
 
-/** The text of a small regular file; undefined for anything else. */
-export function smallText(path: string): string | undefined {
-  try {
-    const stats = statSync(path);
-    if (!stats.isFile() || stats.size > LARGEST_TEXT) return undefined;
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(readFileSync(path));
-    return text.includes('\0') ? undefined : text;
-  } catch {
-    return undefined;
-  }
+function notePasswordsOfFile(text: string): void {
+  if (ofContainers.size >= most.inAll) return;
+  for (const password of passwordsIn(text).slice(0, most.perFile)) ofContainers.add(password);
 }
 
-/** What a container finds in a config or a secret. */
-export function contentOf({ file, content, environment }: GrantedFile): string | undefined {
-  return content ?? (file === undefined ? process.env[environment ?? ''] : smallText(file));
+/** The commands within any settings, such as those of a health check or a hook. */
+function commandsIn(settings: unknown): readonly string[] {
+  if (isObject(settings)) return Object.values(settings).flatMap(commandsIn);
+  if (!Array.isArray(settings)) return [];
+  return [settings.filter((word) => typeof word === 'string').join(' '), ...settings.flatMap(commandsIn)];
 }
 
-function noteSecretsOfService(service: Service): void {
-  const variables = mapValues(service.environment ?? {}, (value) => value ?? '');
+function noteSecretsOfService(project: Project, service: Service): void {
+  const buildArguments = isObject(service.build?.args) ? service.build.args : {};
+  const variables = mapValues({ ...buildArguments, ...service.environment }, (value) => String(value ?? ''));
   noteSecrets(variables, wordsOf(service));
   for (const [name, value] of Object.entries(variables)) {
-    if (VARIABLE.test(name)) notePassword(value);
-    else notePasswordsIn(value);
+    const meant = name.replace(/_FILE$/, '');
+    if (!VARIABLE.test(meant) || !isSecretName(meant)) notePasswordsIn(value);
+    else notePassword(meant === name ? value : (mountedText(project, service, value)?.trim() ?? ''));
   }
   notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
-  for (const { type, source = '' } of service.volumes ?? [])
-    if (type === 'bind') notePasswordsIn(smallText(source) ?? '');
+  [service.healthcheck, service.post_start, service.pre_stop].flatMap(commandsIn).forEach(notePasswordsIn);
 }
 
-/** Notes the passwords in variables, commands, mounted files, configs and secrets. */
-export function noteSecretsOf({ services, configs = {}, secrets = {} }: Project): void {
-  Object.values(services).forEach(noteSecretsOfService);
-  for (const config of Object.values(configs)) notePasswordsIn(contentOf(config) ?? '');
+/** Notes the passwords in variables, commands, configs, secrets, and mounted files and folders. */
+export function noteSecretsOf(project: Project): void {
+  const { services, configs = {}, secrets = {} } = project;
+  for (const service of Object.values(services)) noteSecretsOfService(project, service);
   for (const each of Object.values(secrets)) notePassword(contentOf(each)?.trim() ?? '');
+  const granted = [...Object.values(configs), ...Object.values(secrets)];
+  for (const each of granted) if (each.file === undefined) notePasswordsOfFile(contentOf(each) ?? '');
+  const mounts = Object.values(services).flatMap(({ volumes = [] }) => volumes.filter(({ type }) => type === 'bind'));
+  const paths = [...granted.flatMap(({ file }) => file ?? []), ...mounts.flatMap(({ source }) => source ?? [])];
+  for (const path of new Set(paths)) settingsAt(path).forEach(notePasswordsOfFile);
+}
+
+/** A password may also come from an image or an archive, which the kit does not read. */
+function withoutNamedPasswords(text: string): string {
+  const hide = (match: string, password: string) =>
+    isPassword(password) ? `${match.slice(0, -password.length)}***` : match;
+  return IN_TEXT.reduce((shown, pattern) => shown.replace(pattern, hide), text);
 }
 
 /** What a container or Compose has printed, without any password. */
 export function withoutPasswords(text: string): string {
+  const long = [...ofContainers].filter(({ length }) => length >= LEAST_SECRET);
+  const short = [...ofContainers].filter(({ length }) => length < LEAST_SECRET);
   const asWord = (password: string) => new RegExp(`(?<!\\w)${password.replace(/\W/g, '\\$&')}(?!\\w)`, 'g');
-  return [...shortPasswords].reduce((shown, password) => shown.replace(asWord(password), '***'), redact(text));
+  // A password that contains a known secret goes first, or its rest would stay.
+  const containing = long.filter((password) => redact(password) !== password);
+  const withoutLong = redactor(long)(redact(redactor(containing)(text)));
+  return withoutNamedPasswords(short.reduce((shown, each) => shown.replace(asWord(each), '***'), withoutLong));
 }
