@@ -13,6 +13,9 @@ import type { CommandName, JobShell } from './shell.ts';
 import type { Variables } from './sources/source.ts';
 import type { JobStore } from './stores/store.ts';
 
+/** How programs say that they have not reached systemd, Docker or a local server. */
+const OF_A_SERVICE = /\.sock\b|\bsocket\b|\bsystemd\b|connect to (\w+ )*bus/i;
+
 /** One for each open job. */
 export class JobCommands {
   /** How many backups were begun. */
@@ -37,7 +40,9 @@ export class JobCommands {
     } catch (error) {
       if (this.#hasWorked) throw error;
       const given = more.SNAPSHOT === undefined ? '' : ` and with SNAPSHOT="${more.SNAPSHOT}"`;
-      throw new JobError(`without any fault${given}, ${messageOf(error)}${this.#hints([name], more)}`);
+      throw new JobError(
+        `without any fault${given}, ${messageOf(error)}${this.#hints([name], more)}${this.#serviceHint(error)}`,
+      );
     }
   }
 
@@ -76,6 +81,11 @@ export class JobCommands {
 
   #ofRestore(): Variables {
     return hasDatabase(this.loaded.job) ? { SNAPSHOT: '' } : { SNAPSHOT: '', DESTINATION: '' };
+  }
+
+  #serviceHint(error: unknown): string {
+    if (this.place.overlay === undefined || !OF_A_SERVICE.test(messageOf(error))) return '';
+    return '. In its fence, the job reaches no service of this machine. Replace the command, as by `paths: {/usr/bin/systemctl: /bin/true}`';
   }
 
   /** The likely causes of a failure of these commands, each as a further sentence. */

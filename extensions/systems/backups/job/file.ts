@@ -118,7 +118,7 @@ export const jobSchema = closed<JobFile>({
   ),
   https: optional('Serves the bucket with TLS. The certificate is in $SSL_CERT_FILE.', flag),
   paths: optional(
-    'What the job finds at fixed paths: $SOURCE, $BACKUP_DIR, `scratch`, or a file or folder beside the job file.',
+    'What the job finds at fixed paths: $SOURCE, $BACKUP_DIR, `scratch`, a file or folder beside the job file, or a Unix socket.',
     mapOf(text(4096, 1)),
   ),
   bucket: optional(

@@ -131,13 +131,13 @@ function retentionOf({
   return { keep, ...Object.fromEntries(given.filter(([, count]) => count !== undefined)) };
 }
 
-/** Copies of a job share nothing but the machine's sockets, by which a job with a single file may feed a real database. */
-function usualJobs({ source }: JobFile, { overlay }: Workplace): number {
-  return overlay && source !== 'file' ? Math.min(2, availableParallelism()) : 1;
+/** Copies of a job share nothing but the sockets that its file names, by which it may feed a real database. */
+function usualJobs({ overlay, sockets }: Workplace): number {
+  return overlay && sockets.length === 0 ? Math.min(2, availableParallelism()) : 1;
 }
 
 function promisesOf(job: JobFile, place: Workplace, without: Reasons) {
-  const { overlaps = true, settleSeconds = 30, sweepSeconds, jobs = usualJobs(job, place) } = job;
+  const { overlaps = true, settleSeconds = 30, sweepSeconds, jobs = usualJobs(place) } = job;
   const declared = (areFaults: boolean) =>
     Object.fromEntries(
       Object.entries(job.notPromised ?? {}).filter(([name]) => faultNames.some((each) => each === name) === areFaults),

@@ -4,13 +4,14 @@
  */
 
 import { existsSync, lutimesSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, delimiter } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { locate } from '../../support/guard.ts';
 import type { Processes } from '../../support/processes.ts';
 import { CallGate } from './calls/gate.ts';
 import { isKnownMachine } from './calls/relay.ts';
 import type { JobClock } from './clock.ts';
+import { withoutCapabilities } from './fence/fence.ts';
 import { entryAt } from './fence/layout.ts';
 import { pathsIn } from './fence/mirror.ts';
 import type { Workplace } from './fence/workplace.ts';
@@ -21,10 +22,7 @@ import type { Variables } from './sources/source.ts';
 export type CommandName = 'setup' | 'backup' | 'list' | 'restore' | 'unlock' | 'leftovers' | 'writer';
 
 /** Root reads any file, also the root of a user namespace. */
-const WITHOUT_READING_ALL = [
-  'setpriv',
-  ...['inh-caps', 'bounding-set'].map((set) => `--${set}=-dac_override,-dac_read_search`),
-];
+const WITHOUT_READING_ALL = withoutCapabilities(['dac_override', 'dac_read_search']);
 const SHELL = existsSync('/bin/bash') ? '/bin/bash' : '/bin/sh';
 
 /** One for each open job. */
@@ -98,7 +96,7 @@ export class JobShell {
   async gateObstacle(): Promise<string | undefined> {
     const needs = 'it needs perl, and Linux 5.5 or later on x86-64 or ARM64';
     if (!isKnownMachine) return needs;
-    const gate = new CallGate(join(this.place.folder('sockets'), 'probe'), { calls: ['write'] }, () => undefined);
+    const gate = new CallGate(this.place, 'probe', { calls: ['write'] }, () => undefined);
     return this.#spawn('probe', 'echo', {}, gate.words).then(
       () => undefined,
       (error: unknown) => `${needs}: ${messageOf(error).replace(/^\S+ /, '')}`,

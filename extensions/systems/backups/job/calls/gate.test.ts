@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../../../adapters/testing/cleanup.ts';
@@ -14,7 +13,8 @@ test.runIf(await allowsFence())(
   async () => {
     const folder = tempFolder();
     const asked: string[] = [];
-    const open = () => new CallGate(join(folder, 'gate'), openingCalls, (call) => void asked.push(openedBy(call).path));
+    const place = { folder: () => folder, processFolder: '/proc' };
+    const open = () => new CallGate(place, 'gate', openingCalls, (call) => void asked.push(openedBy(call).path));
     const gate = await closeAfterTest(new Scope()).run(open);
     const script = 'cat /usr/lib/no-such.so /usr/library /usr/lib/../climbed; true >/usr/lib/no-such/written; true';
     // Under Yama, the relay can read the paths of a command only within a user namespace, such as that of the fence.

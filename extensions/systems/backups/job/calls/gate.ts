@@ -9,6 +9,7 @@ import { createServer, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { Scope } from '../../../support/scope.ts';
 import { entryAt } from '../fence/layout.ts';
+import type { Workplace } from '../fence/workplace.ts';
 import {
   type CallName,
   CONTINUE,
@@ -47,8 +48,9 @@ export class Call {
   constructor(
     readonly name: CallName,
     private readonly notification: Buffer,
+    processFolder: string,
   ) {
-    this.#process = `/proc/${notification.readUInt32LE(8)}`;
+    this.#process = `${processFolder}/${notification.readUInt32LE(8)}`;
   }
 
   /** The nth argument, as a descriptor or as flags. */
@@ -108,14 +110,16 @@ export class CallGate {
   readonly #names: ReadonlyMap<number | undefined, CallName>;
   readonly #relays = new Set<Socket>();
 
-  /** @param socket a new path that the kit and the job both see. */
+  /** @param name tells it from the other gates of the job. */
   constructor(
-    socket: string,
+    private readonly place: Pick<Workplace, 'folder' | 'processFolder'>,
+    name: string,
     watched: Watch,
     private readonly handler: CallHandler,
   ) {
+    const socket = join(place.folder('sockets'), name);
     this.words = relayWords(socket, watched);
-    this.#names = new Map(watched.calls.map((name) => [numberOf(name), name]));
+    this.#names = new Map(watched.calls.map((call) => [numberOf(call), call]));
     const server = createServer((relay) => this.#serve(relay)).listen(socket);
     Scope.adopt({
       close: async () => {
@@ -142,7 +146,7 @@ export class CallGate {
     notification.copy(response, 0, 0, 8);
     let answer: CallAnswer;
     try {
-      answer = name && (await this.handler(new Call(name, notification)));
+      answer = name && (await this.handler(new Call(name, notification, this.place.processFolder)));
     } catch {
       // The process has ended, or its call has a wrong argument, which the kernel will tell it.
     }

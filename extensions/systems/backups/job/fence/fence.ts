@@ -1,10 +1,11 @@
 /**
- * Creates the fence: the Linux namespaces that keep a backup job from the machine's network and, with `overlay.ts`,
- * from changing its files. The job's network has only a loopback, on which the kit serves the job's bucket and
- * database.
+ * Creates the fence: the Linux namespaces that keep a backup job from the machine's network, processes and host name
+ * and, with `overlay.ts`, from changing its files. The job's network has only a loopback, on which the kit serves the
+ * job's bucket and database.
  */
 
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Server } from 'node:net';
 import { promisify } from 'node:util';
@@ -13,7 +14,7 @@ import { Scope } from '../../../support/scope.ts';
 
 /** What a user can do where there is no fence. */
 export const FENCE_REMEDY =
-  'The fence needs Linux with unshare, nsenter and ip. On Ubuntu 24.04 and its GitHub runners, ' +
+  'The fence needs Linux with unshare, nsenter, setpriv and ip. On Ubuntu 24.04 and its GitHub runners, ' +
   'allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`';
 
 /**
@@ -27,18 +28,51 @@ process.on('message', (port) => {
 });
 process.send('ready');`;
 
-/** A network namespace and a mount namespace. The latter is entered only once an overlay has been built in it. */
+/**
+ * The first process of the job's own. It ends with the kit, and all others end with it. A shell that waits also collects
+ * orphans, which would otherwise seem alive to a job that looks for the owner of a stale lock.
+ */
+const INIT = 'echo; until (read -r _; :); do :; done';
+
+/** Tools such as Borg know their own stale locks by the machine's hardware address, and draw a random one if it has none. */
+const HARDWARE_ADDRESS = '02:74:70:00:00:01';
+const NETWORK = `ip link set lo address ${HARDWARE_ADDRESS} up
+for type in dummy veth; do ip link add eth0 address ${HARDWARE_ADDRESS} type $type 2>/dev/null && break || :; done`;
+
+/** The capabilities by which root changes the whole machine, unless a user namespace confines them. */
+const OVER_THE_MACHINE = [
+  'audit_control',
+  'dac_read_search',
+  'linux_immutable',
+  'mac_admin',
+  'mknod',
+  'net_admin',
+  'sys_admin',
+  'sys_module',
+  'sys_pacct',
+  'sys_rawio',
+  'sys_time',
+  'syslog',
+  'wake_alarm',
+];
+
+/** The words that go before a command, so that not even root has these capabilities in it. */
+export function withoutCapabilities(names: readonly string[]): readonly string[] {
+  const dropped = names.map((name) => `-${name}`).join();
+  return ['setpriv', `--inh-caps=${dropped}`, `--bounding-set=${dropped}`];
+}
+
+/** The namespaces that a command may enter beside those of the network, the host name and System V objects. */
+export type Namespace = 'mount' | 'pid';
+
+/** The namespaces of one job. Those of mounts and processes are entered only once an overlay has been built in them. */
 export class Fence {
-  /** The words that go before a command, so that it has the fence's network. */
-  readonly enter: readonly string[];
+  #init: ChildProcess | undefined;
 
   private constructor(
     private readonly holder: ChildProcess,
-    hasOwnUsers: boolean,
-  ) {
-    const users = hasOwnUsers ? ['--user', '--preserve-credentials'] : [];
-    this.enter = ['nsenter', `--target=${holder.pid}`, ...users, '--net'];
-  }
+    private readonly hasOwnUsers: boolean,
+  ) {}
 
   /** Gives a fence that ends with the scope, or why this machine allows none. */
   static async open(): Promise<Fence | string> {
@@ -50,7 +84,7 @@ export class Fence {
         await nextMessage(holder);
         if (hasOwnUsers) mapUsers(holder);
         const fence = new Fence(holder, hasOwnUsers);
-        await fence.administer('ip link set lo up');
+        await fence.administer(`${NETWORK}\n${fence.#wordsToDropPowers.join(' ')} true`);
         return fence;
       } catch (error) {
         holder.kill('SIGKILL');
@@ -58,6 +92,44 @@ export class Fence {
       }
     }
     return `no network namespace: ${problems[0]}`;
+  }
+
+  /** Creates the namespace of processes, in which all later scripts of the kit run. */
+  async startInit(): Promise<void> {
+    const [program = '', ...words] = this.#wordsToEnter(['mount']);
+    const init = spawn(program, [...words, 'unshare', '--pid', '--fork', '--kill-child', '/bin/sh', '-c', INIT], {
+      env: { PATH: process.env.PATH },
+      stdio: ['pipe', 'pipe', 'ignore'],
+      detached: true,
+    });
+    Scope.adopt({ close: async () => void init.kill('SIGKILL') });
+    const hasStarted = await Promise.race([
+      once(init.stdout, 'data').then(Boolean),
+      once(init, 'close').then(() => false),
+    ]);
+    if (!hasStarted) throw new Error('no namespace for processes');
+    this.#init = init;
+  }
+
+  /** The words that go before a command of the job. */
+  enter(...namespaces: readonly Namespace[]): readonly string[] {
+    return [...this.#wordsToEnter(namespaces), ...this.#wordsToDropPowers];
+  }
+
+  /** Even in namespaces, `reboot -f` would end the fence's first process. */
+  get #wordsToDropPowers(): readonly string[] {
+    return withoutCapabilities(['sys_boot', ...(this.hasOwnUsers ? [] : OVER_THE_MACHINE)]);
+  }
+
+  #wordsToEnter(namespaces: readonly Namespace[]): readonly string[] {
+    return [
+      'nsenter',
+      `--target=${this.holder.pid}`,
+      ...(this.hasOwnUsers ? ['--user', '--preserve-credentials'] : []),
+      ...['--net', '--uts', '--ipc'],
+      ...(namespaces.includes('mount') ? ['--mount'] : []),
+      ...(namespaces.includes('pid') && this.#init ? [`--pid=/proc/${this.#init.pid}/ns/pid_for_children`] : []),
+    ];
   }
 
   /** The root of the mount namespace, as the kit reaches it. An absolute link below it leads to the kit's own files. */
@@ -88,10 +160,10 @@ export class Fence {
 
   /** Runs a script of the kit in all namespaces. It stops at its first error, and rejects with that. */
   async administer(script: string): Promise<void> {
-    const [program = '', ...words] = this.enter;
+    const [program = '', ...words] = this.#wordsToEnter(['mount', 'pid']);
     const env = { PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
     try {
-      await promisify(execFile)(program, [...words, '--mount', '/bin/sh', '-ec', script], { env });
+      await promisify(execFile)(program, [...words, '/bin/sh', '-ec', script], { env });
     } catch (error) {
       const told = error instanceof Error && 'stderr' in error ? String(error.stderr).trim() : '';
       throw new Error(told.split('\n')[0] || messageOf(error));
@@ -100,8 +172,8 @@ export class Fence {
 }
 
 function startHolder(hasOwnUsers: boolean): ChildProcess {
-  const namespaces = [...(hasOwnUsers ? ['--user'] : []), '--net', '--mount', '--propagation=unchanged'];
-  const holder = spawn('unshare', [...namespaces, process.execPath, '-e', HOLDER], {
+  const namespaces = [...(hasOwnUsers ? ['--user'] : []), '--net', '--uts', '--ipc', '--mount'];
+  const holder = spawn('unshare', [...namespaces, '--propagation=unchanged', process.execPath, '-e', HOLDER], {
     env: { PATH: process.env.PATH },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,

@@ -4,17 +4,17 @@
  * such a folder is rebuilt entry by entry, down to folders without mounts.
  */
 
-import { lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, type Stats } from 'node:fs';
+import { lstatSync, readFileSync, type Stats } from 'node:fs';
 import { isWithin, pathsIn } from './mirror.ts';
 
 /** How one path of the machine is shown. */
 export interface Part {
   readonly path: string;
   readonly mode: number;
-  readonly how: 'overlay' | 'new folder' | 'link' | 'copy' | 'read-only' | 'as it is';
+  readonly how: 'overlay' | 'new folder' | 'link' | 'copy' | 'read-only';
 }
 
-/** These hold no files of the user, and programs need them as they are. */
+/** The job gets its own, which `kernelFolders.ts` fills. */
 const OF_THE_KERNEL = ['/dev', '/proc', '/sys'];
 /** Container engines keep thousands of mounts here, and a job has no business with them. */
 const OF_CONTAINERS = /^\/(var\/lib|run)\/(docker|containerd|containers|kubelet|netns)$/;
@@ -33,33 +33,11 @@ export function partsOfRoot(hidden: readonly string[]): readonly Part[] {
     if (entry.isSymbolicLink()) return [part('link')];
     if (entry.isFile()) return [part(entry.size <= LARGEST_COPY ? 'copy' : 'read-only')];
     if (!entry.isDirectory()) return [];
-    if (OF_THE_KERNEL.includes(path)) return [part('as it is')];
-    if (hidden.includes(path) || OF_CONTAINERS.test(path)) return [part('new folder')];
+    if (OF_THE_KERNEL.includes(path) || hidden.includes(path) || OF_CONTAINERS.test(path)) return [part('new folder')];
     if (!boundaries.some((each) => each !== path && isWithin(each, path))) return [part('overlay')];
     return [part('new folder'), ...pathsIn(path).flatMap(partsAt)];
   };
   return pathsIn('/').flatMap(partsAt);
-}
-
-/** The Unix sockets on which programs of this machine listen. An overlay shows a socket, but does not connect to it. */
-export function listeningSockets(): readonly string[] {
-  const networks = new Map<string, string>();
-  for (const id of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
-    try {
-      const network = readlinkSync(`/proc/${id}/ns/net`);
-      if (!networks.has(network)) networks.set(network, readFileSync(`/proc/${id}/net/unix`, 'utf8'));
-    } catch {
-      // The process has ended, or belongs to another user.
-    }
-  }
-  const paths = [...networks.values()].flatMap((table) => table.match(/(?<= )\/.*$/gm) ?? []);
-  return [...new Set(paths)].flatMap((path) => {
-    try {
-      return lstatSync(path).isSocket() ? realpathSync(path) : [];
-    } catch {
-      return [];
-    }
-  });
 }
 
 function mountPoints(): readonly string[] {

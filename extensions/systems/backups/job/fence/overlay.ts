@@ -15,9 +15,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { quote } from 'shell-quote';
 import type { Fence } from './fence.ts';
-import { entryAt, listeningSockets, type Part, partsOfRoot } from './layout.ts';
+import { command, kernelFolderCommands } from './kernelFolders.ts';
+import { entryAt, type Part, partsOfRoot } from './layout.ts';
 import { isWithin } from './mirror.ts';
 
 /** What the job's view is built from. All paths are absolute, and lead through no link. */
@@ -30,8 +30,8 @@ export interface OverlayPlan {
   readonly writable: readonly string[];
   /** The folders whose real contents the job must not see. */
   readonly hidden: readonly string[];
-  /** Whether the Unix sockets of the machine's servers stay reachable. */
-  readonly keepsSockets: boolean;
+  /** The Unix sockets of the machine that stay reachable. An overlay shows the others, but does not connect to them. */
+  readonly sockets: readonly string[];
 }
 
 /** The kit replaces programs here, and scripts that expect to be root write here. */
@@ -51,28 +51,31 @@ const USUALLY_WRITABLE = [
 const OLD_ROOT = '/.machine';
 const PAGE = 4096;
 
-/** A command of a script, with each word quoted. */
-const command = (...words: readonly string[]): string => quote([...words]);
-
 /** The mount namespace of a fence, once its root has been replaced. */
 export class Overlay {
-  private constructor(private readonly fence: Fence) {}
+  /** False where the machine allows no new `/proc`, without which programs could not find their own processes. */
+  readonly hasOwnProcesses: boolean;
+
+  private constructor(private readonly fence: Fence) {
+    // The kit finds itself only in the machine's `/proc`.
+    this.hasOwnProcesses = !existsSync(this.outside('/proc/self'));
+  }
 
   /** Rejects with the error of the mount that has failed. The fence's network still works then. */
   static async build(fence: Fence, plan: OverlayPlan): Promise<Overlay> {
+    await fence.startInit();
     await fence.administer(`mount --make-rprivate /\n${command('mount', '-t', 'tmpfs', 'overlay', plan.workshop)}`);
     const root = join(plan.workshop, 'root');
     mkdirSync(join(fence.root, root, OLD_ROOT), { recursive: true, mode: 0o755 });
     const mounts = partsOfRoot(plan.hidden).flatMap((part, nth) => prepare(part, nth, fence.root, plan));
-    const sockets = plan.keepsSockets ? listeningSockets() : [];
     await fence.administer(
       [
         command('mount', '--bind', root, root),
         ...mounts,
-        command('mount', '-t', 'tmpfs', 'shm', join(root, 'dev/shm')).concat(' || :'),
+        ...kernelFolderCommands(root),
         `${command('cd', root)}; pivot_root . .${OLD_ROOT}`,
         // From here on, no link can lead a command to the machine's files.
-        ...sockets.map((path) => `{ ${bindFromMachine(path, 'touch')}; } 2>/dev/null || :`),
+        ...plan.sockets.map((path) => bindFromMachine(path, 'touch')),
         bindFromMachine(plan.shared, 'mkdir -p'),
         `umount -l ${OLD_ROOT}; rmdir ${OLD_ROOT}`,
       ].join('\n'),
@@ -80,9 +83,9 @@ export class Overlay {
     return new Overlay(fence);
   }
 
-  /** The words that go before a command, so that it has the fence's network and this view. */
+  /** The words that go before a command, so that it runs in the fence and has this view. */
   get enter(): readonly string[] {
-    return [...this.fence.enter, '--mount'];
+    return this.hasOwnProcesses ? this.fence.enter('mount', 'pid') : this.fence.enter('mount');
   }
 
   /** The path by which the kit reaches one of the job's, which must lead through no link. */
@@ -149,7 +152,6 @@ function prepare(part: Part, nth: number, namespace: string, plan: OverlayPlan):
     // The user may not read this entry, or it has gone meanwhile.
     return [];
   }
-  if (how === 'as it is') return [command('mount', '--rbind', path, target)];
   if (how === 'read-only')
     return [`${command('mount', '-o', 'bind,ro', path, target)} || ${command('umount', target)} || :`];
   return how === 'overlay' ? [overlayCommand(part, join(plan.workshop, `${nth}`), namespace, plan)] : [];
@@ -168,7 +170,7 @@ function overlayCommand({ path }: Part, layers: string, namespace: string, plan:
     }
   // The options name the folders by descriptors, since a path may have commas and colons.
   const folders = `3<${command(path)} 4<${command(layers)}`;
-  const options = 'lowerdir=/proc/self/fd/3,upperdir=/proc/self/fd/4/upper,workdir=/proc/self/fd/4/work';
+  const options = 'nodev,lowerdir=/proc/self/fd/3,upperdir=/proc/self/fd/4/upper,workdir=/proc/self/fd/4/work';
   const target = command(join(plan.workshop, 'root', path));
   const mount = (more: string): string => `mount -t overlay -o ${options}${more} overlay ${target} ${folders}`;
   const isNeeded = [...plan.writable, '/usr/bin'].some((each) => isWithin(each, path));

@@ -60,14 +60,12 @@ describe.runIf(await allowsFence())('in a fence', { tags: 'long' }, () => {
     expect(await outputOf('PATH=/usr/bin:/bin date +%m-%d; /bin/date +%m-%d')).toBe('12-24\n12-24\n');
   });
 
-  test('a job inherits no credentials and reaches no port, but still reaches a Unix socket', async () => {
+  test('a job inherits no credentials and reaches no port', async () => {
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('AWS_PROFILE', 'production');
-    const socket = join(tempFolder(), 's');
-    await new Promise<void>((resolve) => answeringServer().listen(socket, resolve));
     const port = await listen(answeringServer(), 0);
-    const script = `printf %s "$AWS_PROFILE"; curl -s 127.0.0.1:${port}; echo .; curl -s --unix-socket ${socket} localhost`;
-    expect(await outputOf(script)).toBe('.\nreached');
+    const script = `printf %s "$AWS_PROFILE"; curl -s 127.0.0.1:${port}; echo .`;
+    expect(await outputOf(script)).toBe('.\n');
   });
 });
 

@@ -5,16 +5,21 @@
  */
 
 import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
-import type { Server } from 'node:net';
+import { createServer, type Server } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';
 import { listen } from '../../../../../adapters/loopback.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import type { Processes } from '../../../support/processes.ts';
+import { Scope } from '../../../support/scope.ts';
 import { JobError } from '../errors.ts';
 import { hasDatabase, type LoadedJob, pathRoles } from '../file.ts';
 import { FENCE_REMEDY, Fence } from './fence.ts';
+import { entryAt } from './layout.ts';
 import { mirror } from './mirror.ts';
 import { Overlay } from './overlay.ts';
+
+/** What only an overlay protects. */
+const EXPOSED = 'files, devices, processes and services';
 
 /** The folders and namespaces of one open job. */
 export class Workplace {
@@ -47,15 +52,35 @@ export class Workplace {
   /** @throws JobError if the job needs an overlay, and the machine allows none. */
   static async open(loaded: LoadedJob, processes: Processes): Promise<Workplace> {
     const place = new Workplace(loaded, processes);
+    const [socket] = place.sockets;
+    if (socket !== undefined && hasDatabase(loaded.job))
+      throw new JobError(
+        `paths (${loaded.placeOf('paths')}) names the socket ${socket}, through which a restore could overwrite a real database`,
+      );
     await place.#buildFence();
     if (place.overlay === undefined) place.#doWithoutOverlay();
-    else await place.#attachPaths(place.overlay);
+    else {
+      await place.#discardSystemLog(place.overlay);
+      await place.#attachPaths(place.overlay);
+    }
     return place;
   }
 
   /** The words that go before each command. */
   get enter(): readonly string[] {
-    return (this.overlay ?? this.fence)?.enter ?? [];
+    return this.overlay?.enter ?? this.fence?.enter() ?? [];
+  }
+
+  /** The folder in which the kit finds the job's processes, by the ids that they have for each other. */
+  get processFolder(): string {
+    return this.outside('/proc');
+  }
+
+  /** The Unix sockets of the machine that `paths` gives the job. */
+  get sockets(): readonly string[] {
+    const files = this.#paths().filter(({ target }) => !Object.values<string>(pathRoles).includes(target));
+    const targets = files.map(({ target }) => withoutLinks(resolve(this.cwd, target)));
+    return targets.filter((path) => entryAt(path)?.isSocket());
   }
 
   /** A folder that the kit and the job both see, created if need be. */
@@ -91,7 +116,9 @@ export class Workplace {
     const fence = await Fence.open();
     if (typeof fence === 'string') {
       this.fenceProblem = this.overlayProblem = fence;
-      this.warnings.push(`the job can reach this machine's network and change its files (${fence}). ${FENCE_REMEDY}`);
+      this.warnings.push(
+        `the job can reach this machine's network, and change its ${EXPOSED} (${fence}). ${FENCE_REMEDY}`,
+      );
       return;
     }
     this.fence = fence;
@@ -102,12 +129,13 @@ export class Workplace {
         shared: this.#shared,
         writable: [this.cwd, this.home, this.tmp, ...this.#paths().map(({ path }) => dirname(path))],
         hidden: source === undefined ? [] : [source],
-        // A restore must never reach a real database by its usual socket.
-        keepsSockets: !hasDatabase(this.loaded.job),
+        sockets: this.sockets,
       });
+      if (!this.overlay.hasOwnProcesses)
+        this.warnings.push("the job can signal this machine's processes, since no /proc can be mounted for it");
     } catch (error) {
       this.overlayProblem = `no overlay: ${messageOf(error)}`;
-      this.warnings.push(`the job can change this machine's files outside its folder (${this.overlayProblem})`);
+      this.warnings.push(`the job can change this machine's ${EXPOSED} (${this.overlayProblem})`);
     }
   }
 
@@ -124,6 +152,15 @@ export class Workplace {
       this.warnings.push(
         `the job's folder is too large to copy, so the job does not see ${leftOut.slice(0, 5).join(', ')}`,
       );
+  }
+
+  /** On a machine with systemd, `logger` fails if nothing listens at `/dev/log`. */
+  #discardSystemLog(overlay: Overlay): Promise<void> {
+    const socket = join(this.folder('sockets'), 'log');
+    const server = createServer((client) => client.on('error', () => client.destroy()).resume());
+    server.listen({ path: socket, writableAll: true });
+    Scope.adopt({ close: async () => void server.close() });
+    return overlay.link(socket, ['/dev/log']);
   }
 
   /** The source and the store attach themselves. */

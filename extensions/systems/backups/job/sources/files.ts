@@ -66,10 +66,9 @@ export class FileSource implements JobSource {
   wordsForRun(): readonly string[] {
     if (this.#fault === 'unreadable') return this.shell.wordsToObeyPermissions;
     if (this.#fault !== 'changing') return [];
-    const socket = join(this.place.folder('sockets'), 'reads');
     // A folder changes between two files. tar notices only a change of the file that it has open.
     const watched = this.#versions.isFile ? readingCalls : openingCalls;
-    this.#readsGate ??= new CallGate(socket, watched, (call) => this.#beforeRead(call));
+    this.#readsGate ??= new CallGate(this.place, 'reads', watched, (call) => this.#beforeRead(call));
     return this.#readsGate.words;
   }
 

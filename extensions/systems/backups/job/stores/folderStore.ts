@@ -51,9 +51,8 @@ export class FolderStore implements JobStore {
     this.#shownPath = place.fixedPathOf(pathRoles.store) ?? this.#tree.path;
     this.variables = { BACKUP_DIR: this.#shownPath };
     this.#power = new PowerCuts(this.#tree.path, this.#shownPath, place);
-    const sockets = place.folder('sockets');
-    this.#changesGate = new CallGate(join(sockets, 'changes'), changingCalls, (call) => this.#beforeChange(call));
-    this.#readsGate = new CallGate(join(sockets, 'opens'), openingCalls, (call) => this.#beforeOpen(call));
+    this.#changesGate = new CallGate(place, 'changes', changingCalls, (call) => this.#beforeChange(call));
+    this.#readsGate = new CallGate(place, 'opens', openingCalls, (call) => this.#beforeOpen(call));
     this.members = {
       ...this.#denials.faults,
       storesFiles: true,
