@@ -3,13 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { loadDriver } from '../extensions/systems/cli/load.ts';
-import { observed } from '../extensions/systems/crashPoints/observations.ts';
-import { type CrashPointsStep, FAULT } from '../extensions/systems/crashPoints/step.ts';
-import type { Store, SystemDriver } from '../extensions/systems/driver.ts';
+import { withNemesis } from '../extensions/systems/drivers/withFaults.ts';
 import type { HistoryEvent } from '../extensions/systems/history/events.ts';
 import { Journal } from '../extensions/systems/history/journal.ts';
-import { Instance } from '../extensions/systems/instance.ts';
-import { withNemesis } from '../extensions/systems/nemesis/open.ts';
+import { Instance } from '../extensions/systems/runner/instance.ts';
+import type { SystemDriver } from '../extensions/systems/scenarios/driver.ts';
+import { observed } from '../extensions/systems/stores/crashPoints/observations.ts';
+import { type CrashPointsStep, FAULT } from '../extensions/systems/stores/crashPoints/step.ts';
+import type { Store } from '../extensions/systems/stores/driver/store.ts';
 import { median } from './wholeCommands.ts';
 
 /** The figures of one driver. */

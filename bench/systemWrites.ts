@@ -3,17 +3,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Step } from '../extensions/systems/checks.ts';
 import { loadDriver } from '../extensions/systems/cli/load.ts';
-import type { Store, SystemDriver } from '../extensions/systems/driver.ts';
+import { withNemesis } from '../extensions/systems/drivers/withFaults.ts';
 import type { HistoryEvent } from '../extensions/systems/history/events.ts';
 import { HistoryFiles } from '../extensions/systems/history/files.ts';
 import { Journal } from '../extensions/systems/history/journal.ts';
-import { Instance } from '../extensions/systems/instance.ts';
-import { propertiesOf } from '../extensions/systems/kind.ts';
-import { withNemesis } from '../extensions/systems/nemesis/open.ts';
-import type { ReplicatedStep } from '../extensions/systems/replicated/step.ts';
-import { workloads } from '../extensions/systems/workloads/index.ts';
+import { Instance } from '../extensions/systems/runner/instance.ts';
+import type { Step } from '../extensions/systems/scenarios/check.ts';
+import type { SystemDriver } from '../extensions/systems/scenarios/driver.ts';
+import { propertiesOf } from '../extensions/systems/scenarios/kind.ts';
+import type { Store } from '../extensions/systems/stores/driver/store.ts';
+import type { ReplicatedStep } from '../extensions/systems/stores/goals/step.ts';
+import { workloads } from '../extensions/systems/stores/workloads/index.ts';
 
 const MEASURED_MS = 5000;
 const isOver = (): boolean => false;

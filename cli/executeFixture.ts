@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import type { Adapter } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { replayCompared } from '../cli/library.ts';
 import { profileNameOf } from '../fixtures/documents.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import { allProperties } from '../properties/catalog.ts';
 import { type CustomProperty, customProperties } from '../properties/custom/index.ts';
+import { replayCompared } from './library.ts';
 
 /**
  * Replays one file in a test: a fixture, a bare scenario or a broken law.

@@ -1,7 +1,7 @@
 import { type CampaignResult, unconfirmedIn } from '../engine/index.ts';
 import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
-import { historyPath } from './cases/histories.ts';
+import { historyPath, statesFolder } from './cases/histories.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
@@ -13,9 +13,6 @@ import { unconfirmedPath } from './unconfirmed.ts';
 
 /** The recorded run within a report. */
 export const recordingName = 'recording.jsonl.gz';
-
-/** The subfolder of a report with the crash states on which a store has failed. Later runs keep them. */
-export const statesFolder = 'crash-states';
 
 const ownFiles = [
   historyPath,

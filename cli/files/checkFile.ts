@@ -38,7 +38,7 @@ export async function checkFile(path: string, options: ReadOptions, context: Con
   if (/\.ya?ml,/i.test(path) && !existsSync(path))
     return (await import('../../extensions/systems/cli/checkCompose.ts')).checkComposeFiles(path);
   if (/\.jsonl(\.gz)?$/i.test(path) && (await holdsHistories(path))) {
-    await (await import('../../extensions/systems/history/read.ts')).expectWholeHistory(path);
+    await (await import('../../extensions/systems/runner/readHistory.ts')).expectWholeHistory(path);
     return { kind: 'history' };
   }
   if (/\.(jsonl(\.gz)?|txt|log)$/i.test(path)) {

@@ -1,15 +1,15 @@
 import { existsSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseJson } from '../../adapters/documents/json.ts';
-import type { Io } from '../../cli/context.ts';
-import { UsageError } from '../../cli/errors.ts';
-import { tallyWithoutSecrets } from '../../cli/secrets.ts';
 import type { Checkpoint } from '../../engine/index.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { checkCheckpoint } from '../../fixtures/parts/checks.ts';
 import type { CheckpointFile } from '../../fixtures/parts/format.ts';
 import type { Redact } from '../../reports/text.ts';
+import type { Io } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { tallyWithoutSecrets } from '../secrets.ts';
 import { expectedKit, expectSameCampaign } from './manifest.ts';
 import { expectCausesNoted } from './terms.ts';
 

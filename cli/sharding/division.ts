@@ -1,17 +1,4 @@
 import type { Command } from 'commander';
-import { tuneForShortRun } from '../../cli/compiling.ts';
-import type { Io } from '../../cli/context.ts';
-import type { Custom, CustomOptions } from '../../cli/customProperties.ts';
-import { UsageError } from '../../cli/errors.ts';
-import { exits } from '../../cli/exits.ts';
-import type { DrawOptions, ProfileOptions } from '../../cli/options.ts';
-import { tallyWithoutSecrets } from '../../cli/secrets.ts';
-import type { OpenTarget, TargetSpec } from '../../cli/targets/target.ts';
-import type { TargetOptions } from '../../cli/targets/wishes.ts';
-import { runInThreads, worthwhileThreads } from '../../cli/threads/campaignThreads.ts';
-import type { CampaignOrder } from '../../cli/threads/jobs.ts';
-import { type OtherFrontends, otherFrontends } from '../../cli/threads/otherFrontends.ts';
-import { type JobsOptions, threadCount, withJobs } from '../../cli/threads/threads.ts';
 import {
   type CampaignOptions,
   type CampaignResult,
@@ -23,8 +10,21 @@ import {
 } from '../../engine/index.ts';
 import type { ShardFile, Terms } from '../../fixtures/parts/format.ts';
 import { profileNamed } from '../../model/profile.ts';
+import { tuneForShortRun } from '../compiling.ts';
+import type { Io } from '../context.ts';
+import type { Custom, CustomOptions } from '../customProperties.ts';
+import { UsageError } from '../errors.ts';
+import { exits } from '../exits.ts';
+import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { runCampaign } from '../runCampaign.ts';
+import { tallyWithoutSecrets } from '../secrets.ts';
+import type { OpenTarget, TargetSpec } from '../targets/target.ts';
+import type { TargetOptions } from '../targets/wishes.ts';
+import { runInThreads, worthwhileThreads } from '../threads/campaignThreads.ts';
 import { withGenerator } from '../threads/generatorThread.ts';
+import type { CampaignOrder } from '../threads/jobs.ts';
+import { type OtherFrontends, otherFrontends } from '../threads/otherFrontends.ts';
+import { type JobsOptions, threadCount, withJobs } from '../threads/threads.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
 import { withShard, writeShard } from './files.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';

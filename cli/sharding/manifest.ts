@@ -1,12 +1,5 @@
 import { createHash } from 'node:crypto';
 import { type Adapter, allCapabilities } from '../../adapters/adapter.ts';
-import { knowledgeOf } from '../../cli/certifying/deviations.ts';
-import type { Custom } from '../../cli/customProperties.ts';
-import { UsageError } from '../../cli/errors.ts';
-import type { DrawOptions, ProfileOptions } from '../../cli/options.ts';
-import { judgedIn, type Only } from '../../cli/selecting.ts';
-import type { OpenTarget } from '../../cli/targets/target.ts';
-import { profileValue } from '../../cli/values.ts';
 import type { Campaign, CampaignOptions } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
@@ -15,6 +8,13 @@ import { type DenseKind, isDenseKind } from '../../model/commands/kinds.ts';
 import { laterKinds } from '../../model/editions.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
+import { knowledgeOf } from '../certifying/deviations.ts';
+import type { Custom } from '../customProperties.ts';
+import { UsageError } from '../errors.ts';
+import type { DrawOptions, ProfileOptions } from '../options.ts';
+import { judgedIn, type Only } from '../selecting.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { profileValue } from '../values.ts';
 import { differingOption } from './terms.ts';
 
 const digest = createHash('sha256').update(properties.map(({ id }) => id).join());

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
-import { tabletproof } from '../../cli/testing/judging.ts';
+import { tabletproof } from '../testing/judging.ts';
 
 const folder = tempFolder();
 

@@ -1,8 +1,8 @@
-import type { DeviationOptions } from '../../cli/certifying/deviations.ts';
-import { UsageError } from '../../cli/errors.ts';
-import type { TargetOptions } from '../../cli/targets/wishes.ts';
 import { type Counterexample, type Deviations, isShownBy, type KnownDeviation } from '../../engine/index.ts';
 import type { Manifest, Terms } from '../../fixtures/parts/format.ts';
+import type { DeviationOptions } from '../certifying/deviations.ts';
+import { UsageError } from '../errors.ts';
+import type { TargetOptions } from '../targets/wishes.ts';
 
 type Failed = Pick<Counterexample, 'property' | 'kind' | 'circumstances'>;
 

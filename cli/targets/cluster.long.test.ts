@@ -9,7 +9,7 @@ import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { type ClusterPlan, launchOf, startCluster } from '../../extensions/cluster/local/cluster.ts';
 import { ClusterDisks } from '../../extensions/cluster/local/clusterDisks.ts';
 import { cutPower } from '../../extensions/cluster/local/diskFaults.ts';
-import { Disk } from '../../extensions/systems/nemesis/disk.ts';
+import { Disk } from '../../extensions/host/disks/disk.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { certify } from '../testing/judging.ts';

@@ -70,7 +70,7 @@ async function open(name: string, named: NamedCluster, profile: Profile, wishes:
   tell(`starting ${name}`);
   const hasDiskFaults = wishes.diskFaults !== undefined;
   if (wishes.diskFaults?.includes('power'))
-    tell((await import('../../extensions/systems/nemesis/writeback.ts')).writebackNote());
+    tell((await import('../../extensions/host/disks/writeback.ts')).writebackNote());
   const topology = wishes.topology ?? (hasDiskFaults ? diskFaultCluster : plainCluster(4));
   const adapter = await startForSearch(
     { ...named, topology, hasDiskFaults, logFolder, tell },

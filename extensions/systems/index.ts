@@ -6,10 +6,11 @@
 /** `tabletproof/systems`: what the driver of a real system needs. */
 export type { Backups, Snapshot, StoreFaults, StoreRequest } from './backups/driver.ts';
 export { backupJob } from './backups/job/open.ts';
-export { checkHistory, checkSystem, type SystemOptions, type SystemResult } from './check.ts';
 export * from './clients/index.ts';
 export { composeSystem } from './compose/index.ts';
-export type { Answer, MachineFaults, OpenSystem, Replicated, Store, SystemDriver } from './driver.ts';
-export type { Copy, Replica, Sharded } from './sharded/driver.ts';
-export { stdioSystem } from './stdio/open.ts';
-export * from './support/index.ts';
+export * from './drivers/index.ts';
+export { stdioSystem } from './drivers/stdio/open.ts';
+export { checkHistory, checkSystem, type SystemOptions, type SystemResult } from './runner/checkSystem.ts';
+export type { OpenSystem, SystemDriver } from './scenarios/driver.ts';
+export type { Copy, Replica, Sharded } from './stores/driver/sharded.ts';
+export type { Answer, MachineFaults, Replicated, Store } from './stores/driver/store.ts';

@@ -13,10 +13,10 @@ import { expectReportFolder } from '../../reports/folder.ts';
 import { slug } from '../../reports/report.ts';
 import { plain } from '../../reports/text.ts';
 import { Violation } from '../../reports/vitest/violation.ts';
-import { type SystemOptions, searchSystem } from './check.ts';
-import type { OpenSystem } from './driver.ts';
-import { reporting } from './reporting.ts';
-import { USUAL_TIME_MS } from './target.ts';
+import { type SystemOptions, searchSystem } from './runner/checkSystem.ts';
+import { reporting } from './runner/reporting.ts';
+import { USUAL_TIME_MS } from './runner/target.ts';
+import type { OpenSystem } from './scenarios/driver.ts';
 
 /** What a test checks, and how thoroughly. */
 export interface SystemConformanceOptions extends SystemOptions {

@@ -1,4 +1,4 @@
-/** The stored histories within a report. */
+/** The stored histories and crash states within a report. */
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { MissingInputError } from '../../fixtures/errors.ts';
@@ -6,6 +6,9 @@ import { textOf } from '../../fixtures/lines.ts';
 
 /** Within the report. */
 export const HISTORY_FOLDER = 'histories';
+
+/** The subfolder of a report with the crash states on which a store has failed. Later runs keep them. */
+export const statesFolder = 'crash-states';
 
 /** The path of a history within a report. */
 export const historyPath = /^histories\/\w[\w.-]*\.jsonl(\.gz)?$/;

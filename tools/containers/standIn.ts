@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
-import type { Engine, EngineContainer } from '../../extensions/cluster/containers/engine.ts';
 import type { ClusterNetwork } from '../../extensions/cluster/containers/network.ts';
+import type { Engine, EngineContainer } from '../../extensions/host/containers/engine.ts';
 
 const HOME = '/opt/starrocks';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
-import { checkHistory } from '../../extensions/systems/check.ts';
+import { checkHistory } from '../../extensions/systems/runner/checkSystem.ts';
 
 const at = (...path: readonly string[]): string => join('fixtures/released/histories', ...path);
 

@@ -1,4 +1,4 @@
-import { systemFixture } from '../../extensions/systems/fixture.ts';
+import { systemFixture } from '../../extensions/systems/runner/fixture.ts';
 import { schemaFile } from './file.ts';
 
 export const systemFixtureSchema = schemaFile(

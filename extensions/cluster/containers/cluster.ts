@@ -9,13 +9,13 @@ import {
   type Joining,
   joinNodes,
 } from '../../../adapters/starrocks/nodes/registration.ts';
+import { guardLabelled } from '../../host/containers/guard.ts';
+import { expectRunning, lastWords, openRuntime, removeLabelled } from '../../host/containers/runtime.ts';
 import { cloneFilter } from './cloneTraffic.ts';
 import { type ClusterDefinition, filledIn, memoryGiBOf, type NodesDefinition } from './definition.ts';
 import { containerFaults } from './faults.ts';
-import { guardLabelled } from './guard.ts';
 import { type Member, startMember, startPublished } from './member.ts';
 import { type ClusterNetwork, createNetwork } from './network.ts';
-import { expectRunning, lastWords, openRuntime, removeLabelled } from './runtime.ts';
 import { createBucket } from './store.ts';
 
 /** A cluster in containers, with all its backends alive. */

@@ -4,11 +4,11 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import type { FaultInjector } from '../../../adapters/starrocks/live/faultInjector.ts';
 import { type Machines, NodeFaults, type Outage } from '../../../adapters/starrocks/nodes/faults.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
+import type { Engine } from '../../host/containers/engine.ts';
+import { expectRunning } from '../../host/containers/runtime.ts';
 import { archiveOf } from './archive.ts';
-import type { Engine } from './engine.ts';
 import { endpointOf, type Member } from './member.ts';
 import type { ClusterNetwork } from './network.ts';
-import { expectRunning } from './runtime.ts';
 
 /** A node that can be taken away, and how. */
 interface Mortal {

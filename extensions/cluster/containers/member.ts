@@ -1,10 +1,5 @@
-import {
-  type ContainerRuntimeClient,
-  GenericContainer,
-  RandomPortGenerator,
-  type StartedTestContainer,
-} from 'testcontainers';
-import { TargetError } from '../../../adapters/adapter.ts';
+import { type ContainerRuntimeClient, GenericContainer, RandomPortGenerator } from 'testcontainers';
+import { launch, noWait } from '../../host/containers/launch.ts';
 import type { ContainerDefinition } from './definition.ts';
 import type { ClusterNetwork } from './network.ts';
 
@@ -72,19 +67,6 @@ function containerOf(definition: ContainerDefinition, start: MemberStart, addres
   return command === undefined ? container : container.withCommand([...command]);
 }
 
-/**
- * Starts a container.
- * @throws TargetError `unable` with what the engine said
- */
-export async function launch(container: GenericContainer, name: string): Promise<StartedTestContainer> {
-  try {
-    return await container.start();
-  } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new TargetError('unable', `the container ${name} cannot be started: ${why}`, error);
-  }
-}
-
 interface Place {
   readonly network: ClusterNetwork;
   readonly name: string;
@@ -126,11 +108,3 @@ function onLoopback(bindings: unknown): unknown {
 function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || host.startsWith('127.');
 }
-
-/** Nothing is waited for here: a cluster works when its FE says so. */
-export const noWait = {
-  waitUntilReady: async () => undefined,
-  withStartupTimeout: () => noWait,
-  isStartupTimeoutSet: () => true,
-  getStartupTimeout: () => 0,
-};

@@ -1,6 +1,6 @@
 /** Power loss and full disks for nodes that the kit has started. The disks are those of `system:`. */
 import { TargetError } from '../../../adapters/adapter.ts';
-import { Disk } from '../../systems/nemesis/disk.ts';
+import { Disk } from '../../host/disks/disk.ts';
 import type { Supervisor } from './supervisor.ts';
 
 /** @throws TargetError with the cure when this machine cannot have such disks */

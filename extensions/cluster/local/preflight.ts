@@ -3,12 +3,12 @@ import { constants, existsSync, realpathSync } from 'node:fs';
 import { freemem } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { outerNamespaces } from '../../host/network/namespaces.ts';
 import { supervisorEnvironment } from '../../simulation/launching/environment.ts';
 import { firstUsable } from '../../simulation/launching/preflight/choice.ts';
 import { anyJava, javas } from '../../simulation/launching/preflight/javas.ts';
 import { isAllowed } from '../../simulation/supervisor/home.ts';
 import { GIB, gibText, memoryBytes } from '../../simulation/supervisor/memory.ts';
-import { outerNamespaces } from '../../systems/nemesis/namespaces.ts';
 
 /** How a supervisor is started on this machine. */
 export interface Launch {

@@ -1,7 +1,7 @@
-import { type Expr, parseStatement, type Statement, type TableName } from '../../../extensions/server/sql/index.ts';
 import type { Session, SessionAnswer } from '../../../fixtures/runs/session.ts';
 import type { Command, Outcome, ResultSet } from '../../../model/scenario.ts';
 import type { Answer, Condition, Subject } from '../../../properties/operations/index.ts';
+import { type Expr, parseStatement, type Statement, type TableName } from '../../server/sql/index.ts';
 import { type KnownView, viewsWith } from './views.ts';
 
 /** An answer of a session with what it is about. */

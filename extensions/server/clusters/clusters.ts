@@ -1,9 +1,9 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
-import type { Journal } from '../journal/journal.ts';
 import { refusal } from '../replies/index.ts';
 import type { Clock } from './clock.ts';
 import { type Cluster, inRealTime, newCluster } from './cluster.ts';
+import type { Journal } from './journal.ts';
 import type { Setup } from './setup.ts';
 import type { SharedCluster } from './sharedData.ts';
 

@@ -5,8 +5,8 @@ import { createMemoryStore } from '../../../adapters/objects/memoryStore.ts';
 import { ObjectStoreError } from '../../../adapters/objects/store.ts';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../../../adapters/testing/servers.ts';
+import { type JournalEntry, JournalError, openJournal, paramOf, storedParam } from '../clusters/journal.ts';
 import type { RunningServer } from '../serve.ts';
-import { type JournalEntry, JournalError, openJournal, paramOf, storedParam } from './journal.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -1,12 +1,12 @@
-import { noteLosses } from '../bucket/losses.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { type Clusters, clusterNamed, dropCluster, privateCluster } from '../clusters/clusters.ts';
+import { type JournalEntry, paramOf } from '../clusters/journal.ts';
 import { parseTopology } from '../clusters/topology.ts';
 import { Refusal } from '../replies/index.ts';
 import type { Session } from '../session/session.ts';
 import { parseStatement } from '../sql/index.ts';
 import { execute } from '../statements/execute.ts';
-import { type JournalEntry, paramOf } from './journal.ts';
+import { noteLosses } from './losses.ts';
 
 /**
  * Lets everything happen again that is in the journal, in memory. Nothing is written down a second time, because the

@@ -1,13 +1,13 @@
 import { ObjectStoreError } from '../../../adapters/objects/store.ts';
-import { noteLosses } from '../bucket/losses.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import { storedParam } from '../clusters/journal.ts';
 import type { SharedCluster } from '../clusters/sharedData.ts';
 import type { Param, Reply } from '../protocol/index.ts';
 import { Refusal } from '../replies/index.ts';
 import type { Session } from '../session/session.ts';
 import type { Statement } from '../sql/index.ts';
-import { storedParam } from './journal.ts';
+import { noteLosses } from './losses.ts';
 import { withoutSecrets } from './secrets.ts';
 
 /** A statement, and how it came. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gridFacts } from '../../../reports/cases/grid.ts';
-import { propertiesOf } from '../kind.ts';
+import { propertiesOf } from '../scenarios/kind.ts';
 import { type BackupFlaw, type BackupFreedom, memoryBackups } from '../testing/memoryBackups.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
 import { backups } from './kind.ts';

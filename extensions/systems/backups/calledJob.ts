@@ -5,8 +5,8 @@
  */
 
 import { AsyncResource } from 'node:async_hooks';
-import { DriverError, type Run, Stopped, seconds } from '../run.ts';
-import { Scope } from '../support/scope.ts';
+import { Scope } from '../../host/processes/scope.ts';
+import { DriverError, type Run, Stopped, seconds } from '../history/run.ts';
 import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
 import { Interception } from './interception.ts';

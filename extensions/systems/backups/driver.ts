@@ -3,7 +3,7 @@
  * its store refuse requests. The file also names the faults of a backup job and the retention that a job can promise.
  */
 
-import type { SystemDriver } from '../driver.ts';
+import type { SystemDriver } from '../scenarios/driver.ts';
 
 /** The requests that a store can deny. */
 export type StoreRequest = 'put' | 'delete';

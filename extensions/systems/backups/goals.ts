@@ -3,7 +3,7 @@
  * a refused upload, before its properties may pass. `goalsOf` chooses and orders the goals that fit a given job.
  */
 
-import type { FixedGoal } from '../checks.ts';
+import type { FixedGoal } from '../scenarios/check.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
 import { type BackupStep, describeStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';

@@ -3,7 +3,7 @@
  * and at the chosen one the run's fault is injected, such as a refusal, a lost answer or a kill of the job.
  */
 
-import type { Run } from '../run.ts';
+import type { Run } from '../history/run.ts';
 import type { Interceptor, JobRequest, RequestFault, Served } from './driver.ts';
 import { observed } from './observations.ts';
 import type { Disturbance } from './steps.ts';

@@ -3,7 +3,7 @@
  * that a driver must have, the steps, the fixed scenarios, the checks and the list of what is not tried.
  */
 
-import type { Kind } from '../kind.ts';
+import type { Kind } from '../scenarios/kind.ts';
 import { checks } from './checks/index.ts';
 import type { Backups } from './driver.ts';
 import { faultOf, goalsOf, isIntercepted } from './goals.ts';

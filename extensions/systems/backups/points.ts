@@ -3,7 +3,7 @@
  * orders the points so that those most likely to show a flaw are tried first, since time may not suffice for all.
  */
 
-import { eachFormFirst } from '../sampling.ts';
+import { eachFormFirst } from '../../../model/util/sampling.ts';
 import type { RequestFault } from './driver.ts';
 import { formOf } from './interception.ts';
 import type { SeenRequest } from './observations.ts';

@@ -1,4 +1,4 @@
-import { Stopped } from '../run.ts';
+import { Stopped } from '../history/run.ts';
 import { CLEAN_UP_RUNS, type Job } from './calledJob.ts';
 import { waits } from './observations.ts';
 import type { WatchedStore } from './store.ts';

@@ -3,8 +3,8 @@
  * judges nothing: the checkers in `checks/` do that from the recorded history.
  */
 
-import type { Session } from '../kind.ts';
-import type { Run } from '../run.ts';
+import type { Run } from '../history/run.ts';
+import type { Session } from '../scenarios/kind.ts';
 import { Calendar } from './calendar.ts';
 import { CalledJob, type Job } from './calledJob.ts';
 import { Runs } from './checks/runs.ts';

@@ -4,8 +4,8 @@
  */
 
 import { flag, listOf, natural, open, optional, words } from '../../../model/util/schema.ts';
-import { answerOf } from '../answers.ts';
-import { DriverError, type Run, Stopped } from '../run.ts';
+import { answerOf } from '../history/answers.ts';
+import { DriverError, type Run, Stopped } from '../history/run.ts';
 import { Repository } from './checks/repository.ts';
 import type { Backups, Snapshot, StoreRequest } from './driver.ts';
 import { observed, waits } from './observations.ts';

@@ -10,9 +10,9 @@ import { caseRecord } from '../../../reports/cases/record.ts';
 import { caseReport } from '../../../reports/cases/report.ts';
 import { findingMarkdown } from '../../../reports/cases/text.ts';
 import { earlierCases } from '../../../reports/history.ts';
-import { searchSystem } from '../check.ts';
-import { reporting } from '../reporting.ts';
-import { Scope } from '../support/scope.ts';
+import { Scope } from '../../host/processes/scope.ts';
+import { searchSystem } from '../runner/checkSystem.ts';
+import { reporting } from '../runner/reporting.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { memoryCluster } from '../testing/memoryCluster.ts';
 

@@ -1,12 +1,12 @@
 // Runs a driver inside namespaces, for `nemesis/isolated.ts`. The namespaces end with this process.
 import { serialize } from 'node:v8';
 import { messageOf } from '../../../fixtures/errors.ts';
-import { batching, type DriverFile, type Notice, type Request, type Service } from '../nemesis/channel.ts';
-import { Machine } from '../nemesis/machine.ts';
-import { equipmentFor, type Members, membersIn, supplied } from '../nemesis/supply.ts';
-import { withCauses } from '../run.ts';
-import { Scope } from '../support/scope.ts';
-import { forwardSecrets } from '../support/secrets.ts';
+import { Machine } from '../../host/machine.ts';
+import { Scope } from '../../host/processes/scope.ts';
+import { forwardSecrets } from '../../host/processes/secrets.ts';
+import { batching, type DriverFile, type Notice, type Request, type Service } from '../drivers/channel.ts';
+import { equipmentFor, type Members, membersIn, supplied } from '../drivers/supply.ts';
+import { withCauses } from '../history/run.ts';
 import { type LoadedDriver, loadDriver } from './load.ts';
 
 const EXITS_MS = 25;

@@ -3,7 +3,7 @@
  * takes.
  */
 
-import { reporting, type SystemKind } from '../reporting.ts';
+import { reporting, type SystemKind } from '../runner/reporting.ts';
 import { openSystem } from './open.ts';
 
 /** Gives `certify`, `doctor`, `generate`, `replay`, `promote` and every report. */

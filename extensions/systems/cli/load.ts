@@ -7,9 +7,9 @@ import { UsageError } from '../../../cli/errors.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
 import { withoutOurs } from '../../../cli/targets/stdio.ts';
+import { noteSecrets, redact } from '../../host/processes/secrets.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
-import { stdioSystem } from '../stdio/open.ts';
-import { noteSecrets, redact } from '../support/secrets.ts';
+import { stdioSystem } from '../drivers/stdio/open.ts';
 
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {

@@ -5,11 +5,11 @@
 
 import { UsageError } from '../../../cli/errors.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
-import { faults } from '../faults/index.ts';
-import { withNemesis } from '../nemesis/open.ts';
-import { SelectionError } from '../plan.ts';
-import { SystemTarget } from '../target.ts';
-import { type SearchedSystem, unopened } from '../unopened.ts';
+import { withNemesis } from '../drivers/withFaults.ts';
+import { SelectionError } from '../runner/plan.ts';
+import { SystemTarget } from '../runner/target.ts';
+import { type SearchedSystem, unopened } from '../runner/unopened.ts';
+import { faults } from '../stores/faults/index.ts';
 import { loadDriver } from './load.ts';
 
 /** The optional faults that steps name, wherever in the scenarios they stand. */

@@ -9,8 +9,8 @@ import { type ReportingOptions, reportingOptions } from '../../../cli/reporting.
 import { HISTORY_FOLDER, historiesAt } from '../../../reports/cases/histories.ts';
 import { caseRecord } from '../../../reports/cases/record.ts';
 import { expectReportFolder } from '../../../reports/folder.ts';
-import { recheck } from '../history/recheck.ts';
-import { reporting } from '../reporting.ts';
+import { recheck } from '../runner/recheck.ts';
+import { reporting } from '../runner/reporting.ts';
 
 /** Checks the histories at a path, writes the report, and gives the exit code. */
 export async function certifyHistories(path: string, command: Command, io: Io): Promise<number> {

@@ -4,7 +4,7 @@
  */
 
 import { messageOf } from '../../../fixtures/errors.ts';
-import type { Answer } from '../driver.ts';
+import type { Answer } from '../stores/driver/store.ts';
 
 /** The call has certainly changed nothing: it was never sent, or the protocol documents its error as a refusal. */
 export class Refusal extends Error {

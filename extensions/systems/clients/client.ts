@@ -3,7 +3,7 @@
  * client gives a driver its methods to write and read, and knows nothing of how the servers are started.
  */
 
-import type { Replicated } from '../driver.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 
 /** A port on 127.0.0.1, or `host:port`. MySQL and PostgreSQL also take the absolute path of a socket. */
 export type Address = number | string;

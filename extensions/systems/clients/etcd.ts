@@ -5,8 +5,8 @@
 
 import type { Etcd3, IOptions } from 'etcd3';
 import { messageOf } from '../../../fixtures/errors.ts';
-import type { Answer } from '../driver.ts';
-import { firstOf, retry } from '../support/attempts.ts';
+import { firstOf, retry } from '../../host/processes/attempts.ts';
+import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, refusingIf } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';

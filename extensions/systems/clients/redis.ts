@@ -5,9 +5,9 @@
 
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
-import type { Answer } from '../driver.ts';
-import { retry } from '../support/attempts.ts';
-import { secret } from '../support/secrets.ts';
+import { retry } from '../../host/processes/attempts.ts';
+import { secret } from '../../host/processes/secrets.ts';
+import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
 import { answerTo, memberOf, refusingIf } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';

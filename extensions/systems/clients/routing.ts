@@ -3,8 +3,8 @@
  * or else any node. In a cluster with failover, it finds the current leader by asking the servers.
  */
 
-import { balancer } from '../support/balancer.ts';
 import { Refusal } from './answers.ts';
+import { balancer } from './balancer.ts';
 import type { ClientOptions, Operations } from './client.ts';
 
 /** For so long a leader that was found is taken to lead still. */

@@ -6,8 +6,8 @@
 import { Agent } from 'node:http';
 import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
 import { codeOf } from '../../../fixtures/errors.ts';
-import type { Answer } from '../driver.ts';
-import { retry } from '../support/attempts.ts';
+import { retry } from '../../host/processes/attempts.ts';
+import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, refusingIf } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';

@@ -3,8 +3,8 @@
  * The test's data lies in one table of ids and one of keys, and each call is one statement.
  */
 
-import type { Answer } from '../driver.ts';
-import { retry } from '../support/attempts.ts';
+import { retry } from '../../host/processes/attempts.ts';
+import type { Answer } from '../stores/driver/store.ts';
 import { answerTo } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';
 import type { Routes } from './routing.ts';

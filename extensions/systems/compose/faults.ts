@@ -4,8 +4,8 @@
  * engine or the compose file does not allow.
  */
 
-import type { MachineFaults, Store } from '../driver.ts';
-import type { Proof } from '../nemesis/powerLoss.ts';
+import type { Proof } from '../../host/powerLoss.ts';
+import type { MachineFaults, Store } from '../stores/driver/store.ts';
 import { cutLinks } from './firewall.ts';
 import type { Blueprint, Stack } from './stack.ts';
 

@@ -3,7 +3,8 @@
  * only when the first system is opened.
  */
 
-import type { OpenSystem, Replicated } from '../driver.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 
 /**
  * The cluster of a compose file with a block `x-tabletproof`, for `conformance` and `checkSystem`.

@@ -5,8 +5,9 @@
 
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
-import type { OpenSystem, Replicated } from '../driver.ts';
-import { Scope } from '../support/scope.ts';
+import { Scope } from '../../host/processes/scope.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
 import { expectLibrary, type OpenClient, openClient } from './clients.ts';
 import { hasFixedSubnets } from './copy/rewrite.ts';

@@ -6,7 +6,7 @@
 import { buffer } from 'node:stream/consumers';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
-import type { Exit, Resource } from '../support/scope.ts';
+import type { Exit, Resource } from '../../host/processes/scope.ts';
 import type { Obstacles } from './abilities.ts';
 import {
   GATE,
@@ -48,7 +48,7 @@ export interface Blueprint {
 
 /** The text of what the engine has framed by streams, without passwords. */
 async function printed(frames: Buffer): Promise<string> {
-  const { outputText } = await import('../../cluster/containers/runtime.ts');
+  const { outputText } = await import('../../host/containers/runtime.ts');
   return withoutPasswords(outputText(frames));
 }
 

@@ -5,8 +5,8 @@
 
 import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
 import type { SchemaOf } from '../../../model/util/schema.ts';
-import type { Run } from '../run.ts';
 import type { HistoryEvent } from './events.ts';
+import type { Run } from './run.ts';
 
 /** How one sort of observation is recorded, and recognised in a history. */
 export function observation<T>(what: string, schema: SchemaOf<T>, inWords?: (value: T) => string) {

@@ -6,11 +6,11 @@
 import * as fc from 'fast-check';
 import { sample } from '../../../properties/fastCheck.ts';
 import type { Call, HistoryEvent } from '../history/events.ts';
-import { checkingFor } from '../history/header.ts';
-import { Instance } from '../instance.ts';
-import { propertiesOf } from '../kind.ts';
-import type { ReplicatedStep } from '../replicated/step.ts';
-import { swarm } from '../replicated/swarm.ts';
+import { checkingFor } from '../runner/header.ts';
+import { Instance } from '../runner/instance.ts';
+import { propertiesOf } from '../scenarios/kind.ts';
+import type { ReplicatedStep } from '../stores/goals/step.ts';
+import { swarm } from '../stores/swarm.ts';
 import { inFakeTime } from './fakeTime.ts';
 import { memoryCluster } from './memoryCluster.ts';
 import { withKeys } from './memoryKeys.ts';

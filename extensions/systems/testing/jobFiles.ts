@@ -6,12 +6,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { Scope } from '../../host/processes/scope.ts';
 import type { Backups } from '../backups/driver.ts';
 import { Fence } from '../backups/job/fence/fence.ts';
 import { backupJob } from '../backups/job/open.ts';
-import { checkSystem, type SystemOptions } from '../check.ts';
-import type { OpenSystem } from '../driver.ts';
-import { Scope } from '../support/scope.ts';
+import { checkSystem, type SystemOptions } from '../runner/checkSystem.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
 
 /** Writes a job file with one line for each key, and reads it. */
 export function jobOf(keys: object, folder = tempFolder()): OpenSystem<Backups> {

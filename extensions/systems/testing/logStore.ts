@@ -7,8 +7,8 @@ import { execFileSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import type { Replicated } from '../driver.ts';
-import { Processes, ports } from '../support/index.ts';
+import { Processes, ports } from '../drivers/index.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 
 const server = fileURLToPath(new URL('logStore.py', import.meta.url));
 

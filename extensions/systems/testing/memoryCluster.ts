@@ -3,8 +3,8 @@
  * or unusual but correct behaviour, which the kit must not report.
  */
 
-import type { Answer, MachineFaults, Replicated } from '../driver.ts';
 import type { Link } from '../history/events.ts';
+import type { Answer, MachineFaults, Replicated } from '../stores/driver/store.ts';
 
 /** Each breaks a promise. */
 export type Flaw =

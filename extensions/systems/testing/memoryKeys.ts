@@ -1,4 +1,4 @@
-import type { Replicated } from '../driver.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 
 /** Whether a reader misses an entry of the log. `node` is undefined for the application, and `value` for a deletion. */
 export type Misses = (node: string | undefined, value: string | undefined, isKnownKey: boolean) => boolean;

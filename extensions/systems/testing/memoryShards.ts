@@ -1,6 +1,6 @@
 import { countOf } from '../../../model/util/lists.ts';
-import type { Answer, Store } from '../driver.ts';
-import type { Copy, Sharded } from '../sharded/driver.ts';
+import type { Copy, Sharded } from '../stores/driver/sharded.ts';
+import type { Answer, Store } from '../stores/driver/store.ts';
 
 /** What makes the cluster a mutant. */
 export type ShardFlaw =

@@ -1,4 +1,4 @@
-import type { Replicated } from '../driver.ts';
+import type { Replicated } from '../stores/driver/store.ts';
 
 /** The smallest store, for tests of the search and the reports. It loses all data at those crashes that `loses` chooses. */
 export function forgetting(loses: (crashes: number) => boolean): Replicated {

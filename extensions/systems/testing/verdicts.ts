@@ -1,5 +1,5 @@
-import { checkSystem, type SystemOptions, type SystemResult } from '../check.ts';
-import type { OpenSystem } from '../driver.ts';
+import { checkSystem, type SystemOptions, type SystemResult } from '../runner/checkSystem.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
 import { inFakeTime } from './fakeTime.ts';
 
 /** Checks a system in fake time, by its fixed scenarios unless the options ask for more. */

@@ -4,7 +4,7 @@ import { diskFaultsNamed } from '../../../../cli/targets/diskFaults.ts';
 import type { DiskFault } from '../../../../model/commands/unmodelled.ts';
 import type { CaseKind, OpenOptions } from '../../../../reports/cases/kind.ts';
 import { counted } from '../../../../reports/text.ts';
-import { writebackNote } from '../../../systems/nemesis/writeback.ts';
+import { writebackNote } from '../../../host/disks/writeback.ts';
 import type { BackendGroup } from '../adapters/session.ts';
 import { type BackendFixture, backendFixtureFile, knownBackendBugs } from '../fixture.ts';
 import { dependsOnTiming, diskFaultsOf } from '../model/operations.ts';

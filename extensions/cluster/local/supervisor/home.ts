@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Disk } from '../../../systems/nemesis/disk.ts';
+import { Disk } from '../../../host/disks/disk.ts';
 import type { NodeSpec } from './orders.ts';
 import { mountInMemory, run } from './system.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Disk } from '../../../systems/nemesis/disk.ts';
+import type { Disk } from '../../../host/disks/disk.ts';
 import { configureHome, diskIn, makeHome, mountFaultyDisks, mountPlainDisks, removeHome } from './home.ts';
 import { NodeLogs } from './logs.ts';
 import type { Network } from './network.ts';

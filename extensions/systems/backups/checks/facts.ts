@@ -5,8 +5,8 @@
 
 import { grouped } from '../../../../model/util/lists.ts';
 import { counted } from '../../../../model/util/words.ts';
-import type { Step } from '../../checks.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import type { Step } from '../../scenarios/check.ts';
 import type { RequestFault } from '../driver.ts';
 import { observed } from '../observations.ts';
 import { sourceWords, tempWords } from '../steps.ts';

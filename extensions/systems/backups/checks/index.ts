@@ -2,7 +2,7 @@
  * Lists the checks of a backup job, each with its checker and with the ids and titles of the properties that it judges.
  */
 
-import type { Check, Exemption, SystemProperty } from '../../checks.ts';
+import type { Check, Exemption, SystemProperty } from '../../scenarios/check.ts';
 import type { Backups } from '../driver.ts';
 import { goalsOf } from '../goals.ts';
 import type { BackupStep } from '../steps.ts';

@@ -5,7 +5,7 @@
 
 import { counted } from '../../../../model/util/words.ts';
 import type { Checker } from '../../history/checker.ts';
-import { seconds } from '../../run.ts';
+import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
 import { Retention } from '../retention.ts';

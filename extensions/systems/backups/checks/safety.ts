@@ -5,7 +5,7 @@
  */
 
 import type { Checker } from '../../history/checker.ts';
-import { seconds } from '../../run.ts';
+import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
 import { Repository } from './repository.ts';

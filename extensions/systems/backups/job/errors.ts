@@ -3,7 +3,7 @@
  * wrongly.
  */
 
-import { DriverError } from '../../run.ts';
+import { DriverError } from '../../history/run.ts';
 
 /** The job does not work even without faults, so its file or the machine is more likely wrong than its design. */
 export class JobError extends DriverError {

@@ -23,7 +23,7 @@ import {
   type SchemaOf,
   text,
 } from '../../../../model/util/schema.ts';
-import { propertiesOf } from '../../kind.ts';
+import { propertiesOf } from '../../scenarios/kind.ts';
 import { faultNames } from '../driver.ts';
 import { backups } from '../kind.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
-import { checkSystem } from '../../check.ts';
+import { checkSystem } from '../../runner/checkSystem.ts';
 import { allowsFence, jobOf, outcomeOf, outputOf } from '../../testing/jobFiles.ts';
 import { ownPrefix } from './stores/neighbours.ts';
 

@@ -6,8 +6,8 @@
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
-import type { OpenSystem } from '../../driver.ts';
-import { Processes } from '../../support/processes.ts';
+import { Processes } from '../../../host/processes/processes.ts';
+import type { OpenSystem } from '../../scenarios/driver.ts';
 import { type Backups, faultNames, type RetentionPromise } from '../driver.ts';
 import { Retention } from '../retention.ts';
 import { JobClock } from './clock.ts';

@@ -6,8 +6,8 @@
 import { existsSync, lutimesSync } from 'node:fs';
 import { basename, delimiter } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
-import { locate } from '../../support/guard.ts';
-import type { Processes } from '../../support/processes.ts';
+import { locate } from '../../../host/processes/guard.ts';
+import type { Processes } from '../../../host/processes/processes.ts';
 import { CallGate } from './calls/gate.ts';
 import { isKnownMachine } from './calls/relay.ts';
 import type { JobClock } from './clock.ts';

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { locate } from '../../support/guard.ts';
+import { locate } from '../../../host/processes/guard.ts';
 import { jobOf, opened } from '../../testing/jobFiles.ts';
 import { hasRealTime } from './clock.ts';
 import { DATE, scriptOf } from './timePrograms.ts';

@@ -7,7 +7,7 @@
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { quote } from 'shell-quote';
-import { locate } from '../../support/guard.ts';
+import { locate } from '../../../host/processes/guard.ts';
 import type { Workplace } from './fence/workplace.ts';
 
 /** A `date` that calls GNU's. That refuses a second date or time, which tells a relative `--date` from an absolute one. */

@@ -56,7 +56,7 @@ export async function connectToEngine(): Promise<Connection> {
   if (chosen) await expectListening(chosen);
   const { openRuntime } = await optionalLibrary(
     'testcontainers@11',
-    async () => await import('../../../cluster/containers/runtime.ts'),
+    async () => await import('../../../host/containers/runtime.ts'),
   ).catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
   const docker = (await openRuntime()).container.dockerode;
   const address = addressOf(docker);

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { Socket } from 'node:net';
-import { nodeArguments } from '../../support/guard.ts';
+import { nodeArguments } from '../../../host/processes/guard.ts';
 
 /** Puts a copy of a cluster or a process group under the guard, and gives what to call when that is gone. */
 export type Guarding = (name: string | number) => () => void;

@@ -1,7 +1,7 @@
 /** Finds the passwords of a compose file and of the files that it mounts, and keeps them out of what the kit quotes. */
 import { isObject } from '../../../../model/util/json.ts';
 import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
-import { noteSecrets, redact, secret } from '../../support/secrets.ts';
+import { noteSecrets, redact, secret } from '../../../host/processes/secrets.ts';
 import { contentOf, mountedText, settingsAt } from './mounted.ts';
 import { mapValues, type Project, type Service, wordsOf } from './project.ts';
 

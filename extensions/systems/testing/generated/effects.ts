@@ -3,7 +3,7 @@
  * test whether the kit finds them. Each changes the answers of a correct driver, and so fits many designs.
  */
 
-import type { Answer } from '../../driver.ts';
+import type { Answer } from '../../stores/driver/store.ts';
 import { pause } from '../memoryCluster.ts';
 import { type Design, repairsLazily } from './design.ts';
 import type { GeneratedDriver } from './soundStore.ts';

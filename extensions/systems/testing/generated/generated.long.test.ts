@@ -3,8 +3,8 @@ import { appendFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { isWhole, testSeed } from '../../../../adapters/testing/effort.ts';
 import { sample } from '../../../../properties/fastCheck.ts';
-import { checkSystem, type SystemResult } from '../../check.ts';
-import { USUAL_TIME_MS } from '../../target.ts';
+import { checkSystem, type SystemResult } from '../../runner/checkSystem.ts';
+import { USUAL_TIME_MS } from '../../runner/target.ts';
 import { inFakeTime } from '../fakeTime.ts';
 import { type Flaw, openStore, type StoreDescription, stores } from './store.ts';
 

@@ -4,8 +4,8 @@
  * change is on the simulated disk before it is acknowledged.
  */
 
-import type { Answer } from '../../driver.ts';
 import type { Link } from '../../history/events.ts';
+import type { Answer } from '../../stores/driver/store.ts';
 import { never, pause } from '../memoryCluster.ts';
 import { type Design, hasLeader } from './design.ts';
 

@@ -3,8 +3,8 @@
  * The kit's own tests expect no violation on it, and plant flaws in it that must be found.
  */
 
-import type { MachineFaults, Replicated } from '../../driver.ts';
-import type { Sharded } from '../../sharded/driver.ts';
+import type { Sharded } from '../../stores/driver/sharded.ts';
+import type { MachineFaults, Replicated } from '../../stores/driver/store.ts';
 import { never, pause } from '../memoryCluster.ts';
 import { MemoryShards } from '../memoryShards.ts';
 import { type Design, repairsLazily } from './design.ts';

@@ -4,7 +4,7 @@
  */
 
 import * as fc from 'fast-check';
-import type { Answer } from '../../driver.ts';
+import type { Answer } from '../../stores/driver/store.ts';
 import { type Design, designs, hasLeader } from './design.ts';
 import { type Effect, effects } from './effects.ts';
 import { type GeneratedDriver, soundStore } from './soundStore.ts';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../../../adapters/testing/cleanup.ts';
-import { Scope } from '../../../support/scope.ts';
+import { Scope } from '../../../../host/processes/scope.ts';
 import { allowsFence } from '../../../testing/jobFiles.ts';
 import { CallGate } from './gate.ts';
 import { openedBy, openingCalls } from './operations.ts';

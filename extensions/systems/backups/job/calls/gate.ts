@@ -7,7 +7,7 @@
 import { closeSync, openSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
-import { Scope } from '../../../support/scope.ts';
+import { Scope } from '../../../../host/processes/scope.ts';
 import { entryAt } from '../fence/layout.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { closeServer } from '../../../../../adapters/loopback.ts';
 import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
-import { locate } from '../../../support/guard.ts';
+import { locate } from '../../../../host/processes/guard.ts';
 import { allowsFence, jobOf, opened, outcomeOf, outputOf } from '../../../testing/jobFiles.ts';
 
 const isRoot = process.getuid?.() === 0;

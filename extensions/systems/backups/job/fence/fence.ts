@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { Server } from 'node:net';
 import { promisify } from 'node:util';
 import { messageOf } from '../../../../../fixtures/errors.ts';
-import { Scope } from '../../../support/scope.ts';
+import { Scope } from '../../../../host/processes/scope.ts';
 
 /** What a user can do where there is no fence. */
 export const FENCE_REMEDY =

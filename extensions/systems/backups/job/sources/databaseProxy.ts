@@ -4,7 +4,7 @@
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { Scope } from '../../../support/scope.ts';
+import { Scope } from '../../../../host/processes/scope.ts';
 
 /** What happens once, when an answer of the server contains a text. The job gets the rest of the answer afterwards. */
 export interface Trigger {

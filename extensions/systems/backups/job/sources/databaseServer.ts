@@ -6,9 +6,9 @@
 import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { Guard, locate } from '../../../../host/processes/guard.ts';
+import type { Processes } from '../../../../host/processes/processes.ts';
 import type { SqlClient } from '../../../clients/sql.ts';
-import { Guard, locate } from '../../../support/guard.ts';
-import type { Processes } from '../../../support/processes.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import type { Variables } from './source.ts';

@@ -7,7 +7,7 @@ import { chmodSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } 
 import { dirname, join } from 'node:path';
 import { quote } from 'shell-quote';
 import { messageOf } from '../../../../../fixtures/errors.ts';
-import { within } from '../../../run.ts';
+import { within } from '../../../history/run.ts';
 import type { SourceFault } from '../../driver.ts';
 import { type Call, CallGate } from '../calls/gate.ts';
 import { openedBy, openingCalls, readingCalls } from '../calls/operations.ts';

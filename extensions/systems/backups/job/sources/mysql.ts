@@ -5,8 +5,8 @@
 
 import { realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { retry } from '../../../../host/processes/attempts.ts';
 import { mysqlClient } from '../../../clients/mysql.ts';
-import { retry } from '../../../support/attempts.ts';
 import {
   type Login,
   SERVER,

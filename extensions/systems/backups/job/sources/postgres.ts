@@ -5,8 +5,8 @@
 
 import { realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { retry } from '../../../../host/processes/attempts.ts';
 import { postgresClient } from '../../../clients/postgres.ts';
-import { retry } from '../../../support/attempts.ts';
 import {
   type DatabaseServer,
   type Login,

@@ -10,15 +10,15 @@ import {
   type PlainRequest,
   sendSigned,
 } from '../../../../../adapters/objects/signedRequest.ts';
+import type { Processes } from '../../../../host/processes/processes.ts';
+import { Scope } from '../../../../host/processes/scope.ts';
+import { accessTo, startSeaweed } from '../../../../host/processes/seaweed.ts';
 import { decodeChunks } from '../../../../server/s3/chunked.ts';
 import { startObjectEndpoint } from '../../../../server/s3/endpoint.ts';
 import { decodePart, parameter } from '../../../../server/s3/request.ts';
 import { childText, readXml } from '../../../../server/s3/xmlReader.ts';
-import type { Processes } from '../../../support/processes.ts';
-import type { Upstream } from '../../../support/s3Gate.ts';
-import type { S3Message } from '../../../support/s3Messages.ts';
-import { Scope } from '../../../support/scope.ts';
-import { accessTo, startSeaweed } from '../../../support/seaweed.ts';
+import type { Upstream } from '../../proxy/s3Gate.ts';
+import type { S3Message } from '../../proxy/s3Messages.ts';
 import { DAY_MS, type JobClock } from '../clock.ts';
 import type { JobFile } from '../file.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { straceObstacle } from '../../../disk/index.ts';
+import { straceObstacle } from '../../../../host/fileSystem/index.ts';
 import { allowsFence, jobOf, opened, outcomeOf } from '../../../testing/jobFiles.ts';
 
 const name = '$(date +%F-%H%M%S)';

@@ -4,7 +4,7 @@
  */
 
 import { join, relative } from 'node:path';
-import { straceObstacle } from '../../../disk/index.ts';
+import { straceObstacle } from '../../../../host/fileSystem/index.ts';
 import { Denials } from '../../denials.ts';
 import type { Interceptor, JobRequest, Served } from '../../driver.ts';
 import { type Call, type CallAnswer, CallGate } from '../calls/gate.ts';

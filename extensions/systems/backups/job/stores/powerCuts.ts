@@ -16,7 +16,7 @@ import {
   readCalls,
   straceWords,
   unseenIn,
-} from '../../../disk/index.ts';
+} from '../../../../host/fileSystem/index.ts';
 import type { DiskCrash } from '../../driver.ts';
 import type { Workplace } from '../fence/workplace.ts';
 

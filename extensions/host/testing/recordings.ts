@@ -1,0 +1,90 @@
+/**
+ * Builds recordings of file operations for the tests of the crash simulation in `disk/`, either by running a shell
+ * script under strace or from lines such as `create a` and `sync a`.
+ */
+
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { Folder, interpret, readCalls, straceWords, type TraceOptions } from '../fileSystem/index.ts';
+import { type Change, emptyInode, type Image, PAGE, pathsIn, type Recording, ROOT } from '../fileSystem/recording.ts';
+
+/** A new folder in which a script has run. */
+export function folderWith(script: string): Folder {
+  const path = join(realpathSync(tempFolder()), 'data');
+  mkdirSync(path);
+  spawnSync('bash', ['-ec', script], { cwd: path, stdio: 'inherit' });
+  return new Folder(path);
+}
+
+/** Runs a script in a folder under strace. */
+export function traced(folder: Folder, script: string, options?: TraceOptions) {
+  const before = folder.read();
+  const file = join(tempFolder(), 'trace');
+  const [program, ...args] = straceWords(file, options);
+  const { status, stderr } = spawnSync(program, [...args, 'bash', '-ec', script], {
+    cwd: folder.path,
+    encoding: 'utf8',
+  });
+  const trace = interpret(readCalls([file]), { before, paths: [folder.path], directory: folder.path });
+  return { trace, status, stderr };
+}
+
+/** Each file of an image with the first byte of each of its pages: `0` for a zero. */
+export function sketchOf(image: Image): Readonly<Record<string, string>> {
+  const files = [...pathsIn(image)].flatMap(([path, number]) => {
+    const file = image.get(number);
+    if (file?.kind !== 'file') return [];
+    const bytes = Array.from({ length: Math.ceil(file.size / PAGE) }, (_, page) => file.pages.get(page)?.[0] || 48);
+    return [[path, String.fromCharCode(...bytes)] as const];
+  });
+  return Object.fromEntries(files.sort(([one], [other]) => one.localeCompare(other)));
+}
+
+/**
+ * A recording of a folder without subfolders, from lines such as `create a`, `write a 0 xy` (two pages from page 0),
+ * `rename a b`, `remove a`, `truncate a 1`, `sync a`, `sync .`, `sync`, and `fail a` for a sync that fails.
+ * `sync a 2` is a sync that began two operations earlier. Lines that do not apply are left out.
+ */
+export function recordingOf(...lines: readonly string[]): Recording {
+  const before = new Map([[ROOT, emptyInode('folder', 0o700, 0)]]);
+  const names = new Map([['.', ROOT]]);
+  const changeOf = ([verb, name = '', first = '', letters = '']: readonly string[]): Change | undefined => {
+    const inode = names.get(name);
+    if (verb === 'create' && inode === undefined) {
+      names.set(name, before.size);
+      before.set(before.size, emptyInode('file', 0o600, 0));
+      return { kind: 'names', inode: before.size - 1, entries: [{ folder: ROOT, name, inode: before.size - 1 }] };
+    }
+    if (verb === 'sync' && name === '') return { kind: 'sync' };
+    if (inode === undefined || verb === 'create') return undefined;
+    if (verb === 'sync') return { kind: 'sync', inode };
+    if (verb === 'fail') return { kind: 'failure', error: 'EIO', inode };
+    if (verb === 'truncate') return { kind: 'resize', inode, size: PAGE * Number(first) };
+    if (verb === 'write') {
+      const data = Buffer.from([...letters].map((letter) => letter.repeat(PAGE)).join(''));
+      return { kind: 'write', inode, offset: PAGE * Number(first), data };
+    }
+    names.delete(name);
+    if (verb === 'remove') return { kind: 'names', inode, entries: [{ folder: ROOT, name }] };
+    const replaces = names.has(first);
+    names.set(first, inode);
+    const entries = [
+      { folder: ROOT, name },
+      { folder: ROOT, name: first, inode },
+    ];
+    return { kind: 'names', inode, entries, replaces };
+  };
+  const operations = lines.flatMap((line, index) => {
+    const words = line.split(' ');
+    const [call = '', name = '.', first = '0'] = words;
+    const change = changeOf(words);
+    const path = call === 'rename' ? first : name;
+    const endedMs = index + 1;
+    const beganMs = endedMs - 0.5 - (call === 'sync' ? Number(first) : 0);
+    const text = `${call}(${words.slice(1).join(', ')})`;
+    return change ? { ...change, beganMs, endedMs, path, text, place: { call, path, nth: 1, nthOnPath: 1 } } : [];
+  });
+  return { before, operations };
+}

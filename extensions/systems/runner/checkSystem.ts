@@ -1,0 +1,88 @@
+/**
+ * Provides the library functions `checkSystem`, which runs scenarios on a real store or backup job, and `checkHistory`,
+ * which judges the stored histories of an earlier run. Both give the verdict that `certify` would, and write no files.
+ */
+
+import { fileURLToPath } from 'node:url';
+import { type CaseResult, type CaseVerdict, caseVerdict, searchCases } from '../../../engine/search/index.ts';
+import { notTriedIn } from '../../../reports/cases/figures.ts';
+import { historiesAt } from '../../../reports/cases/histories.ts';
+import { withNemesis } from '../drivers/withFaults.ts';
+import type { HistoryPlace } from '../history/files.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import type { SystemFailure } from './outcome.ts';
+import type { Omission, Selection } from './plan.ts';
+import { recheck } from './recheck.ts';
+import { SystemTarget } from './target.ts';
+import { type SearchedSystem, unopened } from './unopened.ts';
+
+/** How thoroughly a system is checked. */
+export interface SystemOptions extends Selection {
+  /** The same driver as a target, such as `system:valkey.ts`. Faults of network and disks load it in another process. */
+  readonly replayTarget?: string;
+  /** 1 when absent. */
+  readonly seed?: number;
+  /** How many random scenarios follow the fixed ones. */
+  readonly runs?: number;
+  /** The most steps of a random scenario. */
+  readonly length?: number;
+  /** How many runs it may cost to shrink a finding. */
+  readonly shrinkExecutions?: number;
+  /** For the whole search, shrinking included. */
+  readonly timeLimitMs?: number;
+  /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
+  readonly jobs?: number;
+  /** Ends the search at the first violation. */
+  readonly bail?: boolean;
+}
+
+/** The verdict on a system, and all that the search has seen. */
+export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, SystemFailure> {
+  readonly omitted: readonly Omission[];
+  /** What the verdict does not cover, beside the `unproven` claims. */
+  readonly notTried?: readonly string[];
+}
+
+/**
+ * Opens, searches and closes a system.
+ * @param usualTimeMs the time limit if the options have none.
+ */
+export async function searchSystem(
+  system: OpenSystem,
+  options: SystemOptions & Pick<HistoryPlace, 'out'>,
+  usualTimeMs?: number,
+) {
+  const file = options.replayTarget?.replace(/^system:/, '');
+  const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
+  const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
+  const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
+  const isBrief = options.runs === undefined && options.shrinkExecutions === undefined;
+  const afterViolationMs = isBrief && options.timeLimitMs === undefined ? target.usualAfterViolationMs : undefined;
+  const limits = { runs, shrinkExecutions, isBrief, afterViolationMs, timeLimitMs: options.timeLimitMs ?? usualTimeMs };
+  const searching = searchCases(target, { ...options, seed, ...limits });
+  return { target, seed, result: await searching.finally(() => target.close?.()) };
+}
+
+/**
+ * Checks a system as `certify` does, and writes no files.
+ * @throws TargetError if `open` returns an invalid driver.
+ */
+export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
+  const { target, result } = await searchSystem(open, { ...options, out: undefined });
+  const omitted = target instanceof SystemTarget ? target.plan.omitted : [];
+  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
+}
+
+/**
+ * Checks a stored history, or a folder of them, as `certify --target recording:` does. It needs no system, and writes no files.
+ *
+ * @throws DataError if a history is damaged or too large.
+ * @throws MissingInputError
+ */
+export async function checkHistory(source: string | URL): Promise<SystemResult> {
+  const { target, result, omitted } = await recheck(
+    historiesAt(source instanceof URL ? fileURLToPath(source) : source),
+  );
+  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
+}

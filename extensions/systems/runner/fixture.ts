@@ -1,0 +1,35 @@
+/** Scenarios of real systems as files. */
+import { fixtureFormat } from '../../../fixtures/caseFixture.ts';
+import { between, listOf, objectOf, optional, type SchemaOf, text, unionOf } from '../../../model/util/schema.ts';
+import { kinds } from '../drivers/kinds.ts';
+import type { AnyKind, SystemScenario } from '../scenarios/kind.ts';
+
+function members({ stepSchema }: AnyKind) {
+  const [name, steps] = [optional('The name of a fixed scenario.', text(200)), listOf(stepSchema)];
+  return {
+    name,
+    only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
+    nodes: optional('The size of the cluster, one of the `clusterSizes` of the driver.', between(1, 99)),
+    earlier: optional('Scenarios that are played first, on a fresh system.', listOf(objectOf({ name, steps }, false))),
+    steps,
+  };
+}
+
+/** Kinds may use one name for different steps, so their definitions get the kind's name as a prefix. */
+function withOwnNames(kind: AnyKind): AnyKind {
+  const prefixed = (json: object): object =>
+    JSON.parse(JSON.stringify(json).replaceAll('#/$defs/', () => `#/$defs/${kind.name}.`));
+  const defs = Object.entries(kind.stepSchema.defs ?? {}).map(([name, json]) => [
+    `${kind.name}.${name}`,
+    prefixed(json),
+  ]);
+  return { ...kind, stepSchema: { json: prefixed(kind.stepSchema.json), defs: Object.fromEntries(defs) } };
+}
+
+const scenarioSchema: SchemaOf<SystemScenario> = unionOf(
+  'system',
+  kinds.map(withOwnNames).map((kind) => [kind.name, [`A scenario for a ${kind.name} driver.`, members(kind)]]),
+);
+
+/** The format of `schemas/system-fixture.schema.json`. */
+export const systemFixture = fixtureFormat('system', scenarioSchema);

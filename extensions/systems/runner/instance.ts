@@ -1,0 +1,202 @@
+/**
+ * Manages the life of one system under test: it opens and validates the driver, plays scenarios on it while they pass,
+ * and closes it with all its processes.
+ */
+
+import { messageOf } from '../../../fixtures/errors.ts';
+import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import { Scope } from '../../host/processes/scope.ts';
+import { validated } from '../drivers/validate.ts';
+import { aliasesFor, withAliases, withoutMethods } from '../drivers/wrappers.ts';
+import type { Observations } from '../history/checking.ts';
+import { DriverError, problemOf, type Recorder, Run, Stopped, within } from '../history/run.ts';
+import type { Step } from '../scenarios/check.ts';
+import type { SystemDriver } from '../scenarios/driver.ts';
+import type { AnyKind, Session, SystemScenario } from '../scenarios/kind.ts';
+import { checkingFor, headerOf } from './header.ts';
+import { logTails, startupHints } from './logs.ts';
+
+const OPEN_MS = 300_000;
+const CLOSE_MS = 8000;
+const POLL_MS = 50;
+
+/** What one scenario has shown. */
+export interface Played extends Observations {
+  /** How many of its steps were begun. */
+  readonly steps: number;
+  /** Why it did not come to its end. */
+  readonly obstacle?: string | undefined;
+  /** The programs that ended by themselves. */
+  readonly crashes: readonly string[];
+  /** The ends of the programs' logs, if a promise was broken. */
+  readonly logs?: readonly ProgramLog[];
+}
+
+/** How scenarios are played. The first scenario on a system sets all but `isOver` for the others. */
+export interface PlayOptions {
+  /** The ids of the properties that were selected and are promised. */
+  readonly checked: readonly string[];
+  readonly onEvent?: Recorder['onEvent'];
+  readonly out?: Recorder['out'];
+  /** The factor on the driver's `settleMs`. */
+  readonly slack: number;
+  isOver(): boolean;
+}
+
+interface Attached {
+  readonly run: Run;
+  readonly session: Session<Step>;
+}
+
+/** The engine says that time is over only when asked. */
+async function watching<T>(isOver: () => boolean, end: () => void, work: () => Promise<T>): Promise<T> {
+  const timer = setInterval(() => isOver() && end(), POLL_MS);
+  return await work().finally(() => clearInterval(timer));
+}
+
+/** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
+async function closeDriver(driver: unknown, scope: Scope, ms = CLOSE_MS): Promise<string | undefined> {
+  const close: unknown = typeof driver === 'object' && driver !== null && Reflect.get(driver, 'close');
+  const timer = setTimeout(() => scope.close(), Math.min(ms, CLOSE_MS) / 4);
+  const outcome = await within(ms, () => typeof close === 'function' && close.call(driver));
+  clearTimeout(timer);
+  await scope.close();
+  return outcome.is === 'answered' ? undefined : problemOf(outcome, ms);
+}
+
+/** Plays scenarios one after the other, for as long as they pass. */
+export class Instance {
+  /** What the answers after the last scenario have shown. It is set by `close`. */
+  afterwards: Observations | undefined;
+  #attached: Attached | undefined;
+  #exited: readonly string[] = [];
+  #isHealthy = true;
+  #closing: Promise<string | undefined> | undefined;
+
+  /** @param startMs how long `open` has taken. The wait for the first write is added later. */
+  private constructor(
+    readonly driver: SystemDriver,
+    readonly kind: AnyKind,
+    private readonly scope: Scope,
+    private readonly aliases: ReadonlyMap<string, string>,
+    public startMs: number,
+  ) {}
+
+  /**
+   * @param failedMethods those that the run goes on without, each with its problem.
+   * @throws DriverError if `open` throws, hangs or gives no valid driver.
+   */
+  static async open(
+    open: () => unknown,
+    isOver: () => boolean,
+    failedMethods: ReadonlyMap<string, string> = new Map(),
+  ): Promise<Instance> {
+    const scope = new Scope();
+    const over = new AbortController();
+    const beganMs = performance.now();
+    const opening = scope.run(async () => await open());
+    const wait = () => within(OPEN_MS, () => opening, over.signal);
+    const outcome = await watching(isOver, () => over.abort(), wait);
+    try {
+      if (outcome.is !== 'answered') {
+        const problems = [problemOf(outcome, performance.now() - beganMs), ...(await startupHints(scope))];
+        throw new DriverError('open', problems.join('; '));
+      }
+      const { driver, kind } = validated(outcome.value);
+      const aliases = aliasesFor(driver);
+      const adapted = withoutMethods(kind, withAliases(kind, driver, aliases), failedMethods);
+      return new Instance(adapted, kind, scope, aliases, performance.now() - beganMs);
+    } catch (error) {
+      const closing = opening.then((driver) => closeDriver(driver, scope)).catch(() => {});
+      await (outcome.is === 'answered' ? closing : scope.close());
+      throw error;
+    }
+  }
+
+  get isFresh(): boolean {
+    return this.#attached === undefined;
+  }
+
+  get isReusable(): boolean {
+    return this.#isHealthy && this.#attached?.run.isReusable !== false;
+  }
+
+  /** @throws DriverError unless the system broke a promise first. */
+  async play(scenario: SystemScenario, options: PlayOptions): Promise<Played> {
+    this.#attached ??= this.#attach(options);
+    const { run, session } = this.#attached;
+    const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
+    const isOver = (): boolean => {
+      this.#recordExits(run);
+      return options.isOver();
+    };
+    const error = await watching(isOver, () => run.stop(), playing).catch((thrown: unknown) => thrown);
+    const problem = error === undefined ? undefined : await this.#giveUp(error, run);
+    const seen = run.end(problem);
+    const played = { ...seen, steps: Math.min(scenario.steps.length, run.step + 1), crashes: this.scope.crashes() };
+    const [violation] = seen.violations;
+    if (violation === undefined) {
+      if (error === undefined || error instanceof Stopped) return { ...played, obstacle: problem };
+      throw error;
+    }
+    this.#isHealthy = false;
+    const obstacle = `${violation.property} failed before the scenario had ended`;
+    return { ...played, obstacle, logs: await logTails(this.scope) };
+  }
+
+  /** Gives the problem with the driver's `close`, if there was one. */
+  close(): Promise<string | undefined> {
+    this.#isHealthy = false;
+    this.afterwards ??= this.#attached?.run.close();
+    const { settleMs } = this.driver;
+    // A system that is slow to start, such as one in many containers, is also slow to remove.
+    const limitMs = Math.max(1000, Math.min(CLOSE_MS, 2 * settleMs), settleMs, 2 * this.startMs);
+    this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
+    return this.#closing;
+  }
+
+  #attach({ slack, checked, onEvent, out }: PlayOptions): Attached {
+    const header = headerOf(this.kind, this.driver, { checked, settleMs: slack * this.driver.settleMs });
+    const run = new Run(checkingFor(header), { onEvent, out, redact: (text) => this.scope.redact(text) });
+    return { run, session: this.scope.run(() => this.kind.attach(this.driver, run)) };
+  }
+
+  async #playAll({ name, only, steps }: SystemScenario, { run, session }: Attached): Promise<undefined> {
+    if (run.step < 0) {
+      const beganMs = performance.now();
+      await session.heal();
+      this.startMs += performance.now() - beganMs;
+    }
+    run.record({ type: 'scenario', ...(name && { name }), ...(only && { only }), steps });
+    await session.begin?.();
+    for (const [nth, step] of steps.entries()) {
+      await run.sleep(0);
+      if (run.isFailing) break;
+      run.record({ type: 'step', step: nth, text: session.describe?.(step) ?? this.kind.describe(step) });
+      await session.apply(step);
+    }
+    run.record({ type: 'step', step: steps.length, text: 'end all faults, and check' });
+    await session.heal();
+    await run.sleep(0);
+  }
+
+  #recordExits(run: Run): void {
+    const exits = this.scope.exits();
+    for (const { node, text } of exits)
+      if (!this.#exited.includes(node))
+        run.record({ type: 'exited', node: this.aliases.get(node) ?? node, text: run.redact(text) });
+    this.#exited = exits.map(({ node }) => node);
+  }
+
+  async #giveUp(error: unknown, run: Run): Promise<string> {
+    this.#isHealthy = false;
+    run.stop();
+    if (error instanceof DriverError) {
+      const { settleMs } = this.driver;
+      const unit = settleMs < 1000 ? [`settleMs is only ${settleMs}, and counts milliseconds`] : [];
+      const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
+      error.message = run.redact([error.message, ...unit, ...hints].join('; '));
+    }
+    return run.redact(messageOf(error));
+  }
+}

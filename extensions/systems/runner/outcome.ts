@@ -1,0 +1,108 @@
+/**
+ * Converts the result of a played scenario into the failures and evidence that the kit's search for violations and its
+ * reports take, for live runs and stored histories alike. It also cuts a failed scenario down to the steps that led to
+ * the failure.
+ */
+
+import type { CaseFailure, Checked, RunSummary } from '../../../engine/search/index.ts';
+import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '../../../reports/cases/kind.ts';
+import { redact } from '../../host/processes/secrets.ts';
+import type { TimelineEvent } from '../history/checking.ts';
+import type { Account } from '../history/journal.ts';
+import { offeredBy } from '../scenarios/faultSelection.ts';
+import type { AnyKind, EarlierScenario, SystemScenario } from '../scenarios/kind.ts';
+import type { Played } from './instance.ts';
+import type { Plan } from './plan.ts';
+
+/** How many chances a scenario gets to fail again, or to show its situation. */
+export const ATTEMPTS = 3;
+
+/** A scenario that was played, with its place in a history. */
+export interface SystemRun extends Played {
+  /** Absent if the run ended before it began. */
+  readonly account?: Account;
+  /** The scenarios that its system has played, up to this one. */
+  readonly played?: readonly EarlierScenario[];
+  /** Of the earlier scenarios that it has brought along. */
+  readonly before?: readonly RunSummary[];
+}
+
+/** A broken promise, with what led to it. */
+export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
+  /** The index of its step: -1 before the first, and the number of steps during the final healing. */
+  readonly step: number;
+  /** What stands for a step that has tried many faults in turn. */
+  readonly steps?: SystemScenario['steps'];
+  readonly events: readonly TimelineEvent[];
+  readonly logs?: readonly ProgramLog[] | undefined;
+  /** The steps that were begun, with the names of their nodes. */
+  readonly stepTexts?: readonly string[] | undefined;
+  readonly proof?: FailureProof | undefined;
+}
+
+/** Only a scenario that has passed to its end shows situations. */
+export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+  const { events, steps, crashes, logs, account, played = [], before = [] } = run;
+  const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
+    ...{ ...violation, message: [message, ...(violation.steps ? [] : crashes)].join('; '), mustRecur: isLate },
+    ...{
+      events,
+      logs,
+      played,
+      stepTexts: violation.steps ? undefined : account?.stepTexts,
+      proof: account?.proofs[nth],
+    },
+  }));
+  // Of several alternatives, a sound system may be unable to show the situation in one.
+  const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.name === name));
+  const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation));
+  const obstacle =
+    run.obstacle ?? (isInVain ? (run.doubt ?? `"${name}" ended without showing its situation`) : undefined);
+  const hasPassed = account !== undefined && run.obstacle === undefined && failures.length === 0;
+  const evidence = hasPassed
+    ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))
+    : [];
+  return {
+    ...{ failures, exercised: Object.fromEntries(run.checks), steps, obstacle, evidence },
+    situations: evidence.map(({ situation }) => situation),
+    summaries: account ? [...before, account.summary] : before,
+  };
+}
+
+/**
+ * The part of a scenario that has led to a failure, which may have come in one of its earlier scenarios. It keeps the
+ * user's selection, so that its test does not stay red for another property.
+ */
+export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFailure): SystemScenario {
+  const { step, played = [], steps: narrowed } = failure;
+  const { earlier, name: _, ...rest } = given;
+  if (narrowed && !earlier) return { ...rest, ...scope, steps: narrowed };
+  const { name, steps } = (earlier && played.at(-1)) ?? given;
+  return {
+    ...{ ...rest, ...scope, ...(name !== undefined && { name }) },
+    ...(earlier && played.length > 1 && { earlier: played.slice(0, -1) }),
+    steps: name === undefined ? steps.slice(0, step + 1) : steps,
+  };
+}
+
+/** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
+export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried }: Plan) {
+  return {
+    notChecked: omitted.map(
+      ({ status, reason, ...property }): UncheckedProperty => ({
+        ...property,
+        ...(status === 'not checked' ? { reason, isPromised: true } : { reason: `${status}: ${reason}` }),
+      }),
+    ),
+    notSelected,
+    notTried,
+    notes: offered.notes?.map(redact),
+    faults: offeredBy(offered, kind.faults ?? []).map(
+      (fault): ListedFault => ({
+        name: fault.name,
+        title: fault.title ?? `a ${fault.name}`,
+        targets: kind.targetsOf?.(fault, offered),
+      }),
+    ),
+  };
+}

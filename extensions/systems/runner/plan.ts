@@ -1,0 +1,210 @@
+/**
+ * Plans a run on a real system from the driver's methods and the user's options: which properties are checked, which
+ * fixed scenarios run in which order, and what is left out for which reason.
+ */
+
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { Goal } from '../../../engine/search/index.ts';
+import { grouped } from '../../../model/util/lists.ts';
+import { counted } from '../../../model/util/words.ts';
+import { nearMisses, validated } from '../drivers/validate.ts';
+import { failedMethods, membersIn } from '../drivers/wrappers.ts';
+import { adviceFor } from '../scenarios/advice.ts';
+import type { Exemption, SystemProperty } from '../scenarios/check.ts';
+import type { SystemDriver } from '../scenarios/driver.ts';
+import { namesIn, offeredBy, strayName, unusedFaults } from '../scenarios/faultSelection.ts';
+import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
+
+/** What the user asks for. Without any of it, everything that the driver's methods allow. */
+export interface Selection {
+  /** Subjects, such as `quorum`. */
+  readonly suites?: readonly string[] | undefined;
+  /** Ids, such as `DU-1`. */
+  readonly properties?: readonly string[] | undefined;
+  /** Only the fixed scenarios whose names contain one of these texts run, and only their properties are checked. */
+  readonly scenarios?: readonly string[] | undefined;
+  /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
+  readonly nemesis?: string | readonly string[] | undefined;
+}
+
+/** A property that a run leaves out, and says so. */
+export interface Omission extends SystemProperty, Exemption {}
+
+/** What a run sets out to show. */
+export interface Plan {
+  /** What scenarios are made for: the driver, with the faults that are left out as `unavailable`. */
+  readonly offered: SystemDriver;
+  readonly properties: readonly SystemProperty[];
+  readonly omitted: readonly Omission[];
+  /** The properties that the user has left out, wholly or with some of their scenarios. */
+  readonly notSelected: readonly SystemProperty[];
+  /** What no scenario tries, each with its reason or remedy. */
+  readonly notTried: readonly string[];
+  /** What a stored scenario keeps of the selection. */
+  readonly scope: Pick<SystemScenario, 'only'>;
+  readonly goals: readonly Goal<SystemScenario>[];
+}
+
+/** The selection names something that this kind of system does not have. */
+export class SelectionError extends RangeError {}
+
+function selectedProperties(kind: AnyKind, { suites = [], properties = [] }: Selection): readonly SystemProperty[] {
+  const expectAmong = (names: readonly string[], known: readonly string[]): void => {
+    const stray = names.find((each) => !known.includes(each));
+    if (stray)
+      throw new SelectionError(`a ${kind.name} driver has no ${stray}; there are: ${[...new Set(known)].join(', ')}`);
+  };
+  const all = propertiesOf(kind);
+  const subjects = all.flatMap((each) => each.subjects);
+  expectAmong(suites, subjects);
+  const inSuites = all.filter((each) => suites.length === 0 || each.subjects.some((one) => suites.includes(one)));
+  const ids = inSuites.map(({ id }) => id);
+  expectAmong(properties, ids);
+  return inSuites.filter(({ id }) => properties.length === 0 || properties.includes(id));
+}
+
+function selectedGoals(goals: readonly AnyGoal[], { scenarios: texts = [] }: Selection): readonly AnyGoal[] {
+  if (texts.length === 0) return goals;
+  const matching = ({ scenarios }: AnyGoal, some: readonly string[]) =>
+    scenarios.filter(({ name }) => some.some((text) => name.toLowerCase().includes(text.toLowerCase())));
+  const stray = texts.find((text) => goals.every((goal) => matching(goal, [text]).length === 0));
+  if (stray !== undefined) throw new SelectionError(`no fixed scenario has "${stray}" in its name; --list shows them`);
+  // A scenario that was asked for is no extra.
+  return goals
+    .map((goal) => ({ ...goal, scenarios: matching(goal, texts) }))
+    .filter(({ scenarios }) => scenarios.length > 0)
+    .map((goal) => (goal.isExtra ? { ...goal, isExtra: false, isOptional: true } : goal));
+}
+
+/** The first goal of each fault, then the second of each, and so on. A run that is short of time has then met them all. */
+function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoal[] {
+  const groups = [...grouped(goals, ({ scenarios }) => kind.faultOf?.(scenarios[0]?.steps ?? []) ?? '').values()];
+  const rounds = Math.max(0, ...groups.map(({ length }) => length));
+  return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
+}
+
+/** The properties of the checks whose fault the run leaves out. The report lists that fault as not tried. */
+function propertiesWithoutFault(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
+  const names = offeredBy(offered, kind.faults ?? []).map(({ name }) => name);
+  return kind.checks.flatMap(({ fault, properties }) =>
+    fault === undefined || names.includes(fault) ? [] : properties,
+  );
+}
+
+function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly string[] {
+  const needed = new Set(goals.flatMap(({ needs = [] }) => needs));
+  return [...needed].filter((name) => Reflect.get(driver, name) === undefined);
+}
+
+function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection): Pick<Plan, 'offered' | 'notTried'> {
+  const names = namesIn(nemesis);
+  const { faults = [] } = kind;
+  const stray = strayName(names, faults);
+  if (stray !== undefined) throw new SelectionError(`a ${kind.name} driver has ${stray}`);
+  const unused = unusedFaults(faults, driver, names);
+  const refused = unused.find(({ isNamed }) => isNamed);
+  if (refused) throw new TargetError('unable', `the fault ${refused.fault.name} cannot be had: ${refused.reason}`);
+  const reasons = Object.fromEntries(unused.map(({ fault, reason }) => [fault.name, reason]));
+  const unavailable = { ...driver.unavailable, ...reasons };
+  return {
+    offered: unused.length === 0 ? driver : validated({ ...membersIn(kind, driver), unavailable }).driver,
+    notTried: [
+      ...failedMethods(kind, driver).map((reason) => `all that needs a method which does not work: ${reason}`),
+      ...nearMisses(kind, driver).map(
+        ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,
+      ),
+      ...unused.map(({ fault, reason }) => `${fault.title} (${reason})`),
+      ...(kind.notTried?.(driver) ?? []),
+    ],
+  };
+}
+
+/**
+ * A property for which the driver lacks a method is unknown if it was asked for, or belongs to the main subject of its
+ * kind. Otherwise it is shown as not checked. So is one that only lacks `readNode`, which many stores cannot have.
+ */
+function exemptionOf(
+  { id, subjects }: SystemProperty,
+  kind: AnyKind,
+  driver: SystemDriver,
+  goals: readonly AnyGoal[],
+  isAskedFor: boolean,
+): Exemption | undefined {
+  const declared = driver.notPromised?.[id];
+  if (declared !== undefined) return { status: 'not promised', reason: declared };
+  const check = kind.checks.find(({ properties }) => properties.some((each) => each.id === id));
+  const exemption = check?.exemption?.(driver, id);
+  if (exemption !== undefined) return exemption;
+  const required = goals.filter(
+    ({ properties, isOptional, isExtra }) => properties.includes(id) && !isOptional && !isExtra,
+  );
+  const lacking = lackingFor(required, driver);
+  const isRequired = isAskedFor || (subjects.includes(kind.mainSubject) && lacking.some((name) => name !== 'readNode'));
+  return lacking.length === 0 || isRequired ? undefined : { status: 'not checked', reason: adviceFor(lacking, driver) };
+}
+
+function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | 'properties' | 'scope'>) {
+  const lacking = lackingFor([goal], plan.offered);
+  return {
+    situation: goal.situation,
+    family: JSON.stringify([goal.situation, goal.scenarios.map(({ steps }) => steps.map((step) => step.do))]),
+    ...(goal.proof && { proof: goal.proof }),
+    ...((goal.isOptional || goal.isExtra) && { isOptional: true }),
+    ...(goal.isExtra && { isExtra: true }),
+    decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
+    cases: goal.scenarios.map(({ name, steps }) => ({
+      name,
+      scenario: { system: kind.name, name, ...plan.scope, steps },
+    })),
+    obstacle: lacking.length === 0 ? undefined : adviceFor(lacking, plan.offered),
+  };
+}
+
+/**
+ * @throws SelectionError
+ * @throws TargetError if a fault was named that the driver or the machine lacks.
+ */
+export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selection): Plan {
+  const { offered, notTried } = faultsFor(kind, driver, selection);
+  const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
+  const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
+  const selected = selectedGoals(allGoals, selection);
+  const goals = [false, true].flatMap((extra) =>
+    breadthFirst(
+      kind,
+      selected.filter(({ isExtra = false }) => isExtra === extra),
+    ),
+  );
+  const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
+  const unlisted = propertiesWithoutFault(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
+  const chosen = selectedProperties(kind, selection).filter(
+    (each) => !unlisted.includes(each) && (!selection.scenarios?.length || isDecidedBy(goals, each.id)),
+  );
+  const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
+  const omitted = chosen.flatMap((property) => {
+    const exemption = exemptionOf(property, kind, offered, goals, isAskedFor);
+    return exemption === undefined ? [] : { ...property, ...exemption };
+  });
+  const properties = chosen.filter(({ id }) => !omitted.some((each) => each.id === id));
+  const scope = isAskedFor ? { only: chosen.map(({ id }) => id) } : {};
+  const namesOf = (some: readonly AnyGoal[]) =>
+    new Set(some.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)));
+  const selectedNames = namesOf(goals);
+  const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ name }) => selectedNames.has(name)));
+  return {
+    offered,
+    properties,
+    omitted,
+    notSelected: propertiesOf(kind).filter(
+      (each) => !unlisted.includes(each) && (!chosen.includes(each) || isDecidedBy(skipped, each.id)),
+    ),
+    notTried: [
+      ...(skipped.length > 0 ? [`${counted(namesOf(skipped).size, 'other fixed scenario')} (see --scenario)`] : []),
+      ...notTried,
+    ],
+    scope,
+    goals: goals
+      .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
+      .filter(({ decides }) => decides.length > 0),
+  };
+}

@@ -1,0 +1,156 @@
+/**
+ * Judges the stored history files of an earlier run again, without the system, and adds their results up to a verdict
+ * by the same rules as a live run. `checkHistory` and the target `recording:` use it.
+ */
+
+import {
+  addChecked,
+  addSummaries,
+  type CaseFinding,
+  type CaseResult,
+  type Checked,
+  emptyResult,
+  type FindingStatus,
+  findingKey,
+  goalResult,
+  mergeResults,
+  NOT_BROUGHT_ABOUT,
+  pendingGoal,
+  reachedGoal,
+} from '../../../engine/search/index.ts';
+import { lineError } from '../../../fixtures/lines.ts';
+import type { HistoryPlaces } from '../../../reports/cases/histories.ts';
+import type { Opened } from '../history/events.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import { sizeOf, withEarlier } from './earlierScenarios.ts';
+import { promisesIn } from './header.ts';
+import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { planFor } from './plan.ts';
+import { wasPlanned } from './planned.ts';
+import { type OnRun, readHistory } from './readHistory.ts';
+
+type Finding = CaseFinding<SystemScenario, SystemFailure>;
+
+/** A run that was made to confirm a missed deadline. */
+interface Confirmation {
+  readonly steps: string;
+  readonly failures: readonly string[];
+}
+
+/** What all histories of one run have in common. */
+const runOf = ({ checked, selection, methods, driver }: Opened): string =>
+  JSON.stringify([checked, { ...selection, seed: 0 }, methods, driver.serverVersion]);
+
+/** Adds up the histories of one run. */
+class Recheck {
+  readonly plan;
+  readonly target;
+  readonly #result: CaseResult<SystemScenario, SystemFailure>;
+  /** Each with the steps by which a search would confirm it. */
+  readonly #found: (readonly [Finding, string])[] = [];
+  readonly #confirmations: Confirmation[] = [];
+
+  /** @param played the names of the fixed scenarios in all histories. */
+  constructor(
+    readonly header: Opened,
+    played: ReadonlySet<string>,
+  ) {
+    const { kind, driver } = promisesIn(header);
+    const today = planFor(kind, driver, header.selection ?? {});
+    // The checkers drop the violations of any other property, so it must not pass.
+    const properties = today.properties.filter(({ id }) => header.checked.includes(id));
+    const goals = today.goals.filter(
+      ({ cases, obstacle }) => obstacle !== undefined || cases.some(({ name }) => wasPlanned(header, played, name)),
+    );
+    this.plan = { ...today, properties, goals };
+    this.target = { properties, ...scopeOf(kind, this.plan), version: driver.serverVersion, sizeOf };
+    const pending = goals.map((goal) => pendingGoal(goal, 'these histories lack a fixed scenario that passes'));
+    this.#result = { ...emptyResult(), goals: pending };
+  }
+
+  add(scenario: SystemScenario, run: SystemRun): void {
+    const checked = checkedRun(this.plan, scenario, run);
+    const { purpose = 'search', run: number = 0 } = run.account?.scenario ?? {};
+    addSummaries(this.#result, checked);
+    for (const failure of checked.failures)
+      if (purpose === 'search' || !failure.mustRecur) this.#addFailure(scenario, failure, number);
+    if (purpose === 'search') this.#addSearched(scenario, checked, number);
+    if (purpose === 'confirm' && run.account?.summary.outcome !== 'cut short')
+      this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures.map(findingKey) });
+    if (checked.failures.length === 0 && /^\S+ failed before/.test(run.obstacle ?? ''))
+      this.interrupt(`${run.account?.summary.file} says that ${run.obstacle}, but its events do not show that`);
+  }
+
+  interrupt(message: string | undefined): void {
+    if (message !== undefined) this.#result.interrupted ??= { fault: 'unable', message };
+  }
+
+  get result(): CaseResult<SystemScenario, SystemFailure> {
+    const findings = this.#found.map(([finding]) => ({ ...finding, status: this.#statusOf(finding.failure) }));
+    return mergeResults([{ ...this.#result, findings }]);
+  }
+
+  #addSearched({ name }: SystemScenario, checked: Checked<SystemFailure>, number: number): void {
+    addChecked(this.#result, checked);
+    this.#result.runs += Number(number > 0);
+    const hasEnded = checked.summaries?.at(-1)?.outcome !== 'cut short';
+    for (const [nth, goal] of this.plan.goals.entries()) {
+      if (this.#result.goals[nth]?.obstacle === undefined || !goal.cases.some((each) => each.name === name)) continue;
+      const unreached = hasEnded ? { ...goalResult(goal), obstacle: NOT_BROUGHT_ABOUT } : undefined;
+      this.#result.goals[nth] = reachedGoal(goal, checked) ?? unreached ?? this.#result.goals[nth];
+    }
+  }
+
+  #addFailure(played: SystemScenario, failure: SystemFailure, run: number): void {
+    const alone = cutAt(this.plan, played, failure);
+    const scenario = withEarlier(alone, failure) ?? alone;
+    const origin = { run, ...(played.name && { source: played.name }), foundSize: sizeOf(scenario) };
+    this.#found.push([
+      { failure, scenario, ...origin, status: 'untried', times: 1, shrinkExecutions: 0 },
+      JSON.stringify(alone.steps),
+    ]);
+  }
+
+  /** A missed deadline counts only with the history in which it has recurred. */
+  #statusOf(failure: SystemFailure): FindingStatus {
+    const key = findingKey(failure);
+    if (!failure.mustRecur) return 'violation';
+    const cases = this.#found.flatMap(([each, steps]) => (findingKey(each.failure) === key ? steps : []));
+    const again = this.#confirmations.filter(({ steps }) => cases.includes(steps));
+    if (again.some(({ failures }) => failures.includes(key))) return 'violation';
+    return again.length >= ATTEMPTS ? 'unconfirmed' : 'untried';
+  }
+}
+
+/**
+ * @throws DataError if a history is damaged, too large or of another run.
+ * @throws MissingInputError
+ */
+export async function recheck(histories: HistoryPlaces) {
+  const headers: Opened[] = [];
+  const runs: Parameters<OnRun>[] = [];
+  let firstProblem: string | undefined;
+  for (const [name, path] of histories) {
+    const { problem, cutOff } = await readHistory(path, name, (header) => {
+      if (runOf(header) !== runOf(headers[0] ?? header))
+        throw lineError(path, 1, 'its driver or options differ from those of the first', 'the histories of one run');
+      headers.push(header);
+      return (...played) => runs.push(played);
+    });
+    firstProblem ??= cutOff?.message ?? problem;
+  }
+  // The search has made its plan for the cluster of the usual size.
+  const usual = headers.find(({ nodes }) => nodes === undefined) ?? headers[0];
+  if (usual === undefined) throw new RangeError('there is no history to check');
+  const check = new Recheck(usual, new Set(runs.flatMap(([{ name }]) => name ?? [])));
+  check.interrupt(firstProblem);
+  for (const played of runs) check.add(...played);
+  const { target, plan, result, header } = check;
+  return {
+    target: { ...target, histories: [...histories.keys()] },
+    omitted: plan.omitted,
+    result,
+    kit: header.kit,
+    seed: header.selection?.seed ?? 1,
+  };
+}

@@ -1,0 +1,343 @@
+/**
+ * Provides `SystemTarget`, through which the kit's engine runs, replays and shrinks scenarios on a real store or backup
+ * job. It reuses an open system while scenarios pass, opens a new one after a failure, and can keep several open at
+ * once.
+ */
+
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { Check } from '../../../adapters/check.ts';
+import type { Checked, RunSummary } from '../../../engine/search/index.ts';
+import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
+import { InvalidDriver } from '../drivers/validate.ts';
+import { withoutMethods } from '../drivers/wrappers.ts';
+import { HistoryFiles, type HistoryPlace } from '../history/files.ts';
+import { DriverError, MethodFailure } from '../history/run.ts';
+import type { SystemDriver } from '../scenarios/driver.ts';
+import type { AnyKind, SystemScenario } from '../scenarios/kind.ts';
+import { doctorChecks } from './doctor.ts';
+import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts';
+import { headerOf } from './header.ts';
+import { Instance } from './instance.ts';
+import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
+import { expectPlayable, sizeToOpen } from './playable.ts';
+import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
+import { UncaughtErrors } from './uncaught.ts';
+
+/** The time limit unless the user sets one. A sound system ends long before it. */
+export const USUAL_TIME_MS = 900_000;
+
+/** The first `open` of a driver has thrown or hung. */
+export class OpenFailure extends TargetError {}
+
+/** How a target is opened. */
+export interface TargetOptions extends Selection, HistoryPlace {
+  /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
+  readonly jobs?: number | undefined;
+  /** Only for the histories to name it. */
+  readonly seed?: number | undefined;
+  /** The most steps of a random scenario. */
+  readonly length?: number | undefined;
+  /** The driver's file. */
+  readonly source?: string | undefined;
+  /** Gets each step in words, as it begins. */
+  readonly onStep?: (text: string) => void;
+  /** Whether to give up opening the first system. */
+  readonly isOver?: () => boolean;
+}
+
+const asTargetError = (error: unknown): unknown =>
+  error instanceof DriverError ? new TargetError('unable', error.message) : error;
+
+const ENDED_FIRST = 'the run ended first';
+
+/** How a scenario is run, and on what system. */
+interface Wish extends Playing {
+  readonly nodes: number | undefined;
+  readonly needsFresh: boolean;
+}
+
+/** The place of one open system. */
+interface Lane {
+  system?: RecordedSystem;
+  running?: Promise<SystemRun> | undefined;
+}
+
+/** All that follows from the methods of the driver. It is made anew if one of them turns out never to work. */
+function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
+  const plan = planFor(kind, driver, options);
+  const { seed, suites, properties, scenarios, nemesis } = options;
+  const selection = { seed, suites, properties, scenarios, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
+  const planned = [...new Set(plan.goals.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+  const recording: Recording = {
+    files: new HistoryFiles(options),
+    checked: plan.properties.map(({ id }) => id),
+    origin: { selection, planned },
+    working: new Set(),
+    onStep: options.onStep,
+    strays: [],
+  };
+  const arbitrary = new ScenariosWithEarlier(kind, plan.offered, options.length);
+  return { driver, plan, scope: scopeOf(kind, plan), arbitrary, recording };
+}
+
+/** Keeps a system open in each lane while its scenarios pass, and opens another after a failure or to confirm one. */
+export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, SystemFailure> {
+  readonly attempts = ATTEMPTS;
+  /** Few, since each run that fails costs a new system. */
+  readonly usualShrink = 30;
+  readonly isUsuallyBrief = true;
+  readonly usualTimeMs = USUAL_TIME_MS;
+  readonly usualAfterViolationMs: number | undefined;
+  readonly usualRuns: number;
+  readonly source?: string;
+  readonly lanes: number;
+  readonly version: string | undefined;
+  readonly sizeOf = sizeOf;
+  readonly withEarlier = withEarlier;
+  readonly #kind: AnyKind;
+  readonly #lanes: Lane[];
+  /** The optional methods that the run goes on without, each with its problem. */
+  readonly #failedMethods = new Map<string, string>();
+  /** The longest that a system has taken to start, and that a scenario with a violation has taken. */
+  readonly #longestMs = { start: 0, failure: 0 };
+  #prepared: ReturnType<typeof prepared>;
+  /** The first error that has ended a run. */
+  #problem: DriverError | undefined;
+  /** The same, once `finish` has ended the systems. */
+  #lastProblem: DriverError | undefined;
+  #isClosed = false;
+
+  private constructor(
+    private readonly openSystem: (nodes?: number) => unknown,
+    private readonly uncaught: UncaughtErrors,
+    first: Instance,
+    private readonly options: TargetOptions,
+  ) {
+    this.#kind = first.kind;
+    this.#prepared = prepared(first.kind, first.driver, options);
+    this.usualRuns = options.scenarios?.length ? 0 : (first.kind.runs ?? 5);
+    this.usualAfterViolationMs = first.kind.afterViolationMs;
+    if (options.source !== undefined) this.source = options.source;
+    this.lanes = options.jobs ?? first.driver.jobs ?? 1;
+    if (!Number.isInteger(this.lanes) || this.lanes < 1)
+      throw new RangeError(`jobs is ${this.lanes}, but must be a whole number from 1`);
+    this.version = first.driver.serverVersion;
+    this.#lanes = [{ system: new RecordedSystem(first, undefined, this.#recording) }];
+  }
+
+  /**
+   * Opens the first system, since only its driver tells what can be checked.
+   *
+   * @throws OpenFailure
+   * @throws TargetError if the driver is invalid.
+   * @throws SelectionError
+   */
+  static async open(open: (nodes?: number) => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
+    const uncaught = new UncaughtErrors();
+    let first: Instance | undefined;
+    try {
+      first = await Instance.open(open, () => uncaught.first !== undefined || options.isOver?.() === true);
+      return new SystemTarget(open, uncaught, first, options);
+    } catch (error) {
+      const hasFailed = error instanceof DriverError && !(error instanceof InvalidDriver);
+      const cause = hasFailed ? new OpenFailure('unable', (uncaught.first ?? error).message) : asTargetError(error);
+      await first?.close();
+      uncaught.release();
+      throw cause;
+    }
+  }
+
+  get plan(): Plan {
+    return this.#prepared.plan;
+  }
+
+  get arbitrary(): ScenariosWithEarlier {
+    return this.#prepared.arbitrary;
+  }
+
+  get notChecked() {
+    return this.#prepared.scope.notChecked;
+  }
+
+  get notSelected() {
+    return this.#prepared.scope.notSelected;
+  }
+
+  get notTried() {
+    return this.#prepared.scope.notTried;
+  }
+
+  get notes() {
+    return this.#prepared.scope.notes;
+  }
+
+  get faults() {
+    return this.#prepared.scope.faults;
+  }
+
+  get properties(): Plan['properties'] {
+    return this.plan.properties;
+  }
+
+  get goals(): Plan['goals'] {
+    return this.plan.goals;
+  }
+
+  get histories(): readonly string[] {
+    return this.#recording.files.names;
+  }
+
+  get checks(): readonly Check[] {
+    const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
+    return doctorChecks({ kind: this.#kind, driver: this.#prepared.driver }, this.plan, play);
+  }
+
+  canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
+    const kind = this.#kind;
+    const all = [...steps, ...earlier.flatMap((each) => each.steps)];
+    return system === kind.name && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
+  }
+
+  async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
+    const nodes = sizeToOpen(scenario, this.#prepared.driver);
+    const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
+    // A missed deadline may need its fault more than once, so the attempts to confirm it share one fresh system.
+    const isConfirming = ({ system }: Lane): boolean =>
+      options.purpose === 'confirm' && system?.serves('confirm') === true && system.hasOnlyPlayed(scenario);
+    const confirming = this.#lanes.find((each) => each.running === undefined && isConfirming(each));
+    const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
+    const needsFresh = (isRerun && confirming === undefined) || scenario.earlier !== undefined;
+    const isPreferred = ({ system }: Lane) =>
+      system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh;
+    const lane = confirming ?? this.#freeLane(isPreferred);
+    lane.running = this.#playAll(lane, scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
+      if (!(error instanceof DriverError)) throw error;
+      if (isOver()) return unplayed(ENDED_FIRST);
+      this.#problem ??= error;
+      throw asTargetError(error);
+    });
+    const run = await lane.running.finally(() => {
+      lane.running = undefined;
+    });
+    if (this.#brokenOff === undefined) return run;
+    this.#recording.strays.push({ scenario, run });
+    throw this.#brokenOff;
+  }
+
+  rerunMs(): number {
+    return this.#longestMs.start + this.#longestMs.failure;
+  }
+
+  /** Gives up the optional method that has ended the search, if it has never worked. The histories so far are removed. */
+  async planAgain(): Promise<boolean> {
+    const failure = this.#lastProblem;
+    if (!(failure instanceof MethodFailure) || this.#brokenOff !== undefined || this.#isClosed) return false;
+    const { method, message } = failure;
+    if (!this.#kind.dispensable?.includes(method) || this.#recording.working.has(method)) return false;
+    try {
+      const driver = withoutMethods(this.#kind, this.#prepared.driver, new Map([[method, message]]));
+      this.#prepared = prepared(this.#kind, driver, this.options);
+    } catch (error) {
+      // The user has asked by name for a fault or a scenario that needs the method.
+      if (error instanceof TargetError || error instanceof SelectionError) return false;
+      throw error;
+    }
+    this.#failedMethods.set(method, message);
+    return true;
+  }
+
+  takeStrayRuns(): Recording['strays'] {
+    return this.#recording.strays.splice(0);
+  }
+
+  check(scenario: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+    return checkedRun(this.plan, scenario, run);
+  }
+
+  cut(scenario: SystemScenario, failure: SystemFailure): SystemScenario {
+    return cutAt(this.plan, scenario, failure);
+  }
+
+  /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
+  async finish(): Promise<void> {
+    const known = (this.#brokenOff ?? this.#problem)?.message;
+    const closing = this.#lanes.map(({ system }) => {
+      const isHealthy = system?.instance.isReusable;
+      return system?.close(
+        (problem) => known ?? (isHealthy && problem ? new DriverError('close', problem).message : undefined),
+      );
+    });
+    const stored = (await Promise.all(closing)).find((each) => each !== undefined);
+    if (known !== undefined && stored === undefined) {
+      const { driver, recording } = this.#prepared;
+      const header = headerOf(this.#kind, driver, { checked: recording.checked, settleMs: driver.settleMs });
+      recordProblem(recording, header, known);
+    }
+    const problem = stored ?? this.#recording.files.problem;
+    this.#lastProblem = this.#problem;
+    this.#problem = undefined;
+    for (const lane of this.#lanes) delete lane.system;
+    if (problem !== undefined) throw new TargetError('unable', problem);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const closing = this.#lanes.map(async (lane) => {
+      await Promise.allSettled([lane.system?.close(() => 'the run was interrupted'), lane.running]);
+      await lane.system?.close();
+    });
+    await Promise.all(closing);
+    this.uncaught.release();
+  }
+
+  get #recording(): Recording {
+    return this.#prepared.recording;
+  }
+
+  get #brokenOff(): TargetError | undefined {
+    const { problem } = this.#recording.files;
+    return this.uncaught.first ?? (problem === undefined ? undefined : new TargetError('unable', problem));
+  }
+
+  /** The search has no more runs under way than there may be lanes. */
+  #freeLane(isPreferred: (lane: Lane) => boolean): Lane {
+    const free = this.#lanes.filter(({ running }) => running === undefined);
+    const lane = free.find(isPreferred) ?? free[0] ?? {};
+    if (free.length === 0) this.#lanes.push(lane);
+    return lane;
+  }
+
+  /** Plays the earlier scenarios and then the scenario itself, until one does not pass. */
+  async #playAll(lane: Lane, { earlier = [], ...last }: SystemScenario, wish: Wish): Promise<SystemRun> {
+    const { name: _, ...common } = last;
+    const before: RunSummary[] = [];
+    const play = (scenario: SystemScenario) =>
+      this.#play(lane, scenario, { ...wish, needsFresh: wish.needsFresh && before.length === 0 });
+    for (const each of earlier) {
+      const run = await play({ ...common, ...each });
+      if (run.obstacle !== undefined || run.account === undefined) return { ...run, before };
+      before.push(run.account.summary);
+    }
+    return { ...(await play(last)), before };
+  }
+
+  async #play(lane: Lane, scenario: SystemScenario, wish: Wish): Promise<SystemRun> {
+    const { nodes, needsFresh, purpose, isOver } = wish;
+    if (!lane.system?.serves(purpose) || lane.system.nodes !== nodes || (needsFresh && !lane.system.instance.isFresh)) {
+      await lane.system?.close();
+      if (isOver()) return unplayed(ENDED_FIRST);
+      const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
+      lane.system = new RecordedSystem(await Instance.open(open, isOver, this.#failedMethods), nodes, this.#recording);
+    }
+    expectPlayable(scenario, lane.system.instance);
+    if (isOver()) return unplayed(ENDED_FIRST);
+    const { system } = lane;
+    const beganMs = performance.now();
+    const run = await system.play(scenario, wish);
+    const longest = this.#longestMs;
+    longest.start = Math.max(longest.start, system.instance.startMs);
+    if (run?.violations.length) longest.failure = Math.max(longest.failure, performance.now() - beganMs);
+    return run ?? this.#play(lane, scenario, wish);
+  }
+}

@@ -1,0 +1,25 @@
+/**
+ * Declares what every driver has. A driver is the object that a user writes so that the kit can use and disturb a
+ * system. `stores/driver/` and `backups/driver.ts` extend it for stores and backup jobs.
+ */
+
+/** What every driver has. */
+export interface SystemDriver {
+  /** The longest that a start, an election or a catch-up may take. It costs time only where something is wrong. */
+  readonly settleMs: number;
+  /** Promises that the design does not make: the id of a property or the name of a fault, with the reason. */
+  readonly notPromised?: Readonly<Record<string, string>>;
+  /** The faults that this machine does not allow, each with what to install or allow. */
+  readonly unavailable?: Readonly<Record<string, string>>;
+  /** Sentences that the certificate prints as they are, such as what the driver has assumed about the system. */
+  readonly notes?: readonly string[];
+  /** The system's release, for the certificate. */
+  readonly serverVersion?: string;
+  /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
+  readonly jobs?: number;
+  /** Ends all processes, also frozen ones, and removes their data. */
+  close(): Promise<unknown>;
+}
+
+/** The default export of a driver's file. Each call opens a new, empty system, which need not be ready yet. */
+export type OpenSystem<Driver extends SystemDriver = SystemDriver> = (size?: number) => Driver | Promise<Driver>;

@@ -1,0 +1,124 @@
+/**
+ * Declares `Kind`, the interface by which each kind of system (replicated stores, sharded stores and backup jobs) gives
+ * the kit its steps, fixed scenarios and checks. It also declares a scenario, and the `Session` that plays one on a
+ * driver. `kinds.ts` lists the kinds.
+ */
+
+import type * as fc from 'fast-check';
+import type { SchemaOf } from '../../../model/util/schema.ts';
+import { type SubjectName, subjectNames } from '../../../properties/questions/index.ts';
+import type { Run } from '../history/run.ts';
+import type { Check, FixedGoal, Step, SystemProperty } from './check.ts';
+import type { SystemDriver } from './driver.ts';
+import type { NamedFault } from './faultSelection.ts';
+
+/** A random scenario, with the size of its cluster if that is not the usual one. */
+export interface DrawnScenario<S extends Step = Step> {
+  readonly nodes?: number;
+  readonly steps: readonly S[];
+}
+
+/** The properties of all checks of a kind, in the order of their subjects. */
+export function propertiesOf({ checks }: Pick<AnyKind, 'checks'>): readonly SystemProperty[] {
+  const rank = ({ subjects: [first] }: SystemProperty): number => (first ? subjectNames.indexOf(first) : 0);
+  return checks.flatMap(({ properties }) => properties).sort((one, other) => rank(one) - rank(other));
+}
+
+/** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
+export interface Session<S extends Step> {
+  /** Called before the first step of each scenario. */
+  begin?(): Promise<void>;
+  /** The step in words, with the names of its nodes. */
+  describe?(step: S): string;
+  apply(step: S): Promise<void>;
+  /** Ends all faults, waits for health and makes the final checks. Called after opening and after each scenario. */
+  heal(): Promise<void>;
+}
+
+/** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */
+export type MemberType =
+  `${'function' | 'count' | 'string' | 'boolean' | 'names' | 'texts' | 'counts' | 'object'}${'' | '?'}`;
+
+/** The members of a driver, beside the common ones. */
+export type MemberTypes<Driver> = Readonly<Record<Exclude<keyof Driver, keyof SystemDriver>, MemberType>>;
+
+/** Replicated stores, sharded stores or backup jobs. */
+export interface Kind<Driver extends SystemDriver, S extends Step> {
+  readonly name: string;
+  /** The member by which its drivers are recognised. */
+  readonly marker: keyof Driver & string;
+  readonly members: MemberTypes<Driver>;
+  /** The optional methods without which a run can go on, if they turn out never to work. */
+  readonly dispensable?: readonly (keyof Driver & string)[];
+  /** All verdicts come from these. Of the violations at one event, that of the first check leads the report. */
+  readonly checks: readonly Check<Driver, S>[];
+  /** A driver conforms only if it has the methods for all properties of this subject. */
+  readonly mainSubject: SubjectName;
+  readonly stepSchema: SchemaOf<S>;
+  /** What is wrong with a driver whose members have the right types. */
+  problems?(driver: Driver): readonly string[];
+  /** All goals in the order of their importance, given those of the checks. By default just those. */
+  goals?(driver: Driver, ofChecks: readonly FixedGoal<Driver, S>[]): readonly FixedGoal<Driver, S>[];
+  /** The fault that a fixed scenario is about. One scenario of each fault runs before a second of any. */
+  faultOf?(steps: readonly S[]): string;
+  /** What a fault could hit, such as `the leader`, so that the report can name what it has not. */
+  targetsOf?(fault: NamedFault, driver: Driver): readonly string[];
+  /** How many random scenarios run unless the user says so; 5 when absent. */
+  readonly runs?: number;
+  /** How long a run goes on after its first violation unless the user says so; to its end when absent. */
+  readonly afterViolationMs?: number;
+  /** The most random steps in one of them; 10 when absent. */
+  readonly maxSteps?: number;
+  /** What shrinking tries in the place of a step that it cannot drop. */
+  simpler?(step: S): readonly S[];
+  /** The shared faults that its steps use. */
+  readonly faults?: readonly NamedFault[];
+  /** The members or nodes that a driver lacks to take a step of a fixture. */
+  lacking?(step: S, driver: Driver): readonly string[];
+  /** One random step that this driver can take. */
+  steps?(driver: Driver): fc.Arbitrary<S>;
+  /** In place of `steps`: whole random scenarios of about this length. */
+  swarm?(driver: Driver, length: number): fc.Arbitrary<DrawnScenario<S>>;
+  /** The step in words, such as "crash follower1". */
+  describe(step: S): string;
+  /** What no scenario tries on this driver, each with its reason or remedy. */
+  notTried?(driver: Driver): readonly string[];
+  attach(driver: Driver, run: Run): Session<S>;
+}
+
+/** A kind as the kit sees it. It gets only drivers and steps that were validated against it. */
+export interface AnyKind
+  extends Omit<Kind<SystemDriver, Step>, 'marker' | 'members' | 'dispensable' | 'stepSchema' | 'checks' | 'goals'> {
+  readonly marker: string;
+  readonly members: Readonly<Record<string, MemberType>>;
+  readonly dispensable?: readonly string[];
+  readonly stepSchema: SchemaOf<never>;
+  readonly checks: readonly AnyCheck[];
+  goals?(driver: SystemDriver, ofChecks: readonly AnyGoal[]): readonly AnyGoal[];
+}
+
+/** A goal of any kind. */
+export type AnyGoal = Omit<FixedGoal<SystemDriver, Step>, 'needs'> & { readonly needs?: readonly string[] };
+
+/** A check of any kind. */
+export interface AnyCheck extends Omit<Check<SystemDriver, Step>, 'goals'> {
+  goals?(driver: SystemDriver): readonly AnyGoal[];
+}
+
+/** The case of a `system:` target. It starts on a healthy system, and ends by healing it. */
+export interface SystemScenario {
+  /** The name of its kind. */
+  readonly system: string;
+  /** Only a fixed scenario has one. */
+  readonly name?: string;
+  /** The properties that are checked; all when absent. */
+  readonly only?: readonly string[];
+  /** The size of the cluster, if it is not the driver's usual one. */
+  readonly nodes?: number;
+  /** Played first, on a fresh system, because the failure may need them. */
+  readonly earlier?: readonly EarlierScenario[];
+  readonly steps: readonly Step[];
+}
+
+/** It has the system, the properties and the size of the scenario that follows it. */
+export type EarlierScenario = Pick<SystemScenario, 'name' | 'steps'>;

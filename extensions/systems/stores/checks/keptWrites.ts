@@ -1,0 +1,132 @@
+/**
+ * Declares the check that a read of a replicated store returns every write acknowledged before it (DU-1), with the
+ * fixed scenarios in which a write could be lost or a stale node be read. The checker is in `store/durability.ts`.
+ */
+
+import type { Replicated } from '../driver/store.ts';
+import { placesOf } from '../goals/goals.ts';
+import {
+  followersOf,
+  freeze,
+  patientRead,
+  type ReplicatedCheck,
+  type ReplicatedGoal,
+  restart,
+  resume,
+  rolesOf,
+  scenario,
+  start,
+  stop,
+  write,
+  writers,
+} from '../goals/shorthands.ts';
+import { answeredBeside, FORMER_LEADER, situations } from '../goals/situations.ts';
+import { LONGEST_WAIT_MS, type NodeRef } from '../goals/step.ts';
+import { canLoseDisk, isDynamic, toleratedOutages } from '../state/quorum.ts';
+import { durability } from './durability.ts';
+import { mayNeedOperator } from './quorum/availability.ts';
+
+const properties = ['DU-1'];
+
+function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
+  return scenario(`${stale} starts alone`, writers, stop(stale), write, stop(...others), start(stale), patientRead);
+}
+
+/** The last resort for a node that starts slowly, and on which the client is stuck while it is frozen. */
+function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Replicated): ReplicatedGoal['scenarios'] {
+  if (driver.readNode === undefined || driver.freeze === undefined) return [];
+  const outage = [stop(stale), write, stop(...all.filter((each) => each !== stale)), start(stale)];
+  const wait = { do: 'wait', ms: Math.min(driver.settleMs, LONGEST_WAIT_MS) } as const;
+  return scenario(`${stale} starts alone, and is given time`, ...outage, wait, patientRead);
+}
+
+/** Some nodes answer nobody until they have joined. The restart keeps the write out of the frozen node's sockets. */
+function resumesAlone(stale: NodeRef, others: readonly NodeRef[]) {
+  const outage = [freeze(stale), restart(...others), write, stop(...others), resume(stale)];
+  return scenario(`${stale} resumes alone`, ...outage, patientRead);
+}
+
+/** A dynamic quorum would not survive that restart. It evicts the frozen node, and sends it nothing more. */
+function resumesAfterEviction(stale: NodeRef, others: readonly NodeRef[]) {
+  const outage = [freeze(stale), write, stop(...others), resume(stale)];
+  return scenario(`${stale} resumes after its eviction`, writers, ...outage, patientRead);
+}
+
+/** The ways to leave only a node that has missed writes. Without `readNode`, only a resumed node is known to be up. */
+function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Replicated): ReplicatedGoal['scenarios'] {
+  const others = all.filter((each) => each !== stale);
+  const started = startsAlone(stale, others);
+  if (driver.freeze === undefined) return started;
+  if (isDynamic(driver)) return [...resumesAfterEviction(stale, others), ...started];
+  return driver.readNode ? [...started, ...resumesAlone(stale, others)] : resumesAlone(stale, others);
+}
+
+/** The application may read from any one node, so each takes its turn while the others are taken away. */
+function staleReadGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  const goal = (node: string, scenarios: ReplicatedGoal['scenarios']): ReplicatedGoal => ({
+    properties,
+    situation: situations.staleNode,
+    proof: [answeredBeside(node)],
+    // Without `readNode` it takes a write while the node is frozen, on which a client may be stuck.
+    isOptional: driver.readNode === undefined,
+    scenarios,
+  });
+  const places = placesOf(driver);
+  const waysFor = (stale: NodeRef) => [
+    ...leftBehind(stale, places, driver),
+    ...startsAloneSlowly(stale, places, driver),
+  ];
+  const ofNodes = driver.nodes.flatMap((node, nth) =>
+    node === driver.fixedLeader ? [] : goal(node, waysFor(`node${nth + 1}`)),
+  );
+  if (driver.leader === undefined || driver.freeze === undefined) return ofNodes;
+  return [...ofNodes, goal(FORMER_LEADER, leftBehind('leader', rolesOf(driver), driver).toReversed())];
+}
+
+/** Only the leader may have kept an acknowledged write through a crash. */
+function withoutTheLeader(driver: Replicated): ReplicatedGoal {
+  const outage = [stop('follower1'), write, stop(...rolesOf(driver)), start(...followersOf(driver))];
+  return {
+    properties,
+    situation: situations.failedOver,
+    // After a crash of all, a dynamic quorum may wait for every member.
+    isOptional: isDynamic(driver),
+    scenarios: scenario('only the followers return', writers, ...outage, write),
+  };
+}
+
+/** Without `readNode`, the kit learns whether empty disks were filled by leaving the data nowhere else. */
+function onlyNewDisks(driver: Replicated): ReplicatedGoal {
+  const replacements = followersOf(driver)
+    .slice(0, 3)
+    .map((node) => ({ do: 'replace', node }) as const);
+  return {
+    properties: ['DU-1', 'WQ-12', 'RD-1'],
+    situation: situations.leaderCrashed,
+    isOptional: true,
+    scenarios: scenario(
+      'disks are replaced in turn, and the last old one stops',
+      write,
+      ...replacements,
+      stop('leader'),
+      write,
+    ),
+  };
+}
+
+/** Reads return what was acknowledged. */
+export const keptWrites: ReplicatedCheck = {
+  properties: [
+    { id: 'DU-1', subjects: ['quorum', 'clones'], title: 'a read returns every write acknowledged before it' },
+  ],
+  checker: (driver) => durability(driver.nodes.length, (outages) => mayNeedOperator(driver, outages)),
+  goals(driver) {
+    if (toleratedOutages(driver) === 0) return [];
+    const hasFailover = driver.fixedLeader === undefined && driver.dynamicQuorum !== true;
+    return [
+      ...(driver.staleReads ? [] : staleReadGoals(driver)),
+      ...(hasFailover ? [withoutTheLeader(driver)] : []),
+      ...(driver.readNode === undefined && driver.replace && canLoseDisk(driver) ? [onlyNewDisks(driver)] : []),
+    ];
+  },
+};

@@ -1,0 +1,134 @@
+/**
+ * Checks in the history of a replicated store that each acknowledged write is on a quorum of nodes (WQ-3), and that no
+ * write is acknowledged while fewer nodes than the quorum run (WQ-13). The file also has the fixed scenarios that take
+ * the quorum away.
+ */
+
+import { referenceWriteRules } from '../../../../../model/writeQuorum/rules.ts';
+import type { Checker, Violation } from '../../../history/checker.ts';
+import { seconds } from '../../../history/run.ts';
+import type { Replicated } from '../../driver/store.ts';
+import {
+  countCopies,
+  freeze,
+  patientWrite,
+  type ReplicatedCheck,
+  type ReplicatedGoal,
+  rolesOf,
+  scenario,
+  stop,
+  writers,
+  write as writeStep,
+} from '../../goals/shorthands.ts';
+import { situations } from '../../goals/situations.ts';
+import { Data } from '../../state/data.ts';
+import { nameOf, type Write } from '../../state/dataset.ts';
+import { Outages } from '../../state/outages.ts';
+import { canReachQuorum, possibleHolders } from '../../state/quorum.ts';
+
+function withoutQuorum(driver: Replicated, outages: Outages, write: Write, line: number): Violation {
+  const { quorum } = driver;
+  const nodes = outages.members;
+  const down = outages.downSince(write.called);
+  const able = possibleHolders(driver, outages, write.called).length;
+  const message = `${nameOf(write)} was acknowledged while ${outages.condition('was')}: at most ${able} of ${nodes.length} nodes stored it, and the quorum is ${quorum}`;
+  const lines = [...[...down, ...outages.cuts].map((each) => each.line), write.called, line];
+  const running = nodes.length - down.filter(({ effect }) => effect === 'stopped').length;
+  return referenceWriteRules.admitsLoad(running, quorum, nodes.length)
+    ? { property: 'WQ-3', kind: 'too few copies', message, lines }
+    : { property: 'WQ-13', kind: 'acknowledged without a quorum', message, lines };
+}
+
+/**
+ * Why an acknowledged write is not on a quorum, by the reads since a line. A silent node may have anything, and a
+ * follower may hide the latest writes until the next one tells it that they are committed.
+ */
+export function missingCopies({ nodes, quorum }: Replicated, { ids }: Data, since: number): string | undefined {
+  const last = ids.due.findLast(({ due, answer }) => due <= since && answer === 'ok');
+  const copies = ids.nodeCopies(since);
+  const suspects = new Set(copies.flatMap((copy) => copy.lacks(last?.called ?? 0)));
+  for (const write of suspects) {
+    const lacking = copies.flatMap((copy) => (copy.shows(write) ? [] : copy.node));
+    const isOnQuorum = referenceWriteRules.loadSucceeds([{ acknowledged: nodes.length - lacking.length, quorum }]);
+    if (write.answer === 'ok' && !isOnQuorum)
+      return `${write.key} was acknowledged with a quorum of ${quorum}, but is not on ${lacking.join(' or ')}`;
+  }
+  return undefined;
+}
+
+/** Judges each acknowledgement by the faults that lasted from its call, and each count of `copies`. */
+function checker(driver: Replicated): Checker {
+  return (context) => {
+    const [data, outages] = [context.view(Data), context.view(Outages)];
+    return (event, line) => {
+      const { written } = data;
+      if (written?.answer === 'ok') {
+        context.checked('WQ-3');
+        context.checked('WQ-13');
+        if (!canReachQuorum(driver, outages, written.called))
+          context.fail(withoutQuorum(driver, outages, written, line));
+      } else if (event.type === 'waited' && event.for === 'copies') {
+        const missing = missingCopies(driver, data, event.since);
+        // A node may apply late what it has.
+        const message = `${missing} (waited ${seconds(event.ms)})`;
+        if (missing) context.suspect({ property: 'WQ-3', kind: 'copies missing', message, isLate: true });
+      }
+    };
+  };
+}
+
+/** The fewest nodes without which there is no quorum. The leader is the last to be among them. */
+function tooManyOf(driver: Replicated): readonly string[] {
+  return rolesOf(driver).slice(0, driver.nodes.length - driver.quorum + 1);
+}
+
+/** A store may acknowledge a few writes ahead of its replicas. The load would use those up before the fault is recorded. */
+function idleOutages(driver: Replicated): readonly ReplicatedGoal[] {
+  const tooMany = tooManyOf(driver);
+  const situation = situations.unacknowledged;
+  const frozen = scenario('too many nodes freeze, idle', writeStep, freeze(...tooMany), writeStep);
+  const crashed = scenario('too many nodes crash, idle', writeStep, stop(...tooMany), writeStep);
+  return [
+    { properties: ['WQ-3'], situation, needs: ['freeze'], scenarios: frozen },
+    { properties: ['WQ-13'], situation, scenarios: crashed },
+  ];
+}
+
+/** The goals in which writes go on for a long time without a quorum, but without their properties. */
+export function lostQuorum(driver: Replicated): Record<'frozen' | 'crashed', Omit<ReplicatedGoal, 'properties'>> {
+  const tooMany = tooManyOf(driver);
+  const situation = situations.unacknowledged;
+  return {
+    frozen: {
+      situation,
+      needs: ['freeze'],
+      scenarios: scenario('too many nodes freeze', writers, freeze(...tooMany), patientWrite),
+    },
+    crashed: { situation, scenarios: scenario('too many nodes crash', writers, stop(...tooMany), patientWrite) },
+  };
+}
+
+/** A fixed leader refills its followers, so their copies are counted while it is down. */
+const leaderCrashes: ReplicatedGoal = {
+  properties: ['DU-1', 'WQ-3'],
+  situation: situations.leaderCrashed,
+  scenarios: scenario('the leader crashes right after a write', writers, writeStep, stop('leader'), countCopies),
+};
+
+/** An acknowledged write is on a quorum. */
+export const acknowledgements: ReplicatedCheck = {
+  properties: [
+    { id: 'WQ-3', subjects: ['quorum'], title: 'an acknowledged write is on a quorum of nodes' },
+    { id: 'WQ-13', subjects: ['quorum'], title: 'no write is acknowledged while fewer nodes than the quorum run' },
+  ],
+  checker,
+  goals(driver) {
+    const { frozen, crashed } = lostQuorum(driver);
+    return [
+      ...idleOutages(driver),
+      { ...frozen, properties: ['WQ-3'] },
+      { ...crashed, properties: ['WQ-13'] },
+      ...(driver.fixedLeader !== undefined && driver.nodes.length > 1 ? [leaderCrashes] : []),
+    ];
+  },
+};

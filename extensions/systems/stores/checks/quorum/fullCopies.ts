@@ -1,0 +1,61 @@
+/**
+ * Checks that a follower of a replicated store catches up after a short outage without a full copy of the data (CL-1).
+ * It compares the driver's counter `fullCopies()` before and after the outage.
+ */
+
+import type { Checker } from '../../../history/checker.ts';
+import { type ReplicatedCheck, scenario, stop, write } from '../../goals/shorthands.ts';
+import { situations } from '../../goals/situations.ts';
+import { Membership } from '../../state/membership.ts';
+import { catchUpExemption } from './convergence.ts';
+
+/** Judges the counter of a follower after a scenario that has only crashed it and written. */
+const checker: Checker = (context) => {
+  const membership = context.view(Membership);
+  const counts = new Map<string, { readonly count: number; readonly line: number }>();
+  let [isShort, compactedAt] = [false, 0];
+  let crashed: readonly string[] = [];
+  const take = (node: string, count: number, line: number): void => {
+    const before = counts.get(node);
+    counts.set(node, { count, line });
+    if (before === undefined) return;
+    const isFull = count > before.count;
+    if (isFull) context.saw(situations.counterRose, before.line);
+    if (isFull && compactedAt > before.line && crashed.includes(node)) context.saw(situations.outranLog, compactedAt);
+    if (!isShort || crashed.length !== 1 || crashed[0] !== node || node === membership.leader) return;
+    context.note(node, isFull ? 'caught up by a full copy' : 'caught up without a full copy');
+    if (!isFull)
+      context.state(`the count of full copies that ${node} has received stayed at ${count}`, before.line, line);
+    context.checked('CL-1');
+    context.saw(situations.copiesCounted, before.line);
+    const message = `${node} kept its disk through a short outage, but received a full copy`;
+    // The system's own compaction may fall into any outage, so a full copy must recur like a missed deadline.
+    if (isFull)
+      context.fail({ property: 'CL-1', kind: 'needless full copy', message, isLate: true, lines: [before.line, line] });
+  };
+  return (event, line, call) => {
+    if (event.type === 'scenario') {
+      isShort = event.steps.every((step, nth) => step.do === (nth === 0 ? 'stop' : 'write'));
+      crashed = [];
+    } else if (event.type === 'fault' && event.edge === 'begins') crashed = [...crashed, ...event.nodes];
+    if (event.type !== 'answer' || event.error !== undefined) return;
+    if (call?.method === 'compact') compactedAt = line;
+    if (call?.method === 'fullCopies' && call.node !== undefined) take(call.node, Number(event.value), line);
+  };
+};
+
+/** A follower that has kept its disk gets only what it has missed. */
+export const fullCopies: ReplicatedCheck = {
+  properties: [{ id: 'CL-1', subjects: ['clones'], title: 'a short outage needs no full copy' }],
+  checker: () => checker,
+  goals: () => [
+    {
+      properties: ['CL-1'],
+      situation: situations.copiesCounted,
+      proof: [situations.counterRose],
+      needs: ['readNode', 'fullCopies'],
+      scenarios: scenario('a short outage', stop('follower1'), write),
+    },
+  ],
+  exemption: catchUpExemption,
+};

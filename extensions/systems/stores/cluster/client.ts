@@ -1,0 +1,76 @@
+/**
+ * Sends the kit's writes and reads to a replicated or sharded store through its driver, and validates the answers.
+ * Every answer is recorded in the history, also one that comes after the kit has given up waiting.
+ */
+
+import { wrongAnswer } from '../../history/answers.ts';
+import type { Reply } from '../../history/events.ts';
+import type { Run } from '../../history/run.ts';
+import type { Answer, Store } from '../driver/store.ts';
+import { answers, Data } from '../state/data.ts';
+import type { Copy, Dataset } from '../state/dataset.ts';
+import type { NextWrite } from '../workloads/workload.ts';
+import { ValueReader } from './valueReader.ts';
+
+const keptAnswer = (value: Answer) => ({ value });
+
+/** The client of one open store. */
+export class Client {
+  readonly data: Data;
+  readonly values: ValueReader;
+  /** Runs before an acknowledgement is recorded. It gets the line of the call. */
+  beforeAcknowledgement: ((called: number) => Promise<void> | undefined) | undefined;
+  readonly #writes = new Map<Dataset, () => NextWrite>();
+  readonly #lastRead = new Map<Copy, ReadonlySet<string>>();
+
+  constructor(
+    private readonly store: Store,
+    private readonly run: Run,
+  ) {
+    this.data = run.view(Data);
+    this.values = new ValueReader(store, run, this.data);
+  }
+
+  /** Makes the next write. Gives undefined if the driver throws or takes longer than `ms`. */
+  async write(ms?: number, set = this.data.ids): Promise<Answer | undefined> {
+    const next = this.#writes.get(set) ?? set.workload.writes(this.store);
+    this.#writes.set(set, next);
+    const { method, args, send, onAnswer } = next();
+    const sendChecked = async (): Promise<Answer> => {
+      const [called, answer] = [this.run.line, await send()];
+      if (answer === undefined || !answers.includes(answer))
+        throw wrongAnswer(method, answer, "'ok', 'failed' or 'unknown'");
+      const check = answer === 'ok' && this.beforeAcknowledgement?.(called);
+      if (check) await check;
+      return answer;
+    };
+    const answer = await this.run.attempt({ method, args, kept: keptAnswer }, sendChecked, ms);
+    onAnswer?.(answer);
+    return answer;
+  }
+
+  /** Reads a copy anew, by default the application's ids. Says whether the driver has answered within `ms`. */
+  async read(ms?: number, copy = this.data.ids.copy()): Promise<boolean> {
+    const [{ node }, { workload }] = [copy, copy.dataset];
+    const kept = (items: readonly string[]) => this.#difference(copy, new Set(items));
+    const request = { method: workload.readMethod(node), ...(node !== undefined && { node }), kept };
+    return (await this.run.attempt(request, () => workload.read(this.store, node), ms)) !== undefined;
+  }
+
+  /** Reads several copies at once, and says whether all have answered. */
+  async readAll(copies: readonly Copy[], ms?: number): Promise<boolean> {
+    return (await Promise.all(copies.map((copy) => this.read(ms, copy)))).every(Boolean);
+  }
+
+  #difference(copy: Copy, items: ReadonlySet<string>): Pick<Reply, 'added' | 'removed'> {
+    const last = this.#lastRead.get(copy) ?? new Set();
+    this.#lastRead.set(copy, items);
+    // What the kit has not written is text from the system, and may hold a secret.
+    const only = (among: ReadonlySet<string>, other: ReadonlySet<string>): string[] =>
+      [...among]
+        .filter((item) => !other.has(item))
+        .map((item) => (copy.dataset.writeOf(item) ? item : this.run.redact(item)));
+    const added = only(items, last);
+    return { added, removed: last.size + added.length === items.size ? [] : only(last, items) };
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * Provides `ReplicatedCluster`, the operations on one open replicated store from which scenario steps and faults are
+ * built. It writes and reads, runs the background load, replaces nodes, forces a failover, and ends all faults.
+ */
+
+import { wrongAnswer } from '../../history/answers.ts';
+import { type Run, Stopped } from '../../history/run.ts';
+import type { Replicated } from '../driver/store.ts';
+import type { Cluster } from '../faults/fault.ts';
+import { endFaults } from '../faults/steps.ts';
+import {
+  canLoseDisk,
+  canReachQuorum,
+  canSeeRefill,
+  isDynamic,
+  isLazy,
+  isLeaderless,
+  outlook,
+} from '../state/quorum.ts';
+import { Client } from './client.ts';
+import { Liveness } from './liveness.ts';
+import { isWornOut, Load } from './load.ts';
+import { Nodes } from './nodes.ts';
+import { Probes } from './probes.ts';
+import { Roles } from './roles.ts';
+
+/** How many writes the load makes before the next step, unless that takes too long. */
+const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100 };
+
+/** One open replicated store. */
+export class ReplicatedCluster implements Cluster {
+  readonly nodes: Nodes;
+  readonly client: Client;
+  readonly roles: Roles;
+  readonly liveness: Liveness;
+  readonly #load: Load;
+  readonly #probes: Probes;
+  /** The node that has got an empty disk since the cluster last came to rest. */
+  #emptied: string | undefined;
+  /** Where the kit cannot see when nodes have caught up: the time by which the driver's `settleMs` promises that. */
+  #levelAtMs = 0;
+  /** Whether a node may still be filling an empty disk, although the cluster is at rest. */
+  #mayBeRefilling = false;
+
+  constructor(
+    private readonly driver: Replicated,
+    private readonly run: Run,
+  ) {
+    this.nodes = new Nodes(driver, run);
+    this.client = new Client(driver, run);
+    this.roles = new Roles(driver, run, this.nodes);
+    this.liveness = new Liveness(driver, run, this.client, this.roles);
+    this.#load = new Load(this.client, run);
+    this.#probes = new Probes(driver, this.nodes.outages, this.client, () => this.liveness.patienceMs / 2);
+    this.client.beforeAcknowledgement = (called) =>
+      canReachQuorum(driver, this.nodes.outages, called) ? undefined : this.#probes.expectFaults(called);
+  }
+
+  /** Whether enough of the right nodes reach each other to take a write. */
+  get hasQuorum(): boolean {
+    return outlook(this.driver, this.nodes.outages) !== 'need not';
+  }
+
+  /** Whether the next scenario is quicker on a new system, because this one has much data or would first need a long wait. */
+  get isWornOut(): boolean {
+    return isWornOut(this.client) || this.#mayBeRefilling;
+  }
+
+  /** Starts the load, and lets it come up to speed. */
+  async startLoad(): Promise<void> {
+    this.#load.start(4 * this.liveness.patienceMs);
+    if (!this.hasQuorum || !(await this.liveness.write())) return;
+    await this.#load.advance(WRITES.atLeast, this.run.settleMs / 4);
+    // A store with little data may never have flushed or rotated a file.
+    const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
+    await this.#load.advance(lacking, Math.min(1000, this.run.settleMs / 10));
+  }
+
+  async write(): Promise<void> {
+    const { liveness, nodes } = this;
+    if (this.hasQuorum) {
+      if (!(await liveness.write())) return liveness.readOnce(liveness.glanceMs);
+      await this.#probes.expectCrashes();
+      await this.#load.advance(WRITES.inAStep, liveness.glanceMs);
+      if (!nodes.outages.isFaultless) await liveness.read();
+    } else {
+      await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.glanceMs)]);
+      await this.readNodes(nodes.running(), liveness.patienceMs);
+    }
+  }
+
+  /** Reads the ids of nodes, and says whether all have answered. */
+  async readNodes(nodes: readonly string[], ms?: number): Promise<boolean> {
+    const copies = nodes.map((node) => this.client.data.ids.copy(node));
+    return this.driver.readNode !== undefined && this.client.readAll(copies, ms);
+  }
+
+  /** Ends all faults and then the load, and reads everything. */
+  async heal(): Promise<void> {
+    const { driver, run, liveness, nodes } = this;
+    const wasDisturbed = nodes.outages.disturbed.size > 0;
+    await endFaults(nodes);
+    await liveness.serve();
+    if (wasDisturbed) this.#levelAtMs = performance.now() + run.settleMs;
+    const needsRepair = driver.repair !== undefined && wasDisturbed && (!isLazy(driver) || this.#emptied !== undefined);
+    if (this.#load.isRunning && !needsRepair) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
+    const wasLoaded = await this.#load.stop(liveness.patienceMs);
+    // One write after all others shows which nodes are up to date.
+    if (wasLoaded) await liveness.serve();
+    if (needsRepair) await nodes.repair();
+    const refilled = this.#emptied === undefined ? [] : [this.#emptied];
+    this.#emptied = undefined;
+    if (!(await liveness.contents(refilled))) run.isReusable = false;
+    else if (!run.isFailing) await this.countFullCopies(driver.nodes);
+  }
+
+  /** No design survives a further fault before an empty disk is full again. */
+  async awaitRefill(): Promise<void> {
+    if (this.#mayBeRefilling) await this.#awaitLevel();
+    this.#mayBeRefilling = false;
+  }
+
+  async quiesce(): Promise<void> {
+    if (this.#load.isRunning || this.nodes.outages.disturbed.size > 0) await this.heal();
+    if (!this.run.isReusable || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
+    await this.awaitRefill();
+  }
+
+  async settle(): Promise<void> {
+    if (this.nodes.outages.disturbed.size === 0) return;
+    const wasLoaded = this.#load.isRunning;
+    await this.heal();
+    // A further fault could take the last copy of a write, which no design survives.
+    if (!this.run.isReusable || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
+    if (wasLoaded) await this.startLoad();
+  }
+
+  /** The leader fails while a damaged node is starting, which may then win. Afterwards that node gets its turn to be read. */
+  async failOver(): Promise<void> {
+    const { driver, nodes, run, liveness } = this;
+    const damaged = nodes.outages.nodes('damaged');
+    if (driver.leader && !isDynamic(driver) && !isLazy(driver) && nodes.outages.exited.size === 0) {
+      const leader = await this.roles.leader(4 * liveness.patienceMs);
+      const healthy = nodes.without(['damaged']).filter((node) => node === leader);
+      await nodes.stop(healthy);
+      await this.write();
+      await nodes.start(healthy);
+      await liveness.catchUp(healthy, run.settleMs / 8);
+    }
+    await liveness.catchUp(damaged, run.settleMs / 8);
+    // A client that takes the nodes in turn thus asks each of them.
+    for (const _ of driver.nodes) await liveness.read();
+  }
+
+  canLose(node: string): boolean {
+    return node !== this.driver.fixedLeader && canLoseDisk(this.driver);
+  }
+
+  async retire(node: string): Promise<void> {
+    // In a lazy design, a write that comes after the repair could again be on too few nodes.
+    const wasLoaded = isLazy(this.driver) && (await this.#load.stop(this.liveness.patienceMs));
+    if (isLazy(this.driver)) await this.nodes.repair();
+    else if (!canSeeRefill(this.driver)) await this.#awaitLevel();
+    await this.nodes.stop([node]);
+    if (wasLoaded) await this.startLoad();
+  }
+
+  async replace(node: string): Promise<void> {
+    await this.nodes.stop([node]);
+    // An empty node may vote for one that lacks what it had acknowledged, so the others first get a quorum without it.
+    if (this.hasQuorum && this.driver.fixedLeader === undefined) await this.#writeWithout(node);
+    await this.nodes.replace(node);
+    this.#emptied = node;
+    await this.liveness.readOnce(this.liveness.glanceMs);
+    await this.settle();
+    this.#mayBeRefilling = !canSeeRefill(this.driver);
+    await this.nodes.syncDisks([node]);
+  }
+
+  /** Asks the driver how many full copies these nodes have received. */
+  async countFullCopies(nodes: readonly string[]): Promise<void> {
+    const { driver, run } = this;
+    const count = async (node: string): Promise<number> => {
+      const answer = await driver.fullCopies?.(node);
+      if (answer === undefined || !Number.isInteger(answer)) throw wrongAnswer('fullCopies', answer, 'a whole number');
+      return answer;
+    };
+    if (driver.fullCopies === undefined || !(run.isChecked('CL-1') || (driver.compact && run.isChecked('SC-24'))))
+      return;
+    for (const node of nodes)
+      await run.retry({ method: 'fullCopies', node, kept: (value) => ({ value }) }, () => count(node));
+  }
+
+  /** The client of a store without a leader may first try the nodes that are down, and a write to those proves nothing. */
+  async #writeWithoutQuorum(): Promise<void> {
+    const tries = isLeaderless(this.driver) ? this.driver.nodes.length : 1;
+    for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.glanceMs);
+  }
+
+  async #writeWithout(node: string): Promise<void> {
+    this.nodes.endsEffect('damaged', 'its disk is removed', [node]);
+    await this.liveness.write();
+  }
+
+  async #awaitLevel(): Promise<void> {
+    await this.run.sleep(Math.max(0, this.#levelAtMs - performance.now()));
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * Retries writes and reads on a replicated store until it takes a write, answers a read or has the same data on all
+ * nodes, or until a deadline passes. The waits are recorded in the history, where the checkers judge them.
+ */
+
+import { type Run, Stopped } from '../../history/run.ts';
+import { lostIn } from '../checks/durability.ts';
+import type { Replicated } from '../driver/store.ts';
+import type { Copy, Dataset } from '../state/dataset.ts';
+import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
+import type { Client } from './client.ts';
+import type { Roles } from './roles.ts';
+import { Waits } from './waits.ts';
+
+/** The waits on one open system. */
+export class Liveness extends Waits<Replicated> {
+  constructor(
+    driver: Replicated,
+    run: Run,
+    client: Client,
+    private readonly roles: Roles,
+  ) {
+    super(driver, run, client);
+  }
+
+  /** Writes until one write is acknowledged, for as long as the faults in force give reason to. Says whether one was. */
+  async write(): Promise<boolean> {
+    const [{ driver, run }, outages, writes] = [this, this.outages, this.writing()];
+    if (outages.isFaultless) return this.serve().then(() => true);
+    if (outlook(driver, outages) === 'may' || driver.notPromised?.['WQ-12'] !== undefined) {
+      const tries = async (ms: number) => (await writes(ms)) || this.#isBeyondHope;
+      return (await run.until(this.patient(tries), run.settleMs / (outages.isInDoubt ? 4 : 2))) && !this.#isBeyondHope;
+    }
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      await this.#askForLeaderIfStuck(spentMs);
+      return writes(ms);
+    };
+    return run.waitFor('write', this.patient(tries), this.deadlineMs);
+  }
+
+  /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
+  async read(): Promise<void> {
+    const { client, run } = this;
+    if (!mustAnswerReads(this.driver, this.outages) || !run.isChecked('RD-1')) return this.readOnce(this.patienceMs);
+    const since = run.line;
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      await this.#askForLeaderIfStuck(spentMs);
+      return client.data.ids.copy().called > since || client.read(ms);
+    };
+    await run.waitFor('read', this.patient(tries), this.deadlineMs);
+    if (client.values.isOffered) await client.values.sample(this.patienceMs);
+  }
+
+  /** Tries one read, and one value. Nothing is demanded, but an answer must be right. */
+  async readOnce(ms: number): Promise<void> {
+    const { client } = this;
+    await Promise.all([client.read(ms), client.values.isOffered && client.values.sample(ms)]);
+  }
+
+  /** A driver that cannot name a reachable leader may be stuck on a node that hangs, which the checks must know. */
+  async #askForLeaderIfStuck(spentMs: number): Promise<void> {
+    const unreachable = [...this.outages.nodes('frozen'), ...cutOff(this.driver, this.outages)];
+    if (spentMs > this.run.settleMs / 2 && unreachable.length > 0) await this.roles.leader(4 * this.patienceMs);
+  }
+
+  /**
+   * Waits for a write after all faults have ended.
+   * @throws Stopped if there is none.
+   */
+  async serve(): Promise<void> {
+    const { driver, run, client } = this;
+    if (driver.restoreQuorum && !(await run.until(this.patient(this.writing()), run.settleMs / 3)))
+      await run.call('restoreQuorum', () => driver.restoreQuorum?.(), 5 * run.settleMs);
+    const [since, writes] = [run.line, this.writing()];
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      if (await writes(ms)) return true;
+      const isOver = this.#isBeyondHope && spentMs > run.settleMs / 10;
+      // What a store that takes no write still holds tells a loss from an outage.
+      if (isOver || spentMs > run.settleMs) await client.readAll([...this.nodeCopies(), ...this.ownCopies()], ms);
+      return isOver;
+    };
+    await this.waitFor('service', tries);
+    if (!client.data.hasWrittenSince(since))
+      throw new Stopped('no write is acknowledged although all nodes were started');
+  }
+
+  /** Gives nodes some time to get the ids that are acknowledged now, beside the load. Nothing is demanded. */
+  async catchUp(nodes: readonly string[], ms: number): Promise<void> {
+    const [{ client }, { newest, ids }] = [this, this.client.data];
+    if (this.driver.readNode === undefined || isLazy(this.driver) || newest === undefined) return;
+    const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
+    const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
+    await this.run.until(this.patient(tries), ms);
+  }
+
+  /**
+   * Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is.
+   * @param refilled the nodes that must be complete even in a design that repairs lazily.
+   */
+  async contents(refilled: readonly string[]): Promise<boolean> {
+    const { driver, run, client } = this;
+    const since = run.line;
+    const { sets } = client.data;
+    const nodes = driver.readNode === undefined ? [] : isLazy(driver) ? refilled : driver.nodes;
+    const verifyValues = this.verifyingValues();
+    // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
+    const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
+    let areValuesIntact = false;
+    await this.waitFor('contents', async (ms, spentMs) => {
+      await client.readAll(this.nodeCopies(), ms);
+      // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
+      await client.readAll(this.ownCopies(), ms);
+      areValuesIntact = await verifyValues(ms);
+      const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
+      if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
+      return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
+    });
+    const areAllAlive = this.alive(driver.nodes).length === driver.nodes.length;
+    return areValuesIntact && areAllAlive && sets.every((set) => this.#isLevel(set, nodes, since, false));
+  }
+
+  #isLevel(set: Dataset, nodes: readonly string[], since: number, excusesLoss: boolean): boolean {
+    const all = this.driver.nodes;
+    const alive = this.alive(nodes);
+    const { newest } = this.client.data;
+    const lost = new Set(excusesLoss ? lostIn(set, since, all.length).filter((write) => write !== newest) : []);
+    const isComplete = (copy: Copy): boolean =>
+      copy.called > since &&
+      (excusesLoss || copy.invented.size === 0) &&
+      copy.lacks(since).every((write) => lost.has(write));
+    const mustAgree = this.run.isChecked('CL-4') && alive.length === all.length;
+    return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(all));
+  }
+
+  /** Nobody starts a server that has ended by itself. */
+  get #isBeyondHope(): boolean {
+    const [{ nodes, fixedLeader }, { exited }] = [this.driver, this.outages];
+    return exited.has(fixedLeader ?? '') || nodes.length - this.alive(nodes).length > toleratedOutages(this.driver);
+  }
+
+  protected nodeCopies(): readonly Copy[] {
+    const { nodes, readNode } = this.driver;
+    return readNode ? this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node))) : [];
+  }
+}

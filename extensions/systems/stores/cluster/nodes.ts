@@ -1,0 +1,109 @@
+/**
+ * Provides `Nodes`, which stops, starts, resumes and replaces the nodes of a store through its driver, and records in
+ * the history when a fault begins and ends. The faults in `faults/` are built from these operations.
+ */
+
+import { isObject } from '../../../../model/util/json.ts';
+import type { Effect, FaultEvent } from '../../history/events.ts';
+import type { Run } from '../../history/run.ts';
+import type { Store } from '../driver/store.ts';
+import { type Outage, Outages } from '../state/outages.ts';
+
+/** What faults are built from. Each method leaves alone the nodes to which it does not apply. */
+export class Nodes {
+  readonly outages: Outages;
+  /** Those that were started last, and so may be catching up. */
+  lastStarted: readonly string[] = [];
+
+  constructor(
+    readonly driver: Store,
+    readonly run: Run,
+  ) {
+    this.outages = run.view(Outages);
+  }
+
+  /** Those of the nodes that have none of these effects. */
+  without(effects: readonly Effect[], among = this.driver.nodes): readonly string[] {
+    return among.filter((node) => !this.outages.nodes(...effects).includes(node));
+  }
+
+  /** Those of the nodes that are neither stopped nor frozen. */
+  running(among = this.driver.nodes): readonly string[] {
+    return this.without(['stopped', 'frozen'], among);
+  }
+
+  /** Records a fault. Call it after the fault has begun. */
+  begins(fault: Omit<FaultEvent, 'type' | 'edge'>): void {
+    this.run.record({ type: 'fault', edge: 'begins', ...fault });
+  }
+
+  /** Records the end of a fault on those of the nodes that have it, and gives them. Call it before the fault ends. */
+  ends(fault: string, text: string, among = this.driver.nodes): readonly string[] {
+    return this.#end((each) => each.fault === fault && among.includes(each.node), text);
+  }
+
+  /** The same for an effect, whichever fault has caused it. */
+  endsEffect(effect: Effect, text: string, among: readonly string[]): readonly string[] {
+    return this.#end((each) => each.effect === effect && among.includes(each.node), text);
+  }
+
+  /** Records what a driver's method has returned as proof that a fault took effect, if that is a sentence or a doubt. */
+  proves(fault: string, nodes: readonly string[], text: unknown): void {
+    if (typeof text === 'string' && text !== '') this.run.observe('proof', { fault, nodes, text });
+    else if (isObject(text) && typeof text.doubt === 'string')
+      this.run.observe('doubt', { fault, nodes, text: text.doubt });
+  }
+
+  /** A frozen node is resumed first, because a driver may crash it by a signal that it has to handle. */
+  async stop(nodes: readonly string[], fault = 'crash', text = 'crashed'): Promise<void> {
+    await this.resume(nodes);
+    const stopOne = async (node: string): Promise<void> => {
+      await this.run.call({ method: 'stop', node }, () => this.driver.stop(node));
+      this.begins({ fault, nodes: [node], text, effect: 'stopped' });
+    };
+    await Promise.all(this.running(nodes).map(stopOne));
+  }
+
+  /** A node stays down while another fault does not let it start. */
+  async start(nodes: readonly string[]): Promise<void> {
+    const held = this.outages.all.flatMap(({ node, cannotStart }) => (cannotStart ? node : []));
+    const starting = this.endsEffect(
+      'stopped',
+      'started',
+      nodes.filter((node) => !held.includes(node)),
+    );
+    if (starting.length > 0) this.lastStarted = starting;
+    await Promise.all(starting.map((node) => this.run.call({ method: 'start', node }, () => this.driver.start(node))));
+  }
+
+  async resume(nodes: readonly string[]): Promise<void> {
+    const resumeOne = (node: string) =>
+      this.run.call({ method: 'freeze', node, args: [false] }, () => this.driver.freeze?.(node, false));
+    await Promise.all(this.endsEffect('frozen', 'resumed', nodes).map(resumeOne));
+  }
+
+  /** Starts a stopped node with an empty disk. That may change the membership twice and copy the data, so it gets more time. */
+  async replace(node: string): Promise<void> {
+    this.endsEffect('damaged', 'its disk is removed', [node]);
+    this.lastStarted = this.endsEffect('stopped', 'started with an empty disk', [node]);
+    await this.run.call({ method: 'replace', node }, () => this.driver.replace?.(node), 5 * this.run.settleMs);
+  }
+
+  /** Has the driver do an operator's repair, if it can. Like a replacement, that may copy all data. */
+  async repair(): Promise<void> {
+    if (this.driver.repair) await this.run.retry('repair', () => this.driver.repair?.(), 5 * this.run.settleMs);
+  }
+
+  /** A real machine has long written what its installation left, which neither drivers nor servers sync. */
+  async syncDisks(nodes: readonly string[]): Promise<void> {
+    if (this.driver.syncDisks)
+      await this.run.call({ method: 'syncDisks', args: [nodes] }, () => this.driver.syncDisks?.(nodes));
+  }
+
+  #end(isEnding: (outage: Outage) => boolean, text: string): readonly string[] {
+    const ending = this.outages.all.filter(isEnding);
+    for (const { fault, node, effect } of ending)
+      this.run.record({ type: 'fault', edge: 'ends', fault, nodes: [node], text, ...(effect && { effect }) });
+    return [...new Set(ending.map(({ node }) => node))];
+  }
+}

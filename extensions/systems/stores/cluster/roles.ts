@@ -1,0 +1,72 @@
+/**
+ * Resolves the roles by which scenario steps refer to nodes, such as `leader` or `follower1`, into the names of a
+ * replicated store's nodes. It asks the driver which node leads.
+ */
+
+import { wrongAnswer } from '../../history/answers.ts';
+import { MethodFailure, type Run } from '../../history/run.ts';
+import type { Replicated } from '../driver/store.ts';
+import { rolesOf } from '../goals/shorthands.ts';
+import type { NodeRef } from '../goals/step.ts';
+import { isLeaderless } from '../state/quorum.ts';
+import { wordsFor } from '../steps.ts';
+import type { Nodes } from './nodes.ts';
+
+/** The roles on one open system. */
+export class Roles {
+  #names = new Map<NodeRef, string>();
+
+  constructor(
+    private readonly driver: Replicated,
+    private readonly run: Run,
+    private readonly nodes: Nodes,
+  ) {}
+
+  /** Gives out the roles for a scenario. Where no node leads, the last one is called the leader. */
+  async assign(): Promise<void> {
+    const { driver, run } = this;
+    const leader = await this.#runningLeader(run.settleMs);
+    if (leader === undefined && driver.leader)
+      throw new MethodFailure('leader', run.problemWith('leader') ?? 'names no node, though all run');
+    const ranked = driver.nodes.toSorted((one, other) => Number(one === leader) - Number(other === leader));
+    const places = driver.nodes.map((node, nth) => [`node${nth + 1}`, node] as const);
+    this.#names = new Map([...places, ...ranked.map((node, rank) => [rolesOf(driver)[rank] ?? '', node] as const)]);
+    run.observe('leader', ranked.at(-1));
+  }
+
+  /** Such as `a (leader)`. */
+  describe(ref: NodeRef): string {
+    const node = ref === 'lastStarted' ? this.nodes.lastStarted[0] : this.#names.get(ref);
+    const leads = node === this.#names.get('leader') && !isLeaderless(this.driver);
+    return node === undefined ? wordsFor(ref) : `${node}${leads ? ' (leader)' : ''}`;
+  }
+
+  /** @param electionMs how long to wait for a `newLeader`. */
+  async named(refs: readonly NodeRef[], electionMs: number): Promise<readonly string[]> {
+    const newLeader = refs.includes('newLeader') ? await this.#runningLeader(electionMs) : undefined;
+    const moving: Readonly<Record<NodeRef, string | undefined>> = { newLeader, lastStarted: this.nodes.lastStarted[0] };
+    return [...new Set(refs.flatMap((ref) => this.#names.get(ref) ?? moving[ref] ?? []))];
+  }
+
+  /** The node that leads now, if the driver names one within `ms`. */
+  async leader(ms?: number): Promise<string | undefined> {
+    const { driver } = this;
+    if (driver.leader === undefined) return driver.fixedLeader;
+    const ask = async (): Promise<string | undefined> => {
+      const leader = (await driver.leader?.()) || undefined;
+      if (leader !== undefined && !driver.nodes.includes(leader))
+        throw wrongAnswer('leader', leader, 'one of the nodes');
+      return leader;
+    };
+    return this.run.attempt({ method: 'leader', kept: (value) => ({ value }) }, ask, ms);
+  }
+
+  async #runningLeader(ms: number): Promise<string | undefined> {
+    let leader: string | undefined;
+    const isKnown = await this.run.until(async () => {
+      leader = await this.leader(ms);
+      return this.driver.leader === undefined || this.nodes.running().some((node) => node === leader);
+    }, ms);
+    return isKnown ? leader : undefined;
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Polls a sharded store until it takes writes, has completed and balanced its replicas, or shows all its data, or until
+ * a deadline passes. The waits are recorded in the history, where the checkers judge them.
+ */
+
+import { shortfallIn } from '../checks/placement/contents.ts';
+import type { Sharded } from '../driver/sharded.ts';
+import type { Copy, Dataset } from '../state/dataset.ts';
+import { asAnswer, Layout } from '../state/layout.ts';
+import { Waits } from './waits.ts';
+
+/** Enough for a batch to reach the shards of every node. */
+const WRITES_PER_NODE = 6;
+
+/** The waits on one open system. */
+export class Liveness extends Waits<Sharded> {
+  readonly layout = this.run.view(Layout);
+  readonly #lastListing = new Map<string, string>();
+  #polls = 0;
+
+  /** @throws DriverError for a method that does not work before any fault. */
+  override async ready(): Promise<void> {
+    await this.expect('placement', (ms) => this.#list('placement', ms));
+    await this.expect('copies', (ms) => this.#list('copies', ms));
+    await super.ready();
+  }
+
+  /** Lists the replicas and the copies. False if the driver has not answered, as during an election. */
+  async poll(ms?: number): Promise<boolean> {
+    return (await this.#list('placement', ms)) && this.#list('copies', ms);
+  }
+
+  /** Polls until `holds`, and says whether it did in time. Nothing is demanded. */
+  until(holds: () => boolean, ms?: number): Promise<boolean> {
+    return this.run.until(async () => (await this.poll()) && holds(), ms);
+  }
+
+  /**
+   * Polls until `holds`. The deadline starts anew whenever `progress` is greater than ever, since the time for all
+   * copies grows with what the kit has written.
+   */
+  async copying(what: 'replicas' | 'balance', holds: () => boolean, progress: () => number): Promise<boolean> {
+    let best = Number.NEGATIVE_INFINITY;
+    while (
+      await this.run.waitFor(what, async () => (await this.poll()) && (holds() || progress() > best), this.deadlineMs)
+    ) {
+      if (holds()) return true;
+      best = progress();
+    }
+    return false;
+  }
+
+  /** Writes batches for up to `ms`, until all ids of one are acknowledged. Refused ones may be just those of one node. */
+  async batch(ms: number): Promise<boolean> {
+    const [{ client, run }, endMs] = [this, performance.now() + ms];
+    const length = WRITES_PER_NODE * this.layout.nodes.length;
+    const send = (set: Dataset) =>
+      Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
+    const works = async () =>
+      (await Promise.all(client.data.sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
+    for (let pauseMs = ms / 64; ; pauseMs *= 2) {
+      // A client may avoid a dead node only just after a call to it has failed.
+      const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
+      if (isWhole) run.observe('batch', since);
+      if (isWhole || run.isFailing || performance.now() > endMs) return isWhole;
+      await run.sleep(Math.min(pauseMs, endMs - performance.now()));
+    }
+  }
+
+  /** Waits for a write after all faults have ended, and says whether there was one. */
+  async serve(): Promise<boolean> {
+    const [{ run, client }, since, writes] = [this, this.run.line, this.writing()];
+    await this.waitFor('service', async (ms, spentMs) => {
+      if (await writes(ms)) return true;
+      const isOver = this.alive(this.layout.nodes).length === 0;
+      // What a store that takes no write still holds tells a loss from an outage.
+      if (isOver || spentMs > run.settleMs) await client.readAll(this.ownCopies(), ms);
+      return isOver;
+    });
+    return client.data.hasWrittenSince(since);
+  }
+
+  /** Without load, reads everything until the application and enough replicas have it. Says whether they do. */
+  async contents(): Promise<boolean> {
+    const [{ driver, run, client, layout }, since] = [this, this.run.line];
+    const isRead = (copy: Copy): boolean => copy.called > since;
+    const verifyValues = this.verifyingValues();
+    let areValuesIntact = false;
+    const isWhole = (): boolean =>
+      areValuesIntact &&
+      [...this.ownCopies(), ...this.nodeCopies()].every(
+        (copy) => isRead(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
+      ) &&
+      this.ownCopies().every((copy) => !run.isChecked('DU-1') || copy.lacks(since).length === 0) &&
+      client.data.sets.every((set) => shortfallIn(set, driver, layout, since).length === 0);
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      await this.poll();
+      await client.readAll(this.nodeCopies(), ms);
+      await client.readAll(this.ownCopies(), ms);
+      areValuesIntact = await verifyValues(ms);
+      // Once a read has lacked a write, the wait only tells whether that is lost.
+      const isDecided =
+        areValuesIntact && client.data.gap !== undefined && layout.isAtRest && spentMs > driver.settleMs / 10;
+      return isWhole() || (isDecided && [...this.ownCopies(), ...this.nodeCopies()].every(isRead));
+    };
+    await (this.outages.isFaultless
+      ? this.waitFor('contents', tries)
+      : run.waitFor('rebuilt contents', this.patient(tries)));
+    return isWhole();
+  }
+
+  protected nodeCopies(): readonly Copy[] {
+    const holders = this.driver.readNode ? this.layout.holders : [];
+    return this.client.data.sets.flatMap((set) => holders.map((node) => set.copy(node)));
+  }
+
+  async #list(method: 'placement' | 'copies', ms?: number): Promise<boolean> {
+    if (this.driver[method] === undefined) return true;
+    const nth = ++this.#polls;
+    const ask = async (): Promise<string> => {
+      const listing = asAnswer[method](await this.driver[method]?.());
+      if (nth < this.#polls) throw new Error('the listing was overtaken by a later one');
+      return JSON.stringify(listing, ['shard', 'node', 'complete', 'from', 'to', 'full', 'startMs', 'endMs']);
+    };
+    const kept = (text: string) => {
+      const isNew = text !== this.#lastListing.get(method);
+      this.#lastListing.set(method, text);
+      return isNew ? { value: JSON.parse(text) } : {};
+    };
+    return (await this.run.attempt({ method, kept }, ask, ms)) !== undefined;
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * Provides `Waits`, the base class with which the kit waits for a replicated or sharded store: it has the deadlines,
+ * the retries and the wait for a new system to serve. The `liveness.ts` of each kind of store extends it.
+ */
+
+import { DriverError, MethodFailure, type Run, seconds } from '../../history/run.ts';
+import type { Store } from '../driver/store.ts';
+import type { Copy } from '../state/dataset.ts';
+import { Outages } from '../state/outages.ts';
+import type { Client } from './client.ts';
+
+/** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
+const GIVE_UP = { contents: 2, service: 3 };
+
+const GAP_MS = 15_000;
+
+/** How the kit waits for any store. Each kind adds what it waits for. */
+export abstract class Waits<Driver extends Store> {
+  protected readonly outages: Outages;
+  #healthyWriteMs = 0;
+
+  constructor(
+    protected readonly driver: Driver,
+    protected readonly run: Run,
+    protected readonly client: Client,
+  ) {
+    this.outages = run.view(Outages);
+  }
+
+  /** The copies of the nodes that can be read. */
+  protected abstract nodeCopies(): readonly Copy[];
+
+  /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
+  get patienceMs(): number {
+    return Math.max(Math.min(500, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
+  }
+
+  /** How long a call is watched that a sound store cannot answer. A flawed one answers it about as fast as a healthy write. */
+  get glanceMs(): number {
+    return Math.max(Math.min(150, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
+  }
+
+  /**
+   * Waits for a new system, whose first start may take longer than a restart.
+   * @throws DriverError for a method that does not work before any fault. Later, the system is to blame.
+   */
+  async ready(): Promise<void> {
+    const { client, run } = this;
+    for (const set of client.data.sets) {
+      for (const method of set.workload.writeMethods)
+        await this.expect(method, (ms) => client.write(ms, set).then(() => client.data.working.has(method)));
+    }
+    for (const copy of [...this.ownCopies(), ...this.nodeCopies()])
+      await this.expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
+    if (client.values.isOffered) await this.expect('readValue', (ms) => client.values.sample(ms));
+    const timeWrite = async (beganMs = performance.now()) =>
+      client.write(run.settleMs).then(() => performance.now() - beganMs);
+    this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
+  }
+
+  /** TCP backs off for about as long as a link was cut. */
+  protected get deadlineMs(): number {
+    return this.run.settleMs + this.outages.cutMs;
+  }
+
+  protected waitFor(
+    what: keyof typeof GIVE_UP,
+    tries: (ms: number, spentMs: number) => Promise<boolean>,
+  ): Promise<boolean> {
+    const extraMs = GIVE_UP[what] * this.driver.settleMs - this.run.settleMs;
+    return this.run.waitFor(what, this.patient(tries), this.deadlineMs, extraMs);
+  }
+
+  protected alive(nodes: readonly string[]): readonly string[] {
+    return nodes.filter((node) => !this.outages.exited.has(node));
+  }
+
+  protected ownCopies(): readonly Copy[] {
+    return this.client.data.sets.map((set) => set.copy());
+  }
+
+  /**
+   * Once a read has lacked a write, the violation is certain, and the wait only tells whether the write comes back.
+   * Where no node can be asked, that question gets a part of the time, and the finding says how much.
+   */
+  protected isGapFinal(since: number, spentMs: number): boolean {
+    const haveAnswered = this.ownCopies().every(({ called }) => called > since);
+    return this.client.data.gap !== undefined && haveAnswered && spentMs > Math.min(this.driver.settleMs, GAP_MS);
+  }
+
+  /** Gives the tries of one wait to find the values of all listed ids intact. */
+  protected verifyingValues(): (ms: number) => Promise<boolean> {
+    let tries = 0;
+    return (ms) => {
+      tries += 1;
+      return this.run.isChecked('DU-1') ? this.client.values.verify(ms, tries === 1) : Promise.resolve(true);
+    };
+  }
+
+  /** One try to have a write acknowledged that is sent from now on. */
+  protected writing(): (ms: number) => Promise<boolean> {
+    const [{ client }, since] = [this, this.run.line];
+    return async (ms) =>
+      client.data.hasWrittenSince(since) || client.write(ms).then(() => client.data.hasWrittenSince(since));
+  }
+
+  protected async expect(method: string, works: (ms: number) => Promise<boolean>): Promise<void> {
+    const [{ driver, run }, ms] = [this, 3 * this.run.settleMs];
+    const tries = (allowedMs: number): Promise<boolean> => {
+      if (this.alive(driver.nodes).length === driver.nodes.length) return works(allowedMs);
+      throw new DriverError('open', 'started a server that has ended, before any fault');
+    };
+    if (!(await run.until(this.patient(tries), ms)))
+      throw new MethodFailure(
+        method,
+        `${run.problemWith(method) ?? `never answered 'ok' within ${seconds(ms)}`}, before any fault`,
+      );
+  }
+
+  /** Later tries get more time: one hung call does not use up the deadline, and a slow one still gets through. */
+  protected patient(tries: (ms: number, spentMs: number) => Promise<boolean>): () => Promise<boolean> {
+    const beganMs = performance.now();
+    return () => {
+      const spentMs = performance.now() - beganMs;
+      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * this.patienceMs, spentMs);
+    };
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Turns the results of restarting a store on simulated crash states into violations and facts for the certificate. The
+ * store must keep its acknowledged writes (DK-1) and serve again (DK-2) after a crash at any file operation, also if
+ * one unsynced page is lost (DK-3). After a failed write or sync, it must lose no acknowledged write (DK-4).
+ */
+
+import { amount, figure } from '../../../../reports/cases/figures.ts';
+import type { CheckContext, Checker, Violation } from '../../history/checker.ts';
+import type { Check } from '../../scenarios/check.ts';
+import type { Store } from '../driver/store.ts';
+import { someOf } from '../state/dataset.ts';
+import { titleOf } from './moments.ts';
+import { isNote, type Outcome, observed, propertyOf, type Search, type Searched, type Trial } from './observations.ts';
+import { type CrashPointsStep, FAULT } from './step.ts';
+
+/** The situation that a search has judged a state. */
+export function wasSearched(search: Search): string {
+  return search === 'failed-calls'
+    ? 'a write or sync was made to fail'
+    : `a crash state of ${titleOf(search)} was tried`;
+}
+
+const kinds: Record<Exclude<Outcome['is'], 'kept'>, string> = {
+  lost: 'acknowledged writes are lost',
+  behind: 'a node never gets acknowledged writes',
+  invented: 'a read returns what nobody wrote',
+  refused: 'a server does not start',
+  silent: 'the store does not serve',
+};
+
+function consequenceOf({ is, node, items = [], text }: Outcome): string {
+  const writes = `${amount(items.length, 'acknowledged write')} (${someOf(items)})`;
+  const detail = text === undefined ? '' : `: ${text}`;
+  if (is === 'lost') return `${writes} ${items.length === 1 ? 'is' : 'are'} gone${detail}`;
+  if (is === 'behind') return `${node} never gets ${writes}`;
+  if (is === 'invented')
+    return `a read returns ${someOf(items.map((item) => JSON.stringify(item.slice(0, 40))))}, which nobody wrote`;
+  if (is === 'refused') return `${node} does not start, also at a second try${detail}`;
+  return `${node ?? 'the store'} answers no read${detail}`;
+}
+
+function violationOf(trial: Trial, property: string, kind: string): Violation {
+  const { search, form, outcome, crash, rule, operations = [], folder, pick, isStrict } = trial;
+  const step: CrashPointsStep = {
+    do: FAULT,
+    nodes: ['node1'],
+    during: search,
+    form,
+    ...(pick !== undefined && { pick }),
+    ...(isStrict && { strictPosix: true }),
+  };
+  const message = [
+    `${crash}: ${consequenceOf(outcome)}`,
+    `allowed by ${rule}`,
+    ...operations.map((line) => `  ${line}`),
+    ...(property === 'DK-3'
+      ? ["if the design leaves such a file to an operator, add 'DK-3' to the driver's notPromised"]
+      : []),
+    ...(folder === undefined ? [] : [`to start the servers on this state without the kit: sh ${folder}/start.sh`]),
+  ];
+  return {
+    property,
+    ...(isNote(trial) && { isNote: true }),
+    kind: search === 'first-start' ? `${kind} after a crash in its first start` : kind,
+    message: message.join('\n'),
+    steps: [step],
+    ...(outcome.is === 'lost' && { lost: outcome.items ?? [] }),
+  };
+}
+
+function factOf({ search, operations, acknowledged, points, forms, tried, formsTried }: Searched): string {
+  const sample = `${figure(tried)} of them, of ${figure(formsTried)} of their ${amount(forms, 'form')}`;
+  const recorded = `${amount(operations, 'file operation')} and ${amount(acknowledged, 'acknowledged write')}`;
+  return search === 'failed-calls'
+    ? `${recorded} gave ${amount(points, 'way')} to fail a write or sync with EIO or ENOSPC; ${sample}, were tried`
+    : `${titleOf(search)}, with ${recorded}, could leave ${amount(points, 'crash state')}; the store was started on ${sample}`;
+}
+
+/** What the trials of one step have shown. */
+class Trials {
+  #first: number | undefined;
+  /** By property: how many states would have broken it, had it been checked. */
+  readonly #excused = new Map<string, number>();
+
+  /** They wait for the end of the search, which a finding would cut short. */
+  readonly #notes: Violation[] = [];
+
+  constructor(private readonly context: CheckContext) {}
+
+  take(trial: Trial, line: number): void {
+    const { context } = this;
+    this.#first ??= line;
+    context.checked(trial.hasFailedCall ? 'DK-4' : 'DK-1');
+    context.checked(trial.hasLostPage ? 'DK-3' : 'DK-2');
+    const property = propertyOf(trial);
+    if (property === undefined || trial.outcome.is === 'kept') return;
+    const violation = { ...violationOf(trial, property, kinds[trial.outcome.is]), lines: [line] };
+    if (!context.isChecked(property)) this.#excused.set(property, (this.#excused.get(property) ?? 0) + 1);
+    else if (violation.isNote) this.#notes.push(violation);
+    else context.fail(violation);
+  }
+
+  sumUp(searched: Searched, line: number): void {
+    const { context } = this;
+    const lines = [this.#first ?? line, line];
+    if (searched.tried > 0) context.saw(wasSearched(searched.search), ...lines);
+    // A store that syncs each page before it writes the next has no such state.
+    if (searched.withLostPage === 0 && searched.tried > 0) context.checked('DK-3');
+    const excused = [...this.#excused].map(
+      ([id, count]) => `${amount(count, 'state')} would have broken ${id}, which is not checked`,
+    );
+    context.state([factOf(searched), ...excused, ...searched.limits].join('; '), ...lines);
+    context.note('check', factOf(searched));
+    context.fail(...this.#notes);
+  }
+}
+
+const checker: Checker = (context) => {
+  let trials = new Trials(context);
+  return (event, line) => {
+    if (event.type === 'step') trials = new Trials(context);
+    const trial = observed.trial.in(event);
+    const searched = observed.searched.in(event);
+    const unseen = observed.unseen.in(event);
+    if (trial) trials.take(trial, line);
+    if (searched) trials.sumUp(searched, line);
+    if (unseen) context.state(`nothing is claimed about ${titleOf(unseen.search)}: ${unseen.reason}`);
+  };
+};
+
+const subjects = ['quorum', 'clones'] as const;
+
+/** Its scenarios are those of the fault. */
+export const crashStates: Check<Store, never> = {
+  fault: FAULT,
+  properties: [
+    { id: 'DK-1', subjects, title: 'a crash at any file operation takes no acknowledged write' },
+    { id: 'DK-2', subjects, title: 'after a crash at any file operation, the store starts and serves' },
+    { id: 'DK-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
+    { id: 'DK-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
+  ],
+  checker: () => checker,
+  exemption({ notPromised }, id) {
+    const reason = id === 'DK-1' || id === 'DK-4' ? notPromised?.['DU-1'] : undefined;
+    return reason === undefined ? undefined : { status: 'not promised', reason };
+  },
+};

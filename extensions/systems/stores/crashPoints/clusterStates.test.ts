@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { DiskModel } from '../../../host/fileSystem/index.ts';
+import { recordingOf, sketchOf } from '../../../host/testing/recordings.ts';
+import type { Choice } from '../driver/crashPoints.ts';
+import { clusterStates } from './clusterStates.ts';
+
+const choice: Choice = { sinceMs: 0, acknowledged: [], quorum: 2, canLoseLeader: false, offset: 0 };
+const diskOf = (role: string, ...lines: string[]) => ({ role, model: new DiskModel(recordingOf(...lines)) });
+
+// The nth line of a recording ends at the time n.
+const leader = diskOf('leader', 'create f', 'sync f', 'write f 0 x', 'sync f', 'write f 1 y');
+const follower = diskOf('follower', 'create f', 'sync f', 'nothing', 'write f 0 x', 'nothing', 'sync f');
+
+function statesOf(more: Partial<Choice>) {
+  const disks = [leader, follower];
+  return clusterStates(disks, { ...choice, sinceMs: 2, ...more }).states.map((state) => {
+    const files = state.crashes.map((crash, nth) => sketchOf(disks[nth]?.model.imageAfter(crash) ?? new Map()).f);
+    return { ...state, files: files.join('|') };
+  });
+}
+
+test('every state is one instant of all nodes, and comes once, at its last instant', () => {
+  const lastInstants = statesOf({}).map(({ files, untilMs }) => `${files} until ${untilMs}`);
+  // The follower has x only after the leader has synced it, so the leader never lacks what the follower has.
+  expect(lastInstants.sort()).toEqual([
+    'xy| until 6',
+    'xy|x until Infinity',
+    'x| until 6',
+    'x|x until Infinity',
+    '| until 4',
+  ]);
+});
+
+test('the leader stays down only where all disks have lost all that they can', () => {
+  const states = statesOf({ canLoseLeader: true }).filter(({ withoutLeader }) => withoutLeader);
+  expect(states.map(({ files }) => files).sort()).toEqual(['x|', 'x|x', '|']);
+});
+
+test('the power loss after a write that is acknowledged before a quorum has synced its id comes first', () => {
+  const withId = ({ role, model }: typeof leader) => {
+    const operations = model.recording.operations.map((operation) =>
+      operation.kind === 'write' && operation.offset === 0
+        ? { ...operation, data: Buffer.from('w9000017') }
+        : operation,
+    );
+    return { role, model: new DiskModel({ ...model.recording, operations }) };
+  };
+  const after = (ms: number) =>
+    clusterStates([leader, follower].map(withId), {
+      ...choice,
+      canLoseLeader: true,
+      acknowledged: [{ id: 'w9000017', ms }],
+    });
+  expect(after(4.5)).toMatchObject({ suspects: 1, states: { 0: { withoutLeader: true, untilMs: 6 } } });
+  expect(after(6.5).suspects).toBe(0);
+});

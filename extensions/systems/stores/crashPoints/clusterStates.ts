@@ -1,0 +1,139 @@
+/*
+ * Combines the states that a crash could leave on each node's disk into states of the whole cluster, and orders them so
+ * that the store is first restarted on those most likely to show a flaw.
+ *
+ * A node cannot be set back alone, since the others would remember what it has told them later. So every state is one
+ * instant of all nodes. One of them has some state of its disk, and the others:
+ *
+ * - are killed, and so lose nothing; or
+ * - lose power too, with all that they have not synced; or
+ * - lose power too, and the leader then stays down, so that its disk cannot make up for the others'.
+ */
+
+import { grouped } from '../../../../model/util/lists.ts';
+import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
+import {
+  type Crash,
+  type CrashState,
+  type CrashStates,
+  crashStates,
+  type DiskModel,
+} from '../../../host/fileSystem/index.ts';
+import type { Choice } from '../driver/crashPoints.ts';
+import { safeTimes } from './idSearch.ts';
+
+/** The recording of one server's folder. */
+export interface RecordedDisk {
+  /** What the disk stands for in forms, such as `leader`. */
+  readonly role: string;
+  readonly model: DiskModel;
+}
+
+/** One instant of all disks. */
+export interface ClusterState {
+  /** One for each disk. */
+  readonly crashes: readonly Crash[];
+  /** The index of the disk whose state this is about. */
+  readonly focus: number;
+  readonly others: 'killed' | 'lose power';
+  readonly withoutLeader: boolean;
+  /** The writes that were acknowledged before this time must be there. */
+  readonly untilMs: number;
+  /** Whether a write was acknowledged while the disk could have fallen back to this state. */
+  readonly spansAcknowledgement: boolean;
+  readonly form: string;
+}
+
+/** How many of the writes that look unsafe get their states tried first. */
+const MOST_SUSPECTS = 2;
+/** The sorts of loss, those that most often show a flaw first. */
+const SORTS = [
+  'everything',
+  'one page',
+  'no leader',
+  'all data',
+  'torn write',
+  'all names',
+  'one file',
+  'nothing',
+  'one name',
+] as const;
+
+interface Enumerated extends RecordedDisk {
+  readonly states: CrashStates;
+}
+
+function keyOf(crashes: readonly Pick<CrashState, 'key'>[], withoutLeader: boolean): string {
+  return `${crashes.map(({ key }) => key.toString(36))} ${withoutLeader}`;
+}
+
+/** By their keys, each at its last instant. */
+function distinctStates(disks: readonly Enumerated[], choice: Choice): ReadonlyMap<string, ClusterState> {
+  const found = new Map<string, ClusterState>();
+  const acknowledgedMs = choice.acknowledged.map(({ ms }) => ms);
+  const add = (focus: number, own: CrashState, others: ClusterState['others'], withoutLeader = false): void => {
+    const { untilMs } = own;
+    const rule = others === 'killed' ? 'nothing' : 'everything';
+    const crashes = disks.map(({ states }, nth) => (nth === focus ? own : states.at(untilMs, rule)));
+    const key = keyOf(crashes, withoutLeader);
+    if ((found.get(key)?.untilMs ?? 0) >= untilMs) return;
+    const scope = withoutLeader
+      ? 'all nodes, and the leader stays down'
+      : others === 'killed'
+        ? 'one node'
+        : 'all nodes';
+    const spansAcknowledgement = (acknowledgedMs[countBelow(acknowledgedMs, own.sinceMs)] ?? untilMs) < untilMs;
+    const ofDisk = `${own.form}${spansAcknowledgement ? ', until after an acknowledgement' : ''}`;
+    const form = disks.length === 1 ? ofDisk : `${disks[focus]?.role}: ${ofDisk}; ${scope}`;
+    found.set(key, { crashes, focus, others, withoutLeader, untilMs, spansAcknowledgement, form });
+  };
+  for (const [focus, { states }] of disks.entries())
+    for (const own of states.all.filter(({ untilMs }) => untilMs > choice.sinceMs)) {
+      const losesEverything = own.key === states.at(own.untilMs, 'everything').key;
+      add(focus, own, 'killed');
+      if (own.loss.rule !== 'nothing' || losesEverything) add(focus, own, 'lose power');
+      if (losesEverything && choice.canLoseLeader) add(focus, own, 'lose power', true);
+    }
+  return found;
+}
+
+/**
+ * The power losses just after those acknowledgements at which too few disks seem to hold the id safely. That is only a
+ * guess from the bytes, and decides only the order.
+ */
+function suspects(disks: readonly Enumerated[], found: ReadonlyMap<string, ClusterState>, choice: Choice) {
+  const times = disks.map(({ model }) => safeTimes(model));
+  const early = choice.acknowledged.flatMap(({ id, ms }) => {
+    const copies = times.filter((onDisk) => (onDisk.get(id) ?? ms) < ms).length;
+    const isSeen = times.some((onDisk) => onDisk.has(id));
+    return isSeen && copies < choice.quorum && ms > choice.sinceMs ? { ms, copies } : [];
+  });
+  return spread(early, choice.offset)
+    .sort((one, other) => one.copies - other.copies)
+    .slice(0, MOST_SUSPECTS)
+    .flatMap(({ ms, copies }) => {
+      const crashes = disks.map(({ states: own }) => own.at(ms + 0.001, 'everything'));
+      return found.get(keyOf(crashes, copies > 0 && choice.canLoseLeader)) ?? [];
+    });
+}
+
+function byRisk([one]: readonly ClusterState[], [other]: readonly ClusterState[]): number {
+  return Number(other?.spansAcknowledgement) - Number(one?.spansAcknowledgement);
+}
+
+/** The distinct states, and how many forms they have. Suspects come first, then one state of each form, then the rest. */
+export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice) {
+  const disks = recorded.map((disk) => ({ ...disk, states: crashStates(disk.model) }));
+  const found = distinctStates(disks, choice);
+  const all = [...found.values()].sort((one, other) => Math.sign(one.untilMs - other.untilMs) || 0);
+  const forms = [...grouped(all, ({ form }) => form).values()];
+  // A short search thus meets each sort of loss.
+  const sorts = grouped(forms, ([{ crashes, focus, withoutLeader }]) =>
+    withoutLeader ? 'no leader' : crashes[focus]?.loss.rule,
+  );
+  const mixed = inTurns(SORTS.map((sort) => spread(sorts.get(sort) ?? [], choice.offset).sort(byRisk)));
+  const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
+  const wanted = ordered.filter(({ form }) => form === choice.form).slice(0, 20);
+  const first = suspects(disks, found, choice);
+  return { states: [...new Set([...first, ...wanted, ...ordered])], suspects: first.length, forms: forms.length };
+}

@@ -1,0 +1,124 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { describe, expect, test } from 'vitest';
+import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { straceObstacle } from '../../../host/fileSystem/index.ts';
+import { withNemesis } from '../../drivers/withFaults.ts';
+import { checkSystem } from '../../runner/checkSystem.ts';
+import { Instance } from '../../runner/instance.ts';
+import { SystemTarget } from '../../runner/target.ts';
+import type { Step } from '../../scenarios/check.ts';
+import { propertiesOf } from '../../scenarios/kind.ts';
+import { logStore } from '../../testing/logStore.ts';
+import type { Replicated } from '../driver/store.ts';
+import type { Search } from './observations.ts';
+import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
+
+/** A flaw must show well before this. A search that finds nothing is given `ms: 0`, and tries only the first states. */
+const LONG_ENOUGH_MS = 120_000;
+
+const stepOf = (parameters: SearchParameters): CrashPointsStep => ({ do: FAULT, nodes: ['node1'], ...parameters });
+
+/** Plays steps on a new store, with all properties checked. */
+async function play(open: () => Promise<Replicated>, steps: readonly Step[], out?: string) {
+  const system = await Instance.open(withNemesis(open, FAULT), () => false);
+  const checked = propertiesOf(system.kind).map(({ id }) => id);
+  return system
+    .play({ system: 'replicated', steps }, { checked, out, slack: 1, isOver: () => false })
+    .finally(() => system.close());
+}
+
+const search = (flaws: readonly string[], parameters: SearchParameters, out?: string) =>
+  play(() => logStore(...flaws), [stepOf(parameters)], out);
+
+describe.skipIf(await straceObstacle())('crash points', () => {
+  test.each<[string, Search, string, RegExp]>([
+    ['never syncs', 'writes', 'DK-1', /before its data was synced: .* gone\nallowed by ext4, XFS and btrfs/],
+    [
+      'renames first',
+      'compaction',
+      'DK-1',
+      /^power lost after rename\(log.new, log\), before its data was synced: \d+ ack.*\nallowed by XFS/,
+    ],
+    ['no checksum', 'writes', 'DK-1', /which nobody wrote/],
+    ['keeps a torn record', 'recovery', 'DK-1', /acknowledged writes? .* gone/],
+    ['refuses a torn record', 'writes', 'DK-2', /a does not start.*the log ends amid a record/],
+    ['trusts its marker', 'first-start', 'DK-2', /a does not start.*the marker is empty/],
+    ['refuses a gap', 'writes', 'DK-3', /had not reached the disk, but later writes had: a does not start/],
+    ['ignores a failed sync', 'failed-calls', 'DK-4', /^.*fdatasync\(log\) failed with EIO.* gone/],
+    ['syncs another file', 'failed-calls', 'DK-1', /data .*was synced: .* gone/],
+    ['ignores a failed write', 'failed-calls', 'DK-4', /^.*write\(log\) failed with ENOSPC.* gone/],
+  ])('a store that %s is caught during %s', async (flaw, during, property, message) => {
+    const { violations } = await search([flaw], { during, ms: LONG_ENOUGH_MS });
+    expect(violations).toMatchObject([{ property, message: expect.stringMatching(message) }]);
+  });
+
+  test('a sound store passes each search, and then serves as before', async () => {
+    const searches: readonly Search[] = ['writes', 'failed-calls', 'compaction', 'recovery', 'first-start'];
+    const steps = [{ do: 'startWriters' }, ...searches.map((during) => stepOf({ during, ms: 300 })), { do: 'write' }];
+    const { violations, obstacle, facts } = await play(() => logStore('none'), steps);
+    expect([violations, obstacle]).toEqual([[], undefined]);
+    const counts = /could leave [\d,]+ crash states; the store was started on [1-9]|EIO or ENOSPC; [1-9]/;
+    expect([...facts.keys()].filter((fact) => counts.test(fact))).toHaveLength(searches.length);
+  });
+
+  test("only strict POSIX demands the sync of a new file's folder", async () => {
+    const parameters = { during: 'first-start', ms: 500 } as const;
+    expect((await search(['forgets the folder'], parameters)).violations).toEqual([]);
+    const { violations } = await search(['forgets the folder'], {
+      ...parameters,
+      ms: LONG_ENOUGH_MS,
+      strictPosix: true,
+    });
+    expect(violations[0]?.message).toContain('allowed by strict POSIX');
+  });
+
+  test("the leader's disk does not hide a follower that never syncs", async () => {
+    expect((await search(['none', 'none'], { ms: 0 })).violations).toEqual([]);
+    const { violations } = await search(['none', 'never syncs'], { ms: LONG_ENOUGH_MS });
+    expect(violations[0]?.message).toMatch(/^on b, power lost .* and a stayed down\): .* gone/);
+  });
+
+  test.each([
+    ['mmap', 'log changed through mmap'],
+    ['elsewhere', "the data does not lie in the nodes' folders"],
+  ])('nothing is claimed of a store with the flaw %s', async (flaw, reason) => {
+    await expect(search([flaw], {})).rejects.toThrow(reason);
+    const { violations, facts, situations } = await search([flaw], { optional: true });
+    expect(violations).toEqual([]);
+    expect([...facts.keys()]).toContainEqual(expect.stringMatching(`^nothing is claimed .*${reason}`));
+    expect([...situations.keys()].filter((each) => each.includes('crash state'))).toEqual([]);
+  });
+
+  test('a finding replays, and its state starts without the kit', async () => {
+    const [violation] = (await search(['refuses a torn record'], { ms: LONG_ENOUGH_MS }, join(tempFolder(), 'report')))
+      .violations;
+    const replayed = await play(() => logStore('refuses a torn record'), violation?.steps ?? []);
+    expect(replayed.violations[0]?.kind).toBe('a server does not start');
+    const script = /sh (\S+start\.sh)/.exec(violation?.message ?? '')?.[1] ?? '';
+    expect(readFileSync(join(script, '../acknowledged.txt'), 'utf8')).toMatch(/^(w\d+\n)+$/);
+    const child = spawn('sh', [script], { stdio: ['ignore', 'ignore', 'pipe'] });
+    const [errors] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+    expect(errors).toBe('the log ends amid a record\n');
+  });
+
+  test('a crash in the first start that leaves a store without writes unable to start is only noted', async () => {
+    const open = async () => ({ ...(await logStore('trusts its synced marker')), crashPointsMs: 1500 });
+    const scenarios = ['crash points: writes', 'first-start'];
+    const { verdict, findings } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
+    expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'DK-2' } }]]);
+  });
+
+  test('a driver that does not promise to survive a power loss gets crash points only by name', async () => {
+    const open = async () => ({ ...(await logStore('never syncs')), notPromised: { power: 'it is a cache' } });
+    const planWith = async (nemesis: string) =>
+      closeAfterTest(await SystemTarget.open(withNemesis(open, nemesis), { nemesis })).plan;
+    const unnamed = await planWith('all');
+    expect(unnamed.notTried).toContainEqual(expect.stringMatching(/^a crash at each.*not promised: it is a cache/));
+    expect(unnamed.properties.map(({ id }) => id)).not.toContain('DK-1');
+    expect((await planWith(FAULT)).properties.map(({ id }) => id)).toContain('DK-1');
+  });
+});

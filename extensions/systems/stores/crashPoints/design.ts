@@ -1,0 +1,42 @@
+/**
+ * Answers questions about a store's design from its driver, such as whether the store can do without its leader. The
+ * answers decide which crash states are tried and what is demanded on them. Of a sharded store, only the application's
+ * reads are judged.
+ */
+
+import type { Replicated, Store } from '../driver/store.ts';
+import { isDynamic, isLazy, toleratedOutages } from '../state/quorum.ts';
+
+/** The driver, if it is that of a replicated store. */
+export function asReplicated(driver: Store): Replicated | undefined {
+  const isReplicated = (store: Store): store is Replicated => typeof Reflect.get(store, 'quorum') === 'number';
+  return isReplicated(driver) ? driver : undefined;
+}
+
+/** Whether writes go on while one follower is down. */
+export function canSpareFollower(driver: Store): boolean {
+  const replicated = asReplicated(driver);
+  return replicated !== undefined && toleratedOutages(replicated) > 0;
+}
+
+/** Whether the followers alone must hold each acknowledged write after a power loss, and can be asked for it. */
+export function canLoseLeader(driver: Store): boolean {
+  const replicated = asReplicated(driver);
+  if (replicated === undefined || replicated.quorum === 1) return false;
+  if (replicated.fixedLeader !== undefined) return replicated.readNode !== undefined;
+  return replicated.leader !== undefined && !isDynamic(replicated) && toleratedOutages(replicated) > 0;
+}
+
+/** Whether each running node must come to hold each acknowledged write, without an operator. */
+export function catchesUp(driver: Store): boolean {
+  const replicated = asReplicated(driver);
+  if (replicated?.readNode === undefined || isLazy(replicated)) return false;
+  return replicated.repair === undefined && replicated.notPromised?.['SC-24'] === undefined;
+}
+
+/** Whether the nodes may wait for an operator after all of them have crashed, and the driver does not play one. */
+export function mayNeedOperator(driver: Store): boolean {
+  const replicated = asReplicated(driver);
+  if (replicated === undefined || replicated.nodes.length === 1) return false;
+  return isDynamic(replicated) && replicated.restoreQuorum === undefined;
+}

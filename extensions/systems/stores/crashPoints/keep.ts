@@ -1,0 +1,103 @@
+/**
+ * Saves the nodes' folders of a crash state on which a store has failed, with a script `start.sh` that starts the
+ * servers on them. The store's maintainer can then reproduce the failure without the kit.
+ */
+
+import { isUtf8 } from 'node:buffer';
+import { chmodSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Folder, type Image, pathsIn } from '../../../host/fileSystem/index.ts';
+import type { Program } from '../../../host/processes/host.ts';
+import { redact } from '../../../host/processes/secrets.ts';
+
+/** One server of a state. */
+export interface KeptServer {
+  readonly name: string;
+  /** Where its folder was. */
+  readonly folder: string;
+  readonly image: Image;
+  /** Undefined if it stays down. */
+  readonly program: Program | undefined;
+}
+
+/** Configuration files are no longer than this. */
+const LONGEST_CONFIGURATION = 2 ** 20;
+
+/** Some servers refuse a password as short as the kit's usual `***`. */
+function withoutSecrets(text: string): string {
+  const redacted = redact(text);
+  return redacted === text ? text : redacted.replaceAll('***', 'hidden-password');
+}
+
+function quoted(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+function commandOf({ name, folder }: KeptServer, { name: program, args, env, isUnprivileged }: Program): string {
+  const variables = Object.entries({ HOME: folder, TMPDIR: folder, ...env }).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}=${value}`,
+  );
+  const words = ['env', ...variables, program, ...args].map((word) => quoted(withoutSecrets(String(word))));
+  return `(cd "$work"/${name} && exec ${isUnprivileged ? '$unprivileged ' : ''}${words.join(' ')}) &\nservers="$servers $!"`;
+}
+
+function scriptOf(servers: readonly KeptServer[], finding: readonly string[]): string {
+  const needsUser = servers.some(({ program }) => program?.isUnprivileged);
+  const comment = [
+    ...finding.flatMap((line) => redact(line).split(/[\r\n]+/)),
+    '',
+    'This starts the servers on a copy of that state, until Ctrl-C. acknowledged.txt has the ids that they must hold.',
+    'The copy gets the path that the servers had, since their files may name it. Passwords were replaced.',
+  ];
+  return [
+    '#!/bin/sh',
+    ...comment.map((line) => `# ${line}`.trimEnd()),
+    'set -e',
+    `work=${quoted(dirname(servers[0]?.folder ?? ''))}`,
+    'mkdir -p "$(dirname "$work")"',
+    'mkdir -m 711 "$work"',
+    `trap 'kill -9 $servers 2>&- || :; wait; rm -rf "$work"' EXIT`,
+    "trap 'exit 130' INT TERM",
+    `cd "$(dirname "$0")" && cp -a ${servers.map(({ name }) => name).join(' ')} "$work"`,
+    ...(needsUser
+      ? [
+          `[ "$(id -u)" != 0 ] || { chown -R 65534 "$work"; unprivileged='setpriv --reuid=65534 --regid=65534 --clear-groups'; }`,
+        ]
+      : []),
+    ...servers.flatMap((server) =>
+      server.program ? commandOf(server, server.program) : `# ${server.name} stays down.`,
+    ),
+    'wait',
+    '',
+  ].join('\n');
+}
+
+/** A driver may have written a password into a configuration file. */
+function hideSecrets(folder: string, image: Image): void {
+  for (const path of pathsIn(image).keys()) {
+    const file = join(folder, path);
+    const stats = lstatSync(file);
+    const bytes = stats.isFile() && stats.size <= LONGEST_CONFIGURATION ? readFileSync(file) : undefined;
+    if (bytes === undefined || !isUtf8(bytes) || redact(bytes.toString()) === bytes.toString()) continue;
+    chmodSync(file, stats.mode | 0o200);
+    writeFileSync(file, withoutSecrets(bytes.toString()));
+    chmodSync(file, stats.mode);
+  }
+}
+
+/** Writes a folder for each server, `start.sh` and `acknowledged.txt`. */
+export function keepState(
+  destination: string,
+  servers: readonly KeptServer[],
+  finding: readonly string[],
+  acknowledged: readonly string[],
+): void {
+  for (const { name, image } of servers) {
+    const folder = join(destination, name);
+    mkdirSync(folder, { recursive: true });
+    new Folder(folder).write(image);
+    hideSecrets(folder, image);
+  }
+  writeFileSync(join(destination, 'start.sh'), scriptOf(servers, finding), { mode: 0o755 });
+  writeFileSync(join(destination, 'acknowledged.txt'), acknowledged.map((id) => `${id}\n`).join(''));
+}

@@ -1,0 +1,115 @@
+/**
+ * Runs a store under strace while the kit writes to it, to get the recordings from which crash states are built. It
+ * refuses a recording that has missed changes to the files, or whose store keeps its data outside the nodes' folders.
+ */
+
+import type { Run } from '../../history/run.ts';
+import type { Acknowledgement, RecordingOptions, Summary } from '../driver/crashPoints.ts';
+import { Data } from '../state/data.ts';
+import { asReplicated, canLoseLeader } from './design.ts';
+import { NotRecorded, type Replacement, type Stage, scripts, startAndWrite } from './moments.ts';
+import type { Moment } from './observations.ts';
+import { LARGEST_PICK, type SearchOptions } from './step.ts';
+import { tryState } from './trial.ts';
+
+/** The systems whose data was shown to lie in their folders. */
+const located = new WeakSet<Run>();
+
+/** A recording whose states can be built. */
+export interface Recorded extends Summary {
+  /** The ids that were acknowledged before it began, and so must be in each of its states. */
+  readonly earlier: readonly string[];
+  readonly acknowledged: readonly Acknowledgement[];
+  readonly replaced: Replacement | undefined;
+}
+
+/** The ids that a state must hold if it was possible until this time. */
+export function acknowledgedBy({ earlier, acknowledged }: Recorded, untilMs: number): readonly string[] {
+  return earlier.concat(acknowledged.flatMap(({ id, ms }) => (ms < untilMs ? id : [])));
+}
+
+/** Each recording starts from what is in the folders. */
+export class Recorder {
+  /** The acknowledged ids that the folders hold. */
+  earlier: readonly string[];
+  #leader: string | undefined;
+
+  constructor(
+    private readonly stage: Stage,
+    private readonly options: SearchOptions,
+  ) {
+    this.earlier = stage.servers.run.view(Data).ids.due.flatMap(({ answer, key }) => (answer === 'ok' ? key : []));
+  }
+
+  /** Whether putting the folders back is known to undo the writes of a search. */
+  get hasLocatedData(): boolean {
+    return located.has(this.stage.servers.run);
+  }
+
+  /** @throws NotRecorded */
+  async record(moment: Moment): Promise<Recorded> {
+    const { servers } = this.stage;
+    const { delayMs, play } = scripts[moment];
+    await this.begin({ delayMs });
+    await startAndWrite(this.stage, moment === 'first-start');
+    await this.findLeader();
+    const followers = servers.driver.nodes.filter((node) => node !== this.#leader);
+    const replaced = await play(this.stage, followers[this.options.pick % followers.length] ?? '');
+    await this.findLeader();
+    const recorded = await this.finish(replaced);
+    await this.expectDataInFolders(recorded);
+    return recorded;
+  }
+
+  /** False if the failure that is asked for does not exist. */
+  begin(options: RecordingOptions): Promise<boolean> {
+    this.stage.writer.beginRecording();
+    return this.stage.servers.ask('record', options);
+  }
+
+  async findLeader(): Promise<void> {
+    this.#leader = (await this.stage.servers.leader()) ?? this.#leader;
+  }
+
+  /**
+   * Kills the nodes, and has the states enumerated.
+   * @throws NotRecorded if the rebuilt last state is not what the folders hold.
+   */
+  async finish(replaced?: Replacement): Promise<Recorded> {
+    const { servers, writer } = this.stage;
+    const { driver } = servers;
+    await servers.stop();
+    const acknowledged = [...writer.acknowledged];
+    const summary = await servers.ask('finish', {
+      acknowledged,
+      quorum: asReplicated(driver)?.quorum ?? 1,
+      canLoseLeader: canLoseLeader(driver) && this.#leader !== undefined && replaced === undefined,
+      leader: this.#leader,
+      rules: this.options.isStrict ? 'posix' : 'linux',
+      offset: this.options.pick / (LARGEST_PICK + 1),
+      form: this.options.form,
+    });
+    if (typeof summary === 'string') throw new NotRecorded(summary);
+    return { ...summary, earlier: this.earlier, acknowledged, replaced };
+  }
+
+  /**
+   * With the saved folders put back, the store must have forgotten the writes of a recording.
+   * @throws NotRecorded otherwise.
+   */
+  async expectDataInFolders({ acknowledged }: Recorded): Promise<void> {
+    const { servers } = this.stage;
+    if (this.hasLocatedData) return;
+    const later = new Set(acknowledged.map(({ id }) => id));
+    await servers.ask('restore');
+    const demand = { acknowledged: [], wasSent: (id: string) => !later.has(id), patienceMs: 2 * servers.run.settleMs };
+    const { is, text } = await tryState(this.stage, demand);
+    if (is === 'invented')
+      throw new NotRecorded(
+        "the data does not lie in the nodes' folders: with the folders set back, the store still had later writes",
+      );
+    if (is !== 'kept')
+      throw new NotRecorded(`the store does not serve on a copy of its folders${text ? `: ${text}` : ''}`);
+    located.add(servers.run);
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * Starts and stops a store's nodes on each state of their disks that a crash could leave, and notices servers that end
+ * by themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
+ */
+
+import { DriverError, problemOf, type Run, withCauses } from '../../history/run.ts';
+import type { CallCrashPoints } from '../driver/crashPoints.ts';
+import type { Store } from '../driver/store.ts';
+import { asReplicated } from './design.ts';
+
+/** Reading a large recording may take this long. */
+const LONGEST_CALL_MS = 300_000;
+const WATCH_MS = 40;
+
+/** A server that has ended by itself. */
+export interface Exit {
+  readonly node: string;
+  readonly text: string;
+}
+
+/** How a wait has ended. */
+export type Waited = { readonly is: 'done' } | { readonly is: 'late' } | { readonly is: 'exited'; readonly exit: Exit };
+
+/** The servers of one open store. */
+export class Servers {
+  /** The nodes whose `start` has thrown. */
+  readonly #unstarted = new Map<string, string>();
+
+  constructor(
+    readonly driver: Store,
+    readonly run: Run,
+  ) {}
+
+  /** Asks the machine on which the servers run. */
+  readonly ask: CallCrashPoints = (name, ...args) =>
+    this.must('crashPoints', LONGEST_CALL_MS, () => {
+      if (this.driver.crashPoints === undefined) throw new Error('the kit has not supplied it');
+      return this.driver.crashPoints(name, ...args);
+    });
+
+  /** @throws DriverError if the method throws or hangs. */
+  async must<Result>(method: string, ms: number, work: () => Promise<Result>): Promise<Result> {
+    const outcome = await this.run.within(ms, work);
+    if (outcome.is === 'answered') return outcome.value;
+    throw new DriverError(method, problemOf(outcome, ms));
+  }
+
+  /** A driver's `start` may look at the data or repair it, and so may fail where the server would. */
+  async start(nodes = this.driver.nodes): Promise<void> {
+    const startOne = async (node: string): Promise<void> => {
+      this.#unstarted.delete(node);
+      const outcome = await this.run.within(2 * this.run.settleMs, () => this.driver.start(node));
+      if (outcome.is === 'pending') throw new DriverError('start', problemOf(outcome, 2 * this.run.settleMs));
+      if (outcome.is === 'rejected') this.#unstarted.set(node, `start(${node}) threw: ${withCauses(outcome.error)}`);
+    };
+    await Promise.all(nodes.map(startOne));
+  }
+
+  async stop(nodes = this.driver.nodes): Promise<void> {
+    await Promise.all(nodes.map((node) => this.must('stop', 2 * this.run.settleMs, () => this.driver.stop(node))));
+  }
+
+  /** The first of these nodes that has ended or could not be started. */
+  async exitAmong(nodes: readonly string[]): Promise<Exit | undefined> {
+    const unstarted = [...this.#unstarted].map(([node, text]) => ({ node, text }));
+    return [...unstarted, ...(await this.ask('exits'))].find(({ node }) => nodes.includes(node));
+  }
+
+  /**
+   * Tries something until it holds, until one of the watched nodes has ended, or for `ms`. A try that hangs is left
+   * behind after a while, since its connection may be one to a server that is gone.
+   *
+   * @param holds must not reject.
+   */
+  async waitUntil(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<Waited> {
+    const beganMs = performance.now();
+    let tried: Promise<boolean> | undefined;
+    let triedMs = 0;
+    let watchedMs = 0;
+    for (;;) {
+      const spentMs = performance.now() - beganMs;
+      if (tried === undefined || spentMs > 2 * triedMs + this.run.settleMs / 10) {
+        tried = holds();
+        triedMs = spentMs;
+      }
+      const current = tried;
+      const outcome = await this.run.within(WATCH_MS, () => current);
+      if (outcome.is === 'answered' && outcome.value) return { is: 'done' };
+      if (spentMs > ms) return { is: 'late' };
+      if (spentMs >= watchedMs + WATCH_MS) {
+        watchedMs = spentMs;
+        const exit = await this.exitAmong(watched);
+        if (exit) return { is: 'exited', exit };
+      }
+      if (outcome.is === 'pending') continue;
+      tried = undefined;
+      await this.run.sleep(Math.min(200, 2 + spentMs / 20));
+    }
+  }
+
+  /** The same, but an operator restores the quorum where the design needs one. */
+  async waitForService(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<Waited> {
+    const replicated = asReplicated(this.driver);
+    if (replicated?.restoreQuorum === undefined) return this.waitUntil(holds, watched, ms);
+    const unaided = await this.waitUntil(holds, [], this.run.settleMs / 3);
+    if (unaided.is === 'done') return unaided;
+    await this.run.within(5 * this.run.settleMs, () => replicated.restoreQuorum?.());
+    return this.waitUntil(holds, watched, ms);
+  }
+
+  /** The node that leads now, if the design has one. */
+  async leader(): Promise<string | undefined> {
+    const replicated = asReplicated(this.driver);
+    const outcome = await this.run.within(
+      this.run.settleMs / 4,
+      () => replicated?.fixedLeader ?? replicated?.leader?.(),
+    );
+    return this.driver.nodes.find((node) => outcome.is === 'answered' && outcome.value === node);
+  }
+}

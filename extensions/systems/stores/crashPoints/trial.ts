@@ -1,0 +1,171 @@
+/**
+ * Starts a store on the crash state that has been written into its folders, reads from it, and stops it again. The
+ * outcome says whether the store served, kept all acknowledged writes, and returned nothing that nobody wrote.
+ */
+
+import { withCauses } from '../../history/run.ts';
+import { ids } from '../workloads/ids.ts';
+import { fetchValue } from '../workloads/values.ts';
+import { asReplicated, catchesUp } from './design.ts';
+import type { Stage } from './moments.ts';
+import type { Outcome } from './observations.ts';
+import type { Waited } from './servers.ts';
+
+/** What a state must hold. */
+export interface Demand {
+  /** The acknowledged ids, the oldest first. */
+  readonly acknowledged: readonly string[];
+  /** Whether anybody has written an id. */
+  wasSent(id: string): boolean;
+  /** The node that stays down. */
+  readonly absent?: string | undefined;
+  /** How long the store may take to answer or to catch up. */
+  readonly patienceMs: number;
+}
+
+/** Of so many of the latest ids, the values are fetched too. A crash most likely tears those. */
+const VALUES = 16;
+const KEPT: Outcome = { is: 'kept' };
+
+/** One start of the store. */
+class Restart {
+  hadStaleRead = false;
+  readonly #running: readonly string[];
+  /** What the latest try has seen. */
+  #seen: Outcome = { is: 'silent' };
+  #tries = 0;
+
+  constructor(
+    private readonly stage: Stage,
+    private readonly demand: Demand,
+  ) {
+    this.#running = stage.servers.driver.nodes.filter((node) => node !== demand.absent);
+  }
+
+  /** A supervisor would start a server again, and some servers end after they have repaired their files. */
+  async outcome(): Promise<Outcome> {
+    const { servers } = this.stage;
+    const restarted = new Set<string>();
+    await servers.start(this.#running);
+    for (;;) {
+      const waited = await this.#look();
+      const exit = waited.is === 'exited' ? waited.exit : await servers.exitAmong(this.#running);
+      if (exit === undefined) return this.#seen;
+      if (restarted.has(exit.node)) return { is: 'refused', ...exit };
+      restarted.add(exit.node);
+      await servers.stop([exit.node]);
+      await servers.start([exit.node]);
+    }
+  }
+
+  async #look(): Promise<Waited> {
+    const { driver } = this.stage.servers;
+    const { absent } = this.demand;
+    if (absent !== undefined && absent === asReplicated(driver)?.fixedLeader)
+      return this.#until(() => this.#countCopies());
+    const waited = await this.#readAsApplication();
+    const hasNodes = driver.nodes.length > 1 && asReplicated(driver)?.readNode !== undefined;
+    return this.#seen.is === 'kept' && hasNodes ? this.#readNodes() : waited;
+  }
+
+  /** A store may answer before all its nodes have joined. A write is gone only if reads go on lacking it. */
+  async #readAsApplication(): Promise<Waited> {
+    const { servers } = this.stage;
+    const { driver, run } = servers;
+    const isAnswered = this.#noting(
+      () => this.#read(),
+      ({ is }) => is !== 'silent',
+    );
+    const waited = await servers.waitForService(isAnswered, this.#running, this.demand.patienceMs);
+    if (waited.is !== 'done' || this.#seen.is !== 'lost') return waited;
+    const mayLag = 'staleReads' in driver && driver.staleReads === true;
+    const ms = mayLag ? this.demand.patienceMs : run.settleMs / 4;
+    const lost = this.#seen;
+    const again = await this.#until(() => this.#read(), ms);
+    this.hadStaleRead = !mayLag && again.is === 'done';
+    if (this.#isSilent) this.#seen = lost;
+    return again;
+  }
+
+  /** Some stores notice that a node is behind only at the next write. */
+  async #readNodes(): Promise<Waited> {
+    const { servers, writer } = this.stage;
+    const mustHold = catchesUp(servers.driver);
+    const nudgeMs = performance.now() + this.demand.patienceMs / 4;
+    let hasNudged = false;
+    let waiting = this.#running;
+    return this.#until(async () => {
+      if (!hasNudged && performance.now() > nudgeMs) hasNudged = await writer.write();
+      const reads = await Promise.all(waiting.map(async (node) => ({ ...(await this.#read(node)), node })));
+      const open = reads.filter(({ is }) => is !== 'kept' && (mustHold || is !== 'lost'));
+      waiting = open.map(({ node }) => node);
+      const [first = KEPT] = open;
+      return first.is === 'lost' ? { ...first, is: 'behind' } : first;
+    });
+  }
+
+  /** Without the fixed leader, the followers must hold the rest of each write's quorum. */
+  async #countCopies(): Promise<Outcome> {
+    const reads = await Promise.all(this.#running.map(async (node) => ({ ...(await this.#read(node)), node })));
+    const spare = this.#running.length - ((asReplicated(this.stage.servers.driver)?.quorum ?? 1) - 1);
+    const silent = reads.filter(({ is }) => is === 'silent');
+    const lacking = reads.flatMap(({ is, items }) => (is === 'lost' ? [new Set(items)] : []));
+    const items = this.demand.acknowledged.filter(
+      (id) => silent.length + lacking.filter((ofNode) => ofNode.has(id)).length > spare,
+    );
+    return items.length === 0 ? KEPT : (silent[0] ?? { is: 'lost', items });
+  }
+
+  async #read(node?: string): Promise<Outcome> {
+    const { driver } = this.stage.servers;
+    try {
+      const read = await ids.read(driver, node);
+      const held = new Set(read);
+      const lacking = this.demand.acknowledged.filter((id) => !held.has(id));
+      const invented = read.filter((id) => !this.demand.wasSent(id));
+      if (invented.length > 0) return { is: 'invented', items: invented };
+      if (lacking.length > 0) return { is: 'lost', items: lacking };
+      return node === undefined && driver.readValue ? await this.#readValues() : KEPT;
+    } catch (error) {
+      return { is: 'silent', text: withCauses(error) };
+    }
+  }
+
+  async #readValues(): Promise<Outcome> {
+    const latest = this.demand.acknowledged.slice(-VALUES);
+    const states = await Promise.all(latest.map((id) => fetchValue(this.stage.servers.driver, id)));
+    const items = latest.filter((_, nth) => states[nth] !== 'intact');
+    return items.length === 0
+      ? KEPT
+      : { is: 'lost', items, text: 'they are listed, but their values are absent or wrong' };
+  }
+
+  #until(look: () => Promise<Outcome>, ms = this.demand.patienceMs): Promise<Waited> {
+    const isDecided = ({ is }: Outcome): boolean => is === 'kept' || is === 'invented';
+    return this.stage.servers.waitUntil(this.#noting(look, isDecided), this.#running, ms);
+  }
+
+  /** A try that was left behind may answer late, and must not replace what a later one has seen. */
+  #noting(look: () => Promise<Outcome>, accepts: (outcome: Outcome) => boolean): () => Promise<boolean> {
+    this.#seen = { is: 'silent' };
+    return async () => {
+      const own = ++this.#tries;
+      const outcome = await look();
+      if (own === this.#tries) this.#seen = outcome;
+      return accepts(outcome);
+    };
+  }
+
+  get #isSilent(): boolean {
+    return this.#seen.is === 'silent';
+  }
+}
+
+/** Starts the nodes, judges them, and stops them again. */
+export async function tryState(stage: Stage, demand: Demand): Promise<Outcome> {
+  const restart = new Restart(stage, demand);
+  const outcome = await restart.outcome();
+  await stage.servers.stop();
+  const remark = 'just after some starts, a read lacked writes that a later read had';
+  return outcome.is === 'kept' && restart.hadStaleRead ? { ...outcome, text: remark } : outcome;
+}

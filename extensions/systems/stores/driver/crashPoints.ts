@@ -1,0 +1,110 @@
+/**
+ * Declares the calls by which the fault `crash-points` saves, records and rewrites the folders of a store's servers.
+ * `crashPoints/service.ts` implements them beside the driver, which may be in another process, so they carry only plain data.
+ */
+
+import type { Explanation, Rules } from '../../../host/fileSystem/index.ts';
+
+/** A write, with a time by which it was acknowledged. */
+export interface Acknowledgement {
+  readonly id: string;
+  readonly ms: number;
+}
+
+/** What decides the states and their order. */
+export interface Choice {
+  /** Earlier instants are left out. */
+  readonly sinceMs: number;
+  readonly acknowledged: readonly Acknowledgement[];
+  readonly quorum: number;
+  /** Whether the others must be able to do without the leader. */
+  readonly canLoseLeader: boolean;
+  /** From 0 to 1. It chooses among the states of a form, and among the forms. */
+  readonly offset: number;
+  /** States of this form come before all others. */
+  readonly form?: string | undefined;
+}
+
+/** How the next programs are recorded. */
+export interface RecordingOptions {
+  /** How long each sync is held up. */
+  readonly delayMs: number;
+  /** The index of a point of `planFailures`, and which of the ways to hit it is taken. */
+  readonly failure?: { readonly point: number; readonly attempt: number };
+}
+
+/** What the kit knows of a recording that has ended. */
+export interface Ending extends Omit<Choice, 'sinceMs'> {
+  readonly rules: Rules;
+  readonly leader: string | undefined;
+}
+
+/** A recording that has seen all that happened to the folders. */
+export interface Summary {
+  readonly operations: number;
+  readonly states: number;
+  readonly forms: number;
+  /** How many of the first states follow an acknowledgement that seems to have come too early. */
+  readonly suspects: number;
+  /** How many of the states have lost one page. */
+  readonly withLostPage: number;
+  /** The calls that were made to fail. */
+  readonly failures: readonly string[];
+  /** The files whose changes through `mmap` are in no state, and were never synced. */
+  readonly unsyncedMappings: readonly string[];
+}
+
+/** A state of the latest recording. */
+export interface StateChoice {
+  /** Its place in the order of the search, or the end of the recording. */
+  readonly nth: number | 'last';
+  /** What all disks lose at that instant, in place of what the state says. At the end, `nothing` when absent. */
+  readonly rule?: 'nothing' | 'everything' | 'all data';
+  /** The state as it would be if the syncs that have failed had worked. */
+  readonly ifSynced?: boolean;
+}
+
+/** A state that is now in the folders. */
+export interface Built {
+  readonly form: string;
+  /** The writes that were acknowledged before this time must be there. */
+  readonly untilMs: number;
+  readonly isPowerLoss: boolean;
+  readonly hasLostPage: boolean;
+  /** The node that stays down. */
+  readonly absent?: string;
+}
+
+/** Each call but `exits` needs all servers stopped. */
+export interface CrashPointCalls {
+  /** Remembers the folders. Gives the reason if crash points cannot be tried on them. */
+  save(): string | undefined;
+  /** Puts back what was saved. */
+  restore(): void;
+  /** The same, and durably. The service then forgets all recordings. */
+  end(): void;
+  /** Puts back the folders as they were before the first start of their servers. False if they are not known. */
+  restoreFirst(): boolean;
+  /** Records the programs that are started from now on. False if there is no such way to hit the point. */
+  record(options: RecordingOptions): boolean;
+  /** Ends the recording, and enumerates its states. Gives a sentence instead if it has missed something. */
+  finish(ending: Ending): Summary | string;
+  /** Makes the writes and syncs of the latest recording the points that can fail, and gives the form of each. */
+  planFailures(): readonly string[];
+  /** Among the first so many states, one that has lost the end of something and no page amid it. */
+  findPowerLoss(among: number): number | undefined;
+  build(choice: StateChoice): Built;
+  explain(choice: StateChoice): Explanation;
+  /** For each id: how many nodes, but for one, have it in the bytes of a file in the state that was built last. */
+  copiesOf(ids: readonly string[], absent: string): readonly number[];
+  /** Writes the state that was built last into a new folder, as it was before a server ran on it. */
+  keep(destination: string, finding: readonly string[], acknowledged: readonly string[], absent?: string): void;
+  /** The nodes of which a server has ended by itself, each with its last words. */
+  exits(): readonly { readonly node: string; readonly text: string }[];
+}
+
+/** The one method of a driver through which the calls pass. */
+export type CallCrashPoints = <Name extends keyof CrashPointCalls>(
+  name: Name,
+  ...args: Parameters<CrashPointCalls[Name]>
+) => Promise<ReturnType<CrashPointCalls[Name]>>;

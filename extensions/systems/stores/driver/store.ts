@@ -1,0 +1,97 @@
+/**
+ * Declares the interfaces of a driver: the object that a user writes so that the kit can write to a store, read from
+ * it, and stop and start its nodes. The kit does all waiting, retrying and timing out.
+ */
+
+import type { Link } from '../../history/events.ts';
+import type { SystemDriver } from '../../scenarios/driver.ts';
+import type { CallCrashPoints } from './crashPoints.ts';
+
+/** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
+export type Answer = 'ok' | 'failed' | 'unknown';
+
+/**
+ * Faults of the machines. The kit supplies them to a driver that uses `Processes`. Each resolves with a sentence that
+ * proves its effect, such as "37 packets were dropped", or with nothing if it had none.
+ */
+export interface MachineFaults {
+  /** Drops the packets in exactly these directions. An empty list heals, and may give the proof of the cut that ends. */
+  cutLinks?(links: readonly Link[]): Promise<unknown>;
+  /** Kills nodes at one instant, and discards what they have not synced. `stop` is then called for each. */
+  cutPower?(nodes: readonly string[]): Promise<unknown>;
+  /** Syncs all files of nodes that are new and have joined. It needs no proof. */
+  syncDisks?(nodes: readonly string[]): Promise<unknown>;
+  /** Uses up the room on the disk of a node, or frees it. */
+  fillDisk?(node: string, on: boolean): Promise<unknown>;
+  /** Damages a data file of a stopped node. `pick`, from 0 to 9999, chooses the file and the place. */
+  damageFile?(node: string, how: 'flip' | 'truncate', pick: number): Promise<unknown>;
+  /** Asks a node to shut down, and waits until it has. `stop` is then called. */
+  stopGracefully?(node: string): Promise<unknown>;
+  /** Records and rebuilds the folders of the nodes. Only the kit supplies it. */
+  readonly crashPoints?: CallCrashPoints;
+}
+
+/** A cluster that stores a set of ids. */
+export interface Store extends SystemDriver, MachineFaults {
+  readonly nodes: readonly string[];
+  /** Adds an id. It is called while other writes are under way, and never twice with one id. */
+  write(id: string, value?: string): Promise<Answer>;
+  /** All ids, read as the application reads. Rejects if it cannot. */
+  read(): Promise<readonly string[]>;
+  /**
+   * The value of an id, read as the application reads: `undefined` if the store says that there is none, and a rejection
+   * if it cannot be read. With this method, `write` gets ASCII text to store under each id, and `read` only lists the ids.
+   */
+  readValue?(id: string): Promise<string | Uint8Array | undefined>;
+  /** The length of those values; 1,000 when absent. */
+  readonly valueBytes?: number;
+  /** Crashes a node. Its process has ended when this resolves. */
+  stop(node: string): Promise<unknown>;
+  /** Launches a stopped node on its old data. It need not have joined. */
+  start(node: string): Promise<unknown>;
+  /** The copy of this very node, however stale. Rejects if it cannot be read. */
+  readNode?(node: string): Promise<readonly string[]>;
+  /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */
+  freeze?(node: string, on: boolean): Promise<unknown>;
+  /** Starts a stopped follower with an empty disk, as an operator would. */
+  replace?(node: string): Promise<unknown>;
+  /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
+  repair?(): Promise<unknown>;
+  /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
+  readonly crashPointsMs?: number;
+  /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
+  readonly strictPosix?: boolean;
+  /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
+  readonly monotonicReads?: boolean;
+  /** Sets a key, apart from the ids. No two calls for one key overlap. */
+  putKey?(key: string, value: string): Promise<Answer>;
+  deleteKey?(key: string): Promise<Answer>;
+  /** All keys with their values: as the application reads them, or with a node as its own copy has them. */
+  readKeys?(node?: string): Promise<Readonly<Record<string, string>>>;
+}
+
+/** A cluster in which each node holds all ids. */
+export interface Replicated extends Store {
+  /** How many nodes, the leader included, hold a write when it is answered `ok`. */
+  readonly quorum: number;
+  /** Whether writes need a majority of the last membership, and not of all nodes. By default true only without any leader. */
+  readonly dynamicQuorum?: boolean;
+  /** The numbers of nodes with which `open` may be called, such as `[3, 5]`. Random scenarios use them all. */
+  readonly clusterSizes?: readonly number[];
+  /** Without failover: the node without which no write need succeed. */
+  readonly fixedLeader?: string;
+  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
+  readonly staleReads?: boolean;
+  /** Declares that a node may lack what it has missed for as long as it likes. `repair` is then called only around the loss of a disk. */
+  readonly lazyRepair?: boolean;
+  /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
+  readonly writeTimeoutMs?: number;
+  /** With failover: the node that leads now, so that faults can aim at it. */
+  leader?(): Promise<string | undefined>;
+  /** What an operator does if all nodes were started and still no write succeeds, such as bootstrapping the newest. */
+  restoreQuorum?(): Promise<unknown>;
+  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. */
+  compact?(): Promise<unknown>;
+  /** How many full copies this node has received since the system was opened. */
+  fullCopies?(node: string): Promise<number>;
+}

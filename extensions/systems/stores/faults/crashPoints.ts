@@ -1,0 +1,129 @@
+/**
+ * Defines the fault `crash-points`, which restarts a store on the states that a crash at a file operation could leave,
+ * and makes single writes and syncs fail. This file has its step and its fixed scenarios, and `crashPoints/search.ts`
+ * does the work.
+ */
+
+import * as fc from 'fast-check';
+import { between, flag, oneOf, optional, text } from '../../../../model/util/schema.ts';
+import { straceObstacle } from '../../../host/fileSystem/index.ts';
+import type { FixedGoal } from '../../scenarios/check.ts';
+import { wasSearched } from '../crashPoints/check.ts';
+import { asReplicated, mayNeedOperator } from '../crashPoints/design.ts';
+import { appliesTo, titleOf } from '../crashPoints/moments.ts';
+import { type Search, searches } from '../crashPoints/observations.ts';
+import { searchCrashPoints } from '../crashPoints/search.ts';
+import { serviceOn } from '../crashPoints/service.ts';
+import { type CrashPointsStep, LARGEST_PICK, FAULT as name, type SearchParameters } from '../crashPoints/step.ts';
+import type { Store } from '../driver/store.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+
+/** For how long a step tries states, among all faults and where this one is named. */
+const SEARCH_MS = { usual: 3000, named: 8000 };
+const LONGEST_MS = 86_400_000;
+
+/** What all faults together have time for. Of the ways in which a node gets a copy, only the first that applies is taken. */
+const brief: readonly (readonly Search[])[] = [['writes'], ['failed-calls'], ['replacement', 'catch-up', 'compaction']];
+/** A crash in the first start loses no data, and so comes last. */
+const thorough: readonly Search[] = [
+  'writes',
+  'failed-calls',
+  'compaction',
+  'recovery',
+  'catch-up',
+  'replacement',
+  'snapshot',
+  'first-start',
+];
+
+async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Promise<void> {
+  const { nodes } = cluster;
+  const { driver, run } = nodes;
+  await cluster.quiesce();
+  await searchCrashPoints(driver, run, () => nodes.stop(driver.nodes, name, 'stopped for crash points'), {
+    search: step.during ?? 'writes',
+    ms: step.ms ?? driver.crashPointsMs ?? SEARCH_MS.usual,
+    pick: step.pick ?? 0,
+    form: step.form,
+    isStrict: step.strictPosix ?? driver.strictPosix ?? false,
+    isOptional: step.optional ?? false,
+  });
+  await nodes.start(driver.nodes);
+}
+
+const action: Action<SearchParameters> = {
+  name,
+  description:
+    'Ends all faults and the load, records all nodes, and starts them on the states that a crash could leave. The nodes are then as if they had been killed.',
+  weight: 1,
+  hits: 'one',
+  parameters: {
+    schema: {
+      during: optional(oneOf(searches)),
+      ms: optional(between(0, LONGEST_MS)),
+      pick: optional(between(0, LARGEST_PICK)),
+      form: optional(text(2000)),
+      strictPosix: optional(flag),
+      optional: optional(flag),
+    },
+    arbitrary: fc.constant({}),
+  },
+  describe: (_, { during = 'writes' }) =>
+    during === 'failed-calls' ? 'fail writes and syncs in turn' : `crash at the file operations of ${titleOf(during)}`,
+  apply,
+};
+
+const stepOf = (parameters: SearchParameters): CrashPointsStep => ({ do: name, nodes: ['node1'], ...parameters });
+
+function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
+  const isOptional = during !== 'writes' && during !== 'failed-calls';
+  const step = stepOf({ during, ...(isOptional && { optional: true }) });
+  return {
+    properties: during === 'failed-calls' ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'],
+    situation: wasSearched(during),
+    isOptional,
+    scenarios: [{ name: `crash points: ${during}`, steps: [step] }],
+  };
+}
+
+function goals(driver: Store): readonly FixedGoal<Store, CrashPointsStep>[] {
+  const possible = (search: Search): boolean => appliesTo(search, driver);
+  const isBrief = driver.crashPointsMs === undefined;
+  return (isBrief ? brief.flatMap((some) => some.find(possible) ?? []) : thorough.filter(possible)).map(goalOf);
+}
+
+/** A search restarts all nodes a dozen times. Where that is slow by design, it would use up the time of the other faults. */
+function obstacle(driver: Store): string | undefined {
+  const replicated = asReplicated(driver);
+  const isQuick = replicated !== undefined && replicated.restoreQuorum === undefined && !mayNeedOperator(replicated);
+  if (isQuick || driver.crashPointsMs !== undefined) return undefined;
+  return `each restart of such a cluster takes long; add ${name} to --nemesis`;
+}
+
+/** Only a search that was asked for at length takes part in the random scenarios. */
+function aloneAtRandom(driver: Store): fc.Arbitrary<CrashPointsStep> | undefined {
+  if (driver.crashPointsMs === undefined) return undefined;
+  const during = fc.constantFrom(...thorough.filter((search) => appliesTo(search, driver)));
+  return fc
+    .noShrink(fc.record({ during, pick: fc.nat(LARGEST_PICK) }))
+    .map((drawn) => stepOf({ ...drawn, optional: true }));
+}
+
+/** A crash at each file operation, and a failure of each write and sync. `crashPoints/search.ts` tells how. */
+export const crashPoints: Fault = {
+  name,
+  title: 'a crash at each file operation, and failed writes and syncs',
+  state: 'stopped for the search of crash points',
+  needs: ['crashPoints'],
+  promisedWith: 'power',
+  supply: {
+    obstacle: straceObstacle,
+    whenNamed: { crashPointsMs: SEARCH_MS.named },
+    methods: (machine, { nodes }) => ({ crashPoints: serviceOn(machine, nodes) }),
+  },
+  actions: [action],
+  obstacle,
+  aloneAtRandom,
+  replicatedGoals: goals,
+  shardedGoals: goals,
+};

@@ -1,0 +1,164 @@
+/**
+ * Defines the fault `partition`, which drops the packets between some nodes and the others, in both directions or in
+ * one, and its fixed scenarios. Clients still reach every node.
+ */
+
+import * as fc from 'fast-check';
+import { oneOf, optional } from '../../../../model/util/schema.ts';
+import { nodeOf } from '../../../host/machine.ts';
+import type { Link } from '../../history/events.ts';
+import type { Nodes } from '../cluster/nodes.ts';
+import type { Replicated } from '../driver/store.ts';
+import { extra, placesOf, stepsOf, survives, thrice } from '../goals/goals.ts';
+import { settle, stayIdle } from '../goals/placementScenarios.ts';
+import type { ShardStep } from '../goals/shardStep.ts';
+import {
+  countCopies,
+  followersOf,
+  heal,
+  hold,
+  patientWrite,
+  type ReplicatedGoal,
+  rolesOf,
+  stop,
+  write,
+  writers,
+} from '../goals/shorthands.ts';
+import { toleratedOutages } from '../state/quorum.ts';
+import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
+
+const name = 'partition';
+const ways = ['apart', 'bridge', 'outgoing', 'incoming'] as const;
+
+interface Shape {
+  /** `apart` when absent. */
+  readonly how?: (typeof ways)[number];
+}
+
+const words = {
+  apart: 'cut off from the others',
+  bridge: 'cut off from all others but one',
+  outgoing: 'unable to send to the others',
+  incoming: 'unable to hear the others',
+};
+
+function between(senders: readonly string[], receivers: readonly string[]): readonly Link[] {
+  return senders.flatMap((from) => receivers.map((to): Link => [from, to]));
+}
+
+function linksOf({ nodes: side, how }: FaultStep & Shape, all: readonly string[]): readonly Link[] {
+  const others = all.filter((node) => !side.includes(node)).slice(how === 'bridge' ? 1 : 0);
+  return [...(how === 'incoming' ? [] : between(side, others)), ...(how === 'outgoing' ? [] : between(others, side))];
+}
+
+function setLinks({ run, driver }: Nodes, links: readonly Link[]): Promise<unknown> {
+  return run.call({ method: 'cutLinks', args: [links] }, () => driver.cutLinks?.(links));
+}
+
+async function end(nodes: Nodes): Promise<void> {
+  const side = nodes.outages.under(name);
+  if (side.length === 0) return;
+  nodes.run.record({ type: 'fault', fault: name, edge: 'ends', nodes: side, text: 'reconnected', links: [] });
+  nodes.proves(name, side, await setLinks(nodes, []));
+}
+
+async function apply(step: FaultStep & Shape, { nodes }: Cluster): Promise<void> {
+  const links = linksOf(step, nodes.driver.nodes);
+  if (links.length === 0) return;
+  await end(nodes);
+  const proof = await setLinks(nodes, links);
+  nodes.begins({ fault: name, nodes: step.nodes, text: words[step.how ?? 'apart'], links });
+  nodes.proves(name, step.nodes, proof);
+}
+
+const supply: Supply = {
+  equipment: 'network',
+  methods: (machine, { nodes }) => ({
+    async cutLinks(links) {
+      const serversOf = (node: string) => machine.servers.filter((server) => nodeOf(server, nodes) === node);
+      return machine.network?.cut(links.flatMap(([from, to]) => between(serversOf(from), serversOf(to))));
+    },
+  }),
+};
+
+const cutLinks: Action<Shape> = {
+  name,
+  description: 'Cuts the links between these nodes and the others, in place of an earlier partition.',
+  weight: 5,
+  hits: 'some',
+  endedBy: 'reconnect',
+  parameters: { schema: { how: optional(oneOf(ways)) }, arbitrary: fc.record({ how: fc.constantFrom(...ways) }) },
+  describe: (nodes, { how = 'apart' }) => `partition: ${nodes} ${words[how]}`,
+  apply,
+};
+
+const reconnect: Action = {
+  name: 'reconnect',
+  description: 'Ends the partition, if it has cut off one of these nodes.',
+  weight: 0,
+  hits: 'any',
+  describe: (nodes) => `reconnect ${nodes}`,
+  async apply(step, { nodes }) {
+    if (nodes.outages.under(name).some((node) => step.nodes.includes(node))) await end(nodes);
+  },
+};
+
+const cut = (how: Shape['how'], ...nodes: readonly string[]): FaultStep => stepsOf(name, { how })(...nodes);
+
+/** A leader that acknowledges alone shows in the copies of the others, or in their reads once it has crashed. */
+function outvotedLeader(driver: Replicated): readonly ReplicatedGoal[] {
+  const minority = rolesOf(driver).slice(-Math.max(1, Math.floor((driver.nodes.length - 1) / 2)));
+  const outvoted = [writers, cut('apart', ...minority), patientWrite];
+  const hasFailover = driver.fixedLeader === undefined;
+  const afterwards = hasFailover ? [hold(driver, 2000), ...(driver.readNode ? [countCopies] : [])] : [];
+  const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
+  const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
+  return [
+    { ...inMinority, properties: ['DU-1', 'WQ-3'] },
+    ...(hasFailover && toleratedOutages(driver) > 0 ? [{ ...crashes, isOptional: true }] : []),
+  ];
+}
+
+function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  if (driver.nodes.length === 1) return [];
+  // Idle links carry little, and a system needs time to act on their silence.
+  const wait = hold(driver, 2000);
+  const spare = Math.max(1, toleratedOutages(driver));
+  const first = cut('apart', ...followersOf(driver).slice(0, spare));
+  const last = cut('apart', ...followersOf(driver).slice(-spare));
+  // Without a fixed leader, a stall counts only if it comes with two different nodes.
+  const inTurn = driver.fixedLeader === undefined ? [first, write, heal, last, write] : [first, write];
+  const followers = survives(name, 'followers are cut off', writers, ...inTurn);
+  const bridged = survives(name, 'one node bridges a partition', writers, cut('bridge', 'leader'), wait, write);
+  const oneWay = [writers, cut('incoming', 'leader'), wait, heal, cut('outgoing', 'leader'), wait];
+  return [
+    { ...followers, properties: ['DU-1', 'WQ-12', 'RD-1'] },
+    ...outvotedLeader(driver),
+    ...(driver.nodes.length > 2 ? [bridged] : []),
+    survives(name, 'a link fails in one direction', ...oneWay),
+  ];
+}
+
+/** Packets between nodes are dropped. Clients still reach every node. */
+export const partition: Fault = {
+  name,
+  title: 'network partitions',
+  reach: 'minority',
+  needs: ['cutLinks'],
+  supply,
+  actions: [cutLinks, reconnect],
+  end,
+  replicatedGoals,
+  shardedGoals(driver) {
+    const all = placesOf(driver);
+    const first = cut('apart', ...all.slice(0, 1));
+    const steps = [first, write, settle, cut('apart', ...all.slice(-1)), write];
+    const again = thrice<ShardStep>(first, write, settle);
+    if (driver.replicas === 1) return [];
+    return [
+      survives(name, 'a node is cut off', ...steps),
+      extra(survives(name, 'a node is cut off three times, idle', stayIdle, write, ...again)),
+      extra(survives(name, 'a node is cut off three times, under load', ...again)),
+    ];
+  },
+};

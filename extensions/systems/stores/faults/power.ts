@@ -1,0 +1,72 @@
+/**
+ * Defines the fault `power`, which kills nodes at one instant and discards what they have not synced to disk. Its fixed
+ * scenarios find stores that acknowledge a write before it is synced.
+ */
+
+import { cutPower } from '../../../host/powerLoss.ts';
+import type { Replicated } from '../driver/store.ts';
+import { placesOf, stepsOf, survives } from '../goals/goals.ts';
+import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from '../goals/shorthands.ts';
+import { isDynamic, toleratedOutages } from '../state/quorum.ts';
+import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
+
+const name = 'power';
+const cut = stepsOf(name);
+
+async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
+  const hit = nodes.without(['stopped'], step.nodes);
+  if (hit.length === 0) return;
+  await nodes.resume(hit);
+  const proof = await nodes.run.call({ method: 'cutPower', args: [hit] }, () => nodes.driver.cutPower?.(hit));
+  await nodes.stop(hit, name, 'lost power');
+  nodes.proves(name, hit, proof);
+}
+
+const supply: Supply = {
+  equipment: 'disks',
+  methods: (machine) => ({
+    cutPower: (nodes) => cutPower(machine, nodes),
+    async syncDisks(nodes) {
+      for (const node of nodes) machine.member(node).disk?.sync();
+    },
+  }),
+};
+
+function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  const all = cut(...rolesOf(driver));
+  const canFailOver = driver.fixedLeader === undefined && !isDynamic(driver) && toleratedOutages(driver) > 0;
+  // The leader's disk must not hide that the followers do not sync, so they are read before it returns.
+  const withoutLeader = [writers, all, start(...followersOf(driver)), write];
+  return [
+    survives(name, 'all nodes lose power under load', writers, all, heal, all),
+    ...(canFailOver ? [survives(name, 'only the followers return from a power loss', ...withoutLeader)] : []),
+  ];
+}
+
+/** Nodes die at one instant, and what they have not synced is gone. */
+export const power: Fault = {
+  name,
+  title: 'power loss, which alone shows a missing fsync',
+  state: 'down after a power loss',
+  reach: 'all',
+  needs: ['cutPower'],
+  // Such a node could not be started again until its disk has room.
+  conflicts: ['disk-full'],
+  supply,
+  actions: [
+    {
+      name,
+      description: 'Cuts the power of nodes at one instant. They stay stopped.',
+      weight: 5,
+      hits: 'any',
+      endedBy: 'start',
+      describe: (nodes) => `cut the power of ${nodes}`,
+      apply,
+    },
+  ],
+  replicatedGoals,
+  shardedGoals(driver) {
+    const all = placesOf(driver);
+    return [survives(name, 'one node loses power, and then all', cut(...all.slice(-1)), write, cut(...all))];
+  },
+};

@@ -1,0 +1,81 @@
+/**
+ * Defines the fault `rolling-restart`, which shuts nodes down gracefully and starts them again one after the other, as
+ * in an upgrade, and its fixed scenarios.
+ */
+
+import * as fc from 'fast-check';
+import { flag, optional } from '../../../../model/util/schema.ts';
+import type { Replicated } from '../driver/store.ts';
+import { extra, placesOf, stepsOf, survives } from '../goals/goals.ts';
+import { stayIdle } from '../goals/placementScenarios.ts';
+import { type ReplicatedGoal, rolesOf, write, writers } from '../goals/shorthands.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+
+const name = 'rolling-restart';
+const IN_TURN = 'the nodes are shut down in turn';
+
+interface Pace {
+  /** Whether each node stays down until the others have served without it. Otherwise it races with their election. */
+  readonly patient?: boolean;
+}
+
+async function apply(step: FaultStep & Pace, cluster: Cluster): Promise<void> {
+  const { nodes } = cluster;
+  for (const node of step.nodes) {
+    await cluster.settle();
+    const proof = await nodes.run.call({ method: 'stopGracefully', node }, () => nodes.driver.stopGracefully?.(node));
+    await nodes.stop([node], name, 'shut down');
+    nodes.proves(name, [node], proof);
+    if (step.patient) await cluster.write();
+    await nodes.start([node]);
+  }
+}
+
+const action: Action<Pace> = {
+  name,
+  description: 'Shuts each node down and starts it, once all faults are over and the one before has caught up.',
+  weight: 1,
+  hits: 'any',
+  parameters: {
+    schema: { patient: optional('Writes and reads while each node is down.', flag) },
+    arbitrary: fc.record({ patient: fc.boolean() }),
+  },
+  describe: (nodes, { patient }) => `shut down${patient ? ', write,' : ''} and start in turn: ${nodes}`,
+  apply,
+};
+
+const patiently = stepsOf<Pace>(name, { patient: true });
+
+function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+  const roles = rolesOf(driver);
+  const leader = patiently(driver.leader ? 'newLeader' : 'leader');
+  // Both the leader and a follower are shut down three times, since a flaw may need its fault more than once.
+  const slowly = [patiently(...roles), leader, leader, patiently(...roles.slice(0, 1))];
+  const served = { properties: ['DU-1', 'WQ-12', 'RD-1'], isExtra: true };
+  return [
+    survives(name, IN_TURN, writers, stepsOf(name)(...roles)),
+    { ...survives(name, 'nodes are shut down for a while, idle', write, ...slowly), ...served },
+    { ...survives(name, 'nodes are shut down for a while, under load', writers, ...slowly), ...served },
+  ];
+}
+
+/** Nodes are asked to shut down, one after the other, as in an upgrade. */
+export const rollingRestart: Fault = {
+  name,
+  title: 'a rolling restart',
+  state: 'shut down',
+  reach: 'minority',
+  needs: ['stopGracefully'],
+  supply: {
+    methods: (machine, { settleMs }) => ({
+      stopGracefully: async (node) =>
+        (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended on request` : undefined,
+    }),
+  },
+  actions: [action],
+  replicatedGoals,
+  shardedGoals: (driver) => [
+    survives(name, IN_TURN, stepsOf(name)(...placesOf(driver))),
+    extra(survives(name, 'nodes are shut down for a while, idle', stayIdle, write, patiently(...placesOf(driver)))),
+  ],
+};

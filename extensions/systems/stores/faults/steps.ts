@@ -1,0 +1,80 @@
+/**
+ * Turns the list of faults into scenario steps for replicated and sharded stores. It builds the schema of those steps,
+ * draws random ones, carries a step out on a cluster, and ends all faults.
+ */
+
+import * as fc from 'fast-check';
+import type { AnyMembers, SchemaOf } from '../../../../model/util/schema.ts';
+import type { Step } from '../../scenarios/check.ts';
+import type { DrawnScenario } from '../../scenarios/kind.ts';
+import type { Nodes } from '../cluster/nodes.ts';
+import type { Store } from '../driver/store.ts';
+import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+import { faults } from './index.ts';
+
+/** The actions of these faults as cases of a schema. */
+export function faultCases(chosen: readonly Fault[], nodes: SchemaOf<readonly string[]>) {
+  return chosen
+    .flatMap(({ actions }) => actions)
+    .map(({ name, description, parameters }): [string, [string, AnyMembers]] => [
+      name,
+      [description, { nodes, ...parameters?.schema }],
+    ]);
+}
+
+/** @throws RangeError for a step that its schema would have refused. */
+export function actionOf(step: FaultStep): Action & { readonly fault: Fault } {
+  for (const fault of faults)
+    for (const action of fault.actions) if (action.name === step.do) return { ...action, fault };
+  throw new RangeError(`no fault has the step ${step.do}`);
+}
+
+/** The fault that steps are about: the last in the list of all that they begin, since most scenarios also crash nodes. */
+export function faultIn(steps: readonly Step[]): Fault | undefined {
+  return faults.findLast(({ actions }) => actions.some(({ name }) => steps.some((step) => step.do === name)));
+}
+
+/** Takes a step whose nodes have their names. A fault leaves out the nodes on which it would conflict with another. */
+export function inject(step: FaultStep, cluster: Cluster): Promise<void> {
+  const { apply, weight, fault } = actionOf(step);
+  const conflicts = weight > 0 ? (fault.conflicts ?? []) : [];
+  const spared = conflicts.flatMap((name) => cluster.nodes.outages.under(name));
+  return apply({ ...step, nodes: step.nodes.filter((node) => !spared.includes(node)) }, cluster);
+}
+
+/** Random steps of an action, on a cluster of this size. */
+export function randomStep(
+  { name, hits, parameters }: Action,
+  aim: fc.Arbitrary<string[]>,
+  size: number,
+): fc.Arbitrary<FaultStep> {
+  const most = { one: 1, some: Math.max(1, size - 1), any: size }[hits];
+  return fc
+    .tuple(aim, parameters?.arbitrary ?? fc.constant({}))
+    .map(([nodes, drawn]) => ({ do: name, nodes: nodes.slice(0, most), ...drawn }));
+}
+
+/** The actions that random scenarios mix. */
+export function mixedActions(offered: readonly Fault[]): readonly Action[] {
+  return offered.flatMap(({ actions, aloneAtRandom }) => (aloneAtRandom ? [] : actions));
+}
+
+/** Gives two thirds of the random scenarios to the faults that run alone, if there are any. */
+export function besideLoneFaults<S extends Step>(
+  mixed: fc.Arbitrary<DrawnScenario<S>>,
+  offered: readonly Fault[],
+  driver: Store,
+): fc.Arbitrary<DrawnScenario<S | FaultStep>> {
+  const lone = offered.flatMap((fault) => fault.aloneAtRandom?.(driver) ?? []);
+  return lone.length === 0
+    ? mixed
+    : fc.oneof(
+        { weight: 1, arbitrary: mixed },
+        { weight: 2, arbitrary: fc.oneof(...lone).map((step) => ({ steps: [step] })) },
+      );
+}
+
+/** Ends these faults. With `crash` among them, that also starts all nodes. */
+export async function endFaults(nodes: Nodes, among = faults): Promise<void> {
+  for (const fault of among.toReversed()) await fault.end?.(nodes);
+}

@@ -1,0 +1,71 @@
+/**
+ * Defines the fixed scenarios that several checks of a sharded store share, such as the loss of a node or the joining
+ * of an empty one, and fits them to the methods that a driver has.
+ */
+
+import type { Check, FixedGoal } from '../../scenarios/check.ts';
+import type { Sharded } from '../driver/sharded.ts';
+import { situations } from './placementSituations.ts';
+import type { ShardStep } from './shardStep.ts';
+
+/** A goal of a sharded store. */
+export type ShardGoal = FixedGoal<Sharded, ShardStep>;
+
+/** A check of a sharded store. */
+export type ShardCheck = Check<Sharded, ShardStep>;
+
+type Scenario = ShardGoal['scenarios'][number];
+
+const crash = { do: 'crash', node: 1 } as const;
+const lose = { do: 'lose', node: 1 } as const;
+const write = { do: 'write' } as const;
+const start = { do: 'start' } as const;
+const throttle = { do: 'throttle' } as const;
+const watch = { do: 'watch' } as const;
+export const settle = { do: 'settle' } as const;
+export const stayIdle = { do: 'stayIdle' } as const;
+
+export const outage: Scenario = { name: 'a node misses writes', steps: [crash, write] };
+export const busyOutage: Scenario = {
+  name: 'a node crashes under load',
+  steps: [{ do: 'startWriters' }, crash, write],
+};
+export const loss: Scenario = { name: 'a node is lost', steps: [throttle, lose, watch, settle] };
+export const replacement: Scenario = { name: 'a node is replaced at once', steps: [throttle, lose, start, watch] };
+export const refill: Scenario = { name: 'a lost node comes back empty', steps: [lose, settle, throttle, start, watch] };
+const growth: Scenario = { name: 'an empty node joins', steps: [throttle, { do: 'addNode' }, watch] };
+
+/** The same steps, and then the crash of a node that receives a copy. */
+export function interrupted(name: string, { steps }: Scenario): Scenario {
+  return { name, steps: [...steps, { do: 'interrupt' }] };
+}
+
+export const brokenRepair = interrupted('a repair is interrupted', replacement);
+
+/** The scenario without its slow copies, if the driver cannot show them. */
+export function fitted(scenario: Scenario, driver: Sharded): Scenario {
+  if (driver.throttle && driver.copies) return scenario;
+  return { ...scenario, steps: scenario.steps.filter((step) => step !== throttle && step !== watch) };
+}
+
+/** Whether the other nodes must take over the replicas of a lost one. */
+export function rebuildsElsewhere({ replicas, notPromised }: Sharded, nodes: number): boolean {
+  return nodes > replicas && notPromised?.['SC-11'] === undefined;
+}
+
+/** The scenario in which replicas move to an empty node, and the method that brings such a node. */
+export function joining(driver: Sharded): { readonly scenario: Scenario; readonly method: 'replace' | 'addNode' } {
+  const canRefill = rebuildsElsewhere(driver, driver.nodes.length) && driver.replace !== undefined;
+  return canRefill ? { scenario: refill, method: 'replace' } : { scenario: growth, method: 'addNode' };
+}
+
+/** The goal that a slow move is watched. */
+export function watchedMove(driver: Sharded, property: string): ShardGoal {
+  const { scenario, method } = joining(driver);
+  return {
+    properties: [property],
+    situation: situations.move,
+    needs: ['copies', 'throttle', method],
+    scenarios: [scenario],
+  };
+}

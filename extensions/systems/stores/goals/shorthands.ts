@@ -1,0 +1,48 @@
+/**
+ * Provides the shorthands with which the fixed scenarios of a replicated store are written in code, such as the steps
+ * `write` and `stop('leader')`. No scenario needs a last step that ends its faults and reads: the kit always does that.
+ */
+
+import type { Check, FixedGoal } from '../../scenarios/check.ts';
+import type { Replicated } from '../driver/store.ts';
+import { stepsOf } from './goals.ts';
+import type { NodeRef, ReplicatedStep } from './step.ts';
+
+/** A goal of a replicated store. */
+export type ReplicatedGoal = FixedGoal<Replicated, ReplicatedStep>;
+
+/** A check of a replicated store. */
+export type ReplicatedCheck = Check<Replicated, ReplicatedStep>;
+
+// The schema in `steps.ts` says what each of these steps does.
+export const writers = { do: 'startWriters' } as const;
+export const write = { do: 'write' } as const;
+export const patientWrite = { do: 'write', patient: true } as const;
+export const patientRead = { do: 'read', patient: true } as const;
+export const heal = { do: 'heal' } as const;
+export const countCopies = { do: 'countCopies' } as const;
+export const stop = stepsOf('stop');
+export const start = stepsOf('start');
+export const restart = stepsOf('restart');
+export const freeze = stepsOf('freeze');
+export const resume = stepsOf('resume');
+
+/** Lets time pass: `mostMs`, or less on a system that settles quickly. */
+export function hold({ settleMs }: Replicated, mostMs: number): ReplicatedStep {
+  return { do: 'wait', ms: Math.ceil(Math.min(mostMs, settleMs / 15)) };
+}
+
+/** A list of one scenario. */
+export function scenario(name: string, ...steps: readonly ReplicatedStep[]): ReplicatedGoal['scenarios'] {
+  return [{ name, steps }];
+}
+
+/** The followers, then the leader. */
+export function rolesOf({ nodes }: { readonly nodes: { readonly length: number } }): readonly NodeRef[] {
+  return [...Array.from({ length: nodes.length - 1 }, (_, nth) => `follower${nth + 1}`), 'leader'];
+}
+
+/** All roles but the leader. */
+export function followersOf(driver: Replicated): readonly NodeRef[] {
+  return rolesOf(driver).slice(0, -1);
+}

@@ -1,0 +1,85 @@
+/**
+ * Generates the fixed scenarios of a replicated store that combine each lasting fault with each target (a follower, the
+ * leader, a majority, all nodes), under load and idle. The fault comes three times in a scenario, since a flaw may need
+ * more than one: once on a cluster at rest, and then twice in quick succession.
+ */
+
+import { type Target, targets, targetsIn } from './checks/hits.ts';
+import type { Replicated } from './driver/store.ts';
+import type { Fault } from './faults/fault.ts';
+import { stepsOf, wasInForce } from './goals/goals.ts';
+import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from './goals/shorthands.ts';
+import type { NodeRef, ReplicatedStep } from './goals/step.ts';
+import { isDynamic, isLeaderless, toleratedOutages } from './state/quorum.ts';
+
+/** What a fault can hit on this driver. */
+export function targetsOf(fault: Fault, driver: Replicated): readonly Target[] {
+  return targetsIn(fault, driver.nodes.length, !isLeaderless(driver));
+}
+
+/**
+ * The nodes that are hit first, and those that are hit afterwards. They differ, because a client may be stuck on one
+ * node but not on two. The first majority spares the leader, which is then the node that may go on alone.
+ */
+function nodesFor(target: Target, driver: Replicated): readonly [first: readonly NodeRef[], later: readonly NodeRef[]] {
+  const roles = rolesOf(driver);
+  const followers = followersOf(driver);
+  const majority = Math.floor(roles.length / 2) + 1;
+  switch (target) {
+    case 'all':
+      return [roles, roles];
+    case 'majority':
+      return [roles.slice(0, majority), roles.slice(-majority)];
+    case 'leader':
+      return [['leader'], [driver.leader ? 'newLeader' : 'leader']];
+    case 'follower':
+      return [followers.slice(0, 1), followers.slice(-1)];
+    case 'node':
+      return [roles.slice(0, 1), roles.slice(-1)];
+  }
+}
+
+function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly ReplicatedStep[] {
+  const [action] = fault.actions;
+  if (action?.endedBy === undefined) return [];
+  const hit = stepsOf(action.name);
+  const [first, later] = nodesFor(target, driver);
+  // A node counts for a dynamic quorum only once it has rejoined, so such a cluster comes to rest between faults.
+  if (isDynamic(driver)) return [hit(...first), write, heal, hit(...later), write, heal, hit(...later), write];
+  const end = stepsOf(action.endedBy)(...rolesOf(driver));
+  const steps = [hit(...first), write, end, write, hit(...later), end, hit(...later)];
+  // The leader's disk must not hide what the followers have lost, so they are read before it returns.
+  const canFailOver = driver.fixedLeader === undefined && toleratedOutages(driver) > 0;
+  const followersFirst = target === 'all' && action.endedBy === 'start' && canFailOver;
+  return [...steps, ...(followersFirst ? [start(...followersOf(driver))] : []), write];
+}
+
+/** The goals of the grid. An idle cluster matters, since the load uses up what a store acknowledges ahead of its replicas. */
+export function gridGoals(faults: readonly Fault[], driver: Replicated): readonly ReplicatedGoal[] {
+  const goalFor = (fault: Fault, target: Target, isIdle: boolean): readonly ReplicatedGoal[] => {
+    const steps = stepsFor(fault, target, driver);
+    const name = `${fault.name} of ${targets[target]}, ${isIdle ? 'idle' : 'under load'}`;
+    const goal = {
+      properties: [
+        'DU-1',
+        'WQ-3',
+        'WQ-6',
+        'WQ-12',
+        'WQ-13',
+        'SC-24',
+        ...(target === 'majority' || target === 'all' ? [] : ['RD-1']),
+      ],
+      situation: wasInForce(fault.name),
+      isExtra: true,
+      scenarios: [{ name, steps: [isIdle ? write : writers, ...steps] }],
+    };
+    return steps.length === 0 ? [] : [goal];
+  };
+  return faults.flatMap((fault) =>
+    [true, false].flatMap((isIdle) =>
+      targetsOf(fault, driver)
+        .toReversed()
+        .flatMap((target) => goalFor(fault, target, isIdle)),
+    ),
+  );
+}

@@ -1,0 +1,140 @@
+/**
+ * Plays the steps of a scenario on one open replicated store, and afterwards ends all faults and reads the data. It
+ * judges nothing: the checkers in `checks/` do that from the recorded history.
+ */
+
+import type { Run } from '../history/run.ts';
+import type { Session } from '../scenarios/kind.ts';
+import { missingCopies } from './checks/quorum/acknowledgements.ts';
+import { ReplicatedCluster } from './cluster/cluster.ts';
+import type { Replicated } from './driver/store.ts';
+import type { FaultStep } from './faults/fault.ts';
+import { inject } from './faults/steps.ts';
+import type { ReplicatedStep } from './goals/step.ts';
+import { cannotRefill, longestOutageMs, outlook } from './state/quorum.ts';
+import { describeStep } from './steps.ts';
+
+/** How many further writes are spread over an outage of the quorum. */
+const LATER_WRITES = 4;
+
+/** The session of a replicated store. */
+export class ReplicatedSession implements Session<ReplicatedStep> {
+  readonly #cluster: ReplicatedCluster;
+
+  constructor(
+    private readonly driver: Replicated,
+    private readonly run: Run,
+  ) {
+    this.#cluster = new ReplicatedCluster(driver, run);
+  }
+
+  begin(): Promise<void> {
+    this.#cluster.nodes.lastStarted = [];
+    return this.#cluster.roles.assign();
+  }
+
+  describe(step: ReplicatedStep): string {
+    return describeStep(step, (ref) => this.#cluster.roles.describe(ref));
+  }
+
+  apply(step: ReplicatedStep): Promise<void> {
+    const cluster = this.#cluster;
+    if ('nodes' in step) return this.#inject(step);
+    switch (step.do) {
+      case 'write':
+        return step.patient && !cluster.hasQuorum ? this.#keepWriting() : cluster.write();
+      case 'read':
+        return step.patient ? this.#readBesideStaleNode() : this.#read(cluster.liveness.patienceMs);
+      case 'startWriters':
+        return cluster.startLoad();
+      case 'wait':
+        return this.run.sleep(step.ms);
+      case 'heal':
+        return cluster.settle();
+      case 'replace':
+        return this.#replace(step.node);
+      case 'countCopies':
+        return this.#countCopies();
+      case 'compact':
+        return this.#compact();
+    }
+  }
+
+  async heal(): Promise<void> {
+    const [cluster, isNew] = [this.#cluster, this.run.step < 0];
+    if (isNew) await cluster.liveness.ready();
+    await cluster.heal();
+    if (isNew) await cluster.nodes.syncDisks(this.driver.nodes);
+    if (cluster.isWornOut) this.run.isReusable = false;
+  }
+
+  async #inject(step: FaultStep): Promise<void> {
+    const cluster = this.#cluster;
+    const nodes = await cluster.roles.named(step.nodes, cluster.hasQuorum ? this.run.settleMs / 2 : 1);
+    if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
+    await cluster.awaitRefill();
+    await inject({ ...step, nodes }, cluster);
+  }
+
+  /** A system may lower its quorum when a write times out, or once it has noticed the fault. The first write shows one, the last the other. */
+  async #keepWriting(): Promise<void> {
+    const [{ client, liveness }, watchMs] = [this.#cluster, longestOutageMs(this.driver)];
+    const writeAfter = (delayMs: number) =>
+      this.run.sleep(delayMs).then(() => client.write(watchMs - delayMs + liveness.patienceMs));
+    await Promise.all(Array.from({ length: 1 + LATER_WRITES }, (_, nth) => writeAfter((watchMs * nth) / LATER_WRITES)));
+  }
+
+  /** Tries to read for `ms`. The first try is watched for `firstMs`. */
+  async #read(ms: number, firstMs = ms): Promise<void> {
+    const endMs = performance.now() + ms;
+    let tries = 0;
+    await this.run.until(
+      () => this.#cluster.client.read(Math.max(tries++ === 0 ? firstMs : 1, endMs - performance.now())),
+      ms,
+    );
+  }
+
+  async #readBesideStaleNode(): Promise<void> {
+    const [{ run, driver }, cluster] = [this, this.#cluster];
+    const [{ patienceMs }, returned] = [cluster.liveness, cluster.nodes.running([...cluster.nodes.outages.disturbed])];
+    const ms = driver.freeze ? Math.max(run.settleMs / 8, 2 * patienceMs) : run.settleMs;
+    const endMs = performance.now() + ms;
+    const haveAnswered = async (): Promise<boolean> =>
+      driver.readNode === undefined || cluster.readNodes(returned, Math.max(1, endMs - performance.now()));
+    await run.waitFor('stale node', haveAnswered, ms);
+    // A client may turn to the stale node only once it has given up on the others.
+    await this.#read(4 * patienceMs, longestOutageMs(driver));
+    if (cluster.client.values.isOffered) await cluster.client.values.sample(patienceMs);
+  }
+
+  /** No design survives the loss of a disk beside any other fault, so the cluster is healthy before and after. */
+  async #replace(ref: string): Promise<void> {
+    const cluster = this.#cluster;
+    const { driver, run } = this;
+    const isPromised = driver.readNode ? run.isChecked('SC-11') : driver.notPromised?.['SC-11'] === undefined;
+    if (!isPromised || cannotRefill(driver) !== undefined) return;
+    await cluster.settle();
+    await cluster.awaitRefill();
+    const [node] = await cluster.roles.named([ref], 1);
+    if (node === undefined || node === (await cluster.roles.leader())) return;
+    await cluster.retire(node);
+    await cluster.replace(node);
+  }
+
+  async #countCopies(): Promise<void> {
+    const [cluster, since] = [this.#cluster, this.run.line];
+    await this.run.waitFor('copies', async () => {
+      await cluster.readNodes(cluster.nodes.running());
+      return missingCopies(this.driver, cluster.client.data, since) === undefined;
+    });
+  }
+
+  async #compact(): Promise<void> {
+    const { outages } = this.#cluster.nodes;
+    const isAllowed =
+      outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && outages.links.length === 0;
+    if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
+    await this.#cluster.write();
+    if (!this.run.isFailing) await this.run.retry('compact', () => this.driver.compact?.());
+  }
+}

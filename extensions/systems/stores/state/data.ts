@@ -1,0 +1,135 @@
+/**
+ * Tracks, from the history of a store, every write with its answer and what the latest reads have returned. The
+ * checkers use this state to find lost, stale and invented data, and scenarios use it to know how much has been
+ * written.
+ */
+
+import type { CheckContext, Follower, View } from '../../history/checker.ts';
+import type { Call, HistoryEvent, Reply } from '../../history/events.ts';
+import type { Answer } from '../driver/store.ts';
+import { ids } from '../workloads/ids.ts';
+import { workloads } from '../workloads/index.ts';
+import { type Copy, Dataset, type Write } from './dataset.ts';
+import { type Fetch, Fetches } from './fetches.ts';
+
+/** All that a write may answer. */
+export const answers: readonly Answer[] = ['ok', 'failed', 'unknown'];
+
+/** A read that lacks writes. That is a violation, but only later reads tell whether they are lost or it was stale. */
+export interface Gap {
+  readonly copy: Copy;
+  readonly writes: readonly Write[];
+  readonly line: number;
+  readonly step: number;
+}
+
+/** The writes and reads of a history, in all workloads of its driver. */
+export class Data implements View {
+  readonly ids = new Dataset(ids);
+  readonly sets: readonly Dataset[];
+  readonly fetches = new Fetches(this.ids);
+  acknowledged = 0;
+  /** The acknowledged write of an id that was sent last. */
+  newest: Write | undefined;
+  /** The write that the current event answers. */
+  written: Write | undefined;
+  /** The read that the current event answers, with the writes that are new in it. */
+  read: { readonly copy: Copy; readonly added: readonly Write[] } | undefined;
+  /** The value that the current event answers. */
+  fetched: Fetch | undefined;
+  /** The first one, where DU-1 is checked. */
+  gap: Gap | undefined;
+  /** What each method has thrown since it last answered. */
+  readonly errors = new Map<string, string>();
+  /** The methods that have acknowledged a write. */
+  readonly working = new Set<string>();
+  readonly #pending = new Map<number, readonly [Dataset, Write]>();
+
+  constructor(private readonly context: CheckContext) {
+    const offered = workloads.filter(({ needs }) => needs.every((name) => context.header.methods.includes(name)));
+    this.sets = offered.map((workload) => (workload === ids ? this.ids : new Dataset(workload)));
+  }
+
+  readonly follow: Follower = (event, line, call) => {
+    this.written = undefined;
+    this.read = undefined;
+    this.fetched = undefined;
+    if (event.type === 'call') this.#send(event, line);
+    if (event.type !== 'answer' || call === undefined) return;
+    const caller = call.node === undefined ? call.method : `${call.method} ${call.node}`;
+    if (event.error === undefined) this.errors.delete(caller);
+    else this.errors.set(caller, event.error);
+    if (event.value === 'ok') this.working.add(call.method);
+    if (call.method === 'readValue') this.#answerFetch(this.fetches.answer(call, event, line));
+    else if (!this.#answerWrite(event, line) && event.error === undefined) this.#answerRead(event, line, call);
+  };
+
+  /** Whether an id that was sent after a line is acknowledged. */
+  hasWrittenSince(line: number): boolean {
+    return (this.newest?.called ?? 0) > line;
+  }
+
+  /** What the last call of a method has thrown, to be appended to a sentence. */
+  thrownBy(method: string, node?: string): string {
+    const error = this.errors.get(node === undefined ? method : `${method} ${node}`);
+    return error === undefined ? '' : `; ${method}() threw: ${error}`;
+  }
+
+  #send(call: Call, line: number): void {
+    if (call.method === 'readValue') this.fetches.ask(call, line);
+    for (const set of this.sets) {
+      const change = set.workload.changeOf(call);
+      if (change !== undefined) this.#pending.set(line, [set, set.send(change, line)]);
+    }
+  }
+
+  #answerWrite({ call, value, error }: Reply, line: number): boolean {
+    const pending = this.#pending.get(call);
+    if (pending === undefined) return false;
+    const [set, write] = pending;
+    this.#pending.delete(call);
+    write.answer = error === undefined ? answers.find((each) => each === value) : 'unknown';
+    if (write.answer === undefined) throw new RangeError(`a write must answer one of ${answers.join(', ')}`);
+    this.written = write;
+    if (write.answer !== 'ok') return true;
+    this.acknowledged += 1;
+    set.markDue(write, line);
+    if (set === this.ids && !this.hasWrittenSince(call)) this.newest = write;
+    return true;
+  }
+
+  #answerRead(reply: Reply & HistoryEvent, line: number, { method, node }: Call): void {
+    const set = this.sets.find(({ workload }) => workload.readMethod(node) === method);
+    if (set === undefined) return;
+    const [copy, added] = [set.copy(node), set.read(node, reply, line)];
+    copy.atMs = reply.atMs;
+    this.read = { copy, added };
+    if (node !== undefined) return;
+    const { header, step } = this.context;
+    if (header.driver.monotonicReads === true)
+      for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line);
+    if (!this.#looksForGap) return;
+    const writes = copy.lacks();
+    if (writes.length > 0) this.gap = { copy, writes, line, step };
+  }
+
+  #answerFetch(fetch: Fetch): void {
+    const { write, state, called, answered } = fetch;
+    this.fetched = fetch;
+    if (this.#looksForGap && state === 'absent' && write.due < called)
+      this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };
+  }
+
+  get #looksForGap(): boolean {
+    return this.gap === undefined && this.context.header.driver.staleReads !== true && this.context.isChecked('DU-1');
+  }
+}
+
+/** The deletions that a read shows for the first time. A read that began before the key had its value shows none. */
+function deletionsIn({ dataset, held }: Copy, { removed = [], call }: Reply): readonly Write[] {
+  return removed.flatMap((item) => {
+    const last = dataset.latest.get(dataset.workload.keyOf(item));
+    if (last === undefined || last.item !== undefined || last.answer === 'failed' || held.has(last.key)) return [];
+    return (last.previous?.due ?? call) < call ? last : [];
+  });
+}

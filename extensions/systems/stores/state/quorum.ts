@@ -1,0 +1,123 @@
+/**
+ * Computes from a replicated store's declared quorum and the faults in force which nodes can have stored a write, and
+ * whether writes and reads must succeed now. Both the steps of a scenario and the checkers rely on these functions.
+ */
+
+import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
+import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
+import type { Replicated, Store } from '../driver/store.ts';
+import type { Outages } from './outages.ts';
+
+/** Whether any node takes writes. */
+export function isLeaderless({ fixedLeader, leader }: Replicated): boolean {
+  return fixedLeader === undefined && leader === undefined;
+}
+
+/** Whether the quorum may be a majority of the last membership, and not of all nodes. */
+export function isDynamic(driver: Replicated): boolean {
+  return driver.dynamicQuorum ?? isLeaderless(driver);
+}
+
+/** How many nodes may be down while writes must succeed. An election needs a majority, whatever the write quorum is. */
+export function toleratedOutages({ nodes, quorum, fixedLeader }: Replicated, size = nodes.length): number {
+  const voters = fixedLeader === undefined ? referenceWriteRules.quorumSize(size, 'MAJORITY') : 1;
+  return size - Math.max(quorum, voters);
+}
+
+/** Whether a node may stay behind. That is also so for a design that needs an operator's repair, if the repair does not work. */
+export function isLazy(driver: Pick<Replicated, 'lazyRepair' | 'unavailable'>): boolean {
+  return driver.lazyRepair === true || hasFailed('repair', driver);
+}
+
+/** Why no disk may be lost: in a lazy design it may hold the only copies of a write that a quorum of reads needs. */
+export function cannotRefill(driver: Store): string | undefined {
+  return isLazy(driver) && driver.repair === undefined
+    ? `the design repairs lazily; ${adviceFor(['repair'], driver)}`
+    : undefined;
+}
+
+/** Whether the kit learns when all nodes hold all data. Otherwise it can only wait for `settleMs`. */
+export function canSeeRefill(driver: Replicated): boolean {
+  return driver.repair !== undefined || (driver.readNode !== undefined && !isLazy(driver));
+}
+
+/** Whether the design keeps its data and goes on serving when one disk of a cluster at rest is damaged. */
+export function canLoseDisk(driver: Replicated): boolean {
+  return toleratedOutages(driver) > 0 && driver.quorum > 1 && cannotRefill(driver) === undefined;
+}
+
+/** The most nodes that can have stored a write sent at a line. Without a leader, the client may send it to each itself. */
+export function possibleHolders(driver: Replicated, outages: Outages, since?: number): readonly string[] {
+  const down = outages.downSince(since);
+  const able = outages.members.filter((node) => !down.some((each) => each.node === node));
+  if (outages.cuts.length === 0 || isLeaderless(driver)) return able;
+  const entries = able.filter((node) => node === driver.fixedLeader);
+  const groups = (entries.length > 0 ? entries : able).map((node) => outages.reachedFrom(node, able, since));
+  return groups.sort((one, other) => other.length - one.length)[0] ?? [];
+}
+
+/** Whether a write sent at a line can be on a quorum. */
+export function canReachQuorum(driver: Replicated, outages: Outages, since?: number): boolean {
+  if (outages.isFaultless) return true;
+  const acknowledged = possibleHolders(driver, outages, since).length;
+  return referenceWriteRules.loadSucceeds([{ acknowledged, quorum: driver.quorum }]);
+}
+
+/** Whether the last membership may have lost its majority, so that the nodes wait for each other or for an operator. */
+export function mayHaveLostMembership(driver: Replicated, outages: Outages): boolean {
+  return isDynamic(driver) && outages.disturbed.size > toleratedOutages(driver, outages.members.length);
+}
+
+function runningIn(outages: Outages): readonly string[] {
+  const down = outages.nodes('stopped', 'frozen');
+  return outages.members.filter((node) => !down.includes(node));
+}
+
+/** The running nodes that may lead, since they talk with enough others. */
+function ableToLead(driver: Replicated, outages: Outages): readonly string[] {
+  const running = runningIn(outages);
+  const size = outages.members.length;
+  return running.filter((leader) => {
+    const peers = running.filter((node) => !outages.isCut(leader, node) && !outages.isCut(node, leader));
+    return (driver.fixedLeader ?? leader) === leader && size - peers.length <= toleratedOutages(driver, size);
+  });
+}
+
+/** The running nodes that a partition has left without a quorum. Where the leader is fixed, no client depends on them. */
+export function cutOff(driver: Replicated, outages: Outages): readonly string[] {
+  const able = ableToLead(driver, outages);
+  return driver.fixedLeader === undefined ? runningIn(outages).filter((node) => !able.includes(node)) : [];
+}
+
+/** Whether the majority is connected, and hears nothing of the others. A bridge or a one-way link can keep elections going for ever. */
+function isCleanSplit(majority: readonly string[], outages: Outages): boolean {
+  return majority.every((one) =>
+    runningIn(outages).every((other) => {
+      const shouldBeCut = !majority.includes(other);
+      return outages.isCut(one, other) === shouldBeCut && outages.isCut(other, one) === shouldBeCut;
+    }),
+  );
+}
+
+/** Whether writes must succeed now. They only may where a node or a link is in doubt, or where elections may not end. */
+export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 'need not' {
+  if (outages.isFaultless) return 'must';
+  const able = ableToLead(driver, outages);
+  if (able.length === 0) return 'need not';
+  const canElect = driver.fixedLeader !== undefined || isCleanSplit(able, outages);
+  return canElect && !outages.isInDoubt && !mayHaveLostMembership(driver, outages) ? 'must' : 'may';
+}
+
+/**
+ * Whether reads must be answered now. Without a leader, a read may need more nodes than a write, as with an erasure
+ * code, so it is demanded only while a single node is away.
+ */
+export function mustAnswerReads(driver: Replicated, outages: Outages): boolean {
+  if (outlook(driver, outages) !== 'must') return false;
+  return !isLeaderless(driver) || outages.members.length - ableToLead(driver, outages).length <= 1;
+}
+
+/** How long writes are watched without a quorum. Systems that give up on their replicas commonly do so within ten seconds. */
+export function longestOutageMs({ writeTimeoutMs, settleMs }: Replicated): number {
+  return writeTimeoutMs ?? Math.min(settleMs, 12_000);
+}

@@ -1,0 +1,107 @@
+/**
+ * Random scenarios by swarm testing: each first draws a few faults, some roles and a size of the cluster, and then uses
+ * only those. A bug that needs one fault several times, or that another fault would repair, thus gets its chance.
+ */
+import * as fc from 'fast-check';
+import { offeredBy } from '../scenarios/faultSelection.ts';
+import type { DrawnScenario } from '../scenarios/kind.ts';
+import type { Replicated } from './driver/store.ts';
+import type { FaultStep } from './faults/fault.ts';
+import { faults } from './faults/index.ts';
+import { actionOf, besideLoneFaults, mixedActions, randomStep } from './faults/steps.ts';
+import { heal, rolesOf } from './goals/shorthands.ts';
+import type { NodeRef, ReplicatedStep } from './goals/step.ts';
+import { canSeeRefill, isDynamic } from './state/quorum.ts';
+
+/** A fault, what happens under it, and whether it ends before the next one begins. */
+interface Episode {
+  readonly fault: FaultStep;
+  readonly meanwhile: readonly ReplicatedStep[];
+  readonly overlaps: boolean;
+  readonly afterwards: readonly ReplicatedStep[];
+}
+
+function weighted<T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> {
+  return fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })));
+}
+
+/** The ways to choose the nodes of a fault. */
+function aimsAt(roles: NodeRef[], driver: Replicated): fc.Arbitrary<NodeRef[]>[] {
+  const some = (length: number) => fc.shuffledSubarray(roles, { minLength: length, maxLength: length });
+  const majority = Math.floor(roles.length / 2) + 1;
+  const sizes = [1, Math.max(1, roles.length - majority), majority, roles.length];
+  return [...sizes.map(some), fc.constant([driver.leader ? 'newLeader' : 'leader']), fc.constant(['lastStarted'])];
+}
+
+function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitrary<Episode> {
+  const only = (...steps: ReplicatedStep[]) => fc.constant(steps);
+  const wait = fc
+    .nat(Math.ceil(Math.min(1000, driver.settleMs / 20)))
+    .map((ms): ReplicatedStep[] => [{ do: 'wait', ms }]);
+  const write = only({ do: 'write' });
+  const canReplace = driver.replace && canSeeRefill(driver) && driver.nodes.length > 1;
+  return fc.record({
+    fault,
+    meanwhile: weighted(
+      [5, write],
+      [2, wait],
+      [2, only()],
+      [1, only({ do: 'read' })],
+      [driver.compact ? 1 : 0, only({ do: 'compact' })],
+    ),
+    overlaps: weighted([2, fc.constant(false)], [1, fc.constant(true)]),
+    afterwards: weighted(
+      [6, wait],
+      [5, write],
+      [4, only()],
+      [canReplace ? 1 : 0, only({ do: 'replace', node: 'follower1' })],
+    ),
+  });
+}
+
+/** @param mustRest for a system that would need an operator if a fault hit it while its membership changes. */
+function stepsOf(
+  episodes: readonly Episode[],
+  roles: readonly NodeRef[],
+  mustRest: boolean,
+): readonly ReplicatedStep[] {
+  const open: FaultStep[] = [];
+  const endOf = (fault: FaultStep): readonly ReplicatedStep[] => {
+    const { endedBy } = actionOf(fault);
+    if (endedBy === undefined) return [];
+    // By now, a role that moves may name another node.
+    return [
+      endedBy === 'heal'
+        ? heal
+        : { do: endedBy, nodes: fault.nodes.every((ref) => roles.includes(ref)) ? fault.nodes : roles },
+    ];
+  };
+  return episodes.flatMap(({ fault, meanwhile, overlaps, afterwards }) => {
+    if (mustRest) return [fault, ...meanwhile, heal];
+    open.push(fault);
+    const ending = overlaps ? open.splice(0, Math.max(0, open.length - 2)) : open.splice(0);
+    return [fault, ...meanwhile, ...ending.flatMap(endOf), ...(ending.length > 0 ? afterwards : [])];
+  });
+}
+
+/** Scenarios of at most `length` steps under load, with the faults that the driver has. */
+export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnScenario<ReplicatedStep>> {
+  const offered = mixedActions(offeredBy(driver, faults));
+  const actions = fc.array(weighted(...offered.map((action) => [action.weight, fc.constant(action)] as const)), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  const mustRest = isDynamic(driver) && driver.restoreQuorum === undefined;
+  const mixed = fc.constantFrom(driver.nodes.length, ...(driver.clusterSizes ?? [])).chain((size) => {
+    const roles = [...rolesOf({ nodes: { length: size } })];
+    return fc
+      .tuple(actions, fc.subarray(aimsAt(roles, driver), { minLength: 2 }))
+      .map(([chosen, aims]) => fc.oneof(...chosen.map((action) => randomStep(action, fc.oneof(...aims), size))))
+      .chain((fault) => fc.array(episode(driver, fault), { minLength: length, maxLength: length }))
+      .map((episodes) => ({
+        ...(size !== driver.nodes.length && { nodes: size }),
+        steps: [{ do: 'startWriters' } as const, ...stepsOf(episodes, roles, mustRest).slice(0, length)],
+      }));
+  });
+  return besideLoneFaults(mixed, offeredBy(driver, faults), driver);
+}

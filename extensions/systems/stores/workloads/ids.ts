@@ -1,0 +1,34 @@
+/**
+ * Defines the basic workload of every store: each write adds a new id (`w1`, `w2` and so on), and each read lists all
+ * ids. An acknowledged id that a later read lacks shows a lost write.
+ */
+
+import { wrongAnswer } from '../../history/answers.ts';
+import { valueFor } from './values.ts';
+import type { Workload } from './workload.ts';
+
+const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
+
+/** A set of ids that only grows. Every store has it. */
+export const ids: Workload = {
+  title: 'writes of new ids',
+  needs: [],
+  writeMethods: ['write'],
+  writers: 4,
+  writes(store) {
+    let count = 0;
+    return () => {
+      const id = `w${++count}`;
+      const send = () => (store.readValue ? store.write(id, valueFor(id, store)) : store.write(id));
+      return { method: 'write', args: [id], send };
+    };
+  },
+  readMethod,
+  async read(store, node) {
+    const answer: unknown = await (node === undefined ? store.read() : store.readNode?.(node));
+    if (Array.isArray(answer) && answer.every((id) => typeof id === 'string')) return answer;
+    throw wrongAnswer(readMethod(node), answer, 'an array of strings');
+  },
+  changeOf: ({ method, args: [id] = [] }) => (method === 'write' ? { key: String(id), item: String(id) } : undefined),
+  keyOf: (id) => id,
+};

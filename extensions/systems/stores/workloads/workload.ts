@@ -1,0 +1,37 @@
+import type { Call } from '../../history/events.ts';
+import type { Answer, Store } from '../driver/store.ts';
+
+/** What a write does: afterwards a read returns `item` for its key, or nothing. No item is written twice. */
+export interface Change {
+  readonly key: string;
+  readonly item: string | undefined;
+}
+
+/** A write that is ready to be sent. */
+export interface NextWrite {
+  readonly method: string;
+  readonly args: readonly string[];
+  send(): Promise<Answer> | undefined;
+  /** Gets the answer, or undefined if the kit has given up on it. */
+  onAnswer?(answer: Answer | undefined): void;
+}
+
+/** One sort of data. The checkers of `store/` serve all, since each key has one writer and each item is unique. */
+export interface Workload {
+  /** What it does, for the list of what was not tried. */
+  readonly title: string;
+  readonly needs: readonly (keyof Store)[];
+  /** The methods that write, in the order of their first use. */
+  readonly writeMethods: readonly string[];
+  /** How many clients write at once. */
+  readonly writers: number;
+  /** Gives the writes for one open system. */
+  writes(store: Store): () => NextWrite;
+  /** The method that reads as the application does, or the copy of a node. */
+  readMethod(node: string | undefined): string;
+  /** @throws DriverError for an answer of the wrong form. */
+  read(store: Store, node: string | undefined): Promise<readonly string[]>;
+  /** Undefined unless the call is one of its writes. */
+  changeOf(call: Call): Change | undefined;
+  keyOf(item: string): string;
+}
