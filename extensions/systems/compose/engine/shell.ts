@@ -6,9 +6,8 @@
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { type Duplex, PassThrough } from 'node:stream';
+import { shellWord } from '../../../../reports/shellWord.ts';
 import type { Container } from './connection.ts';
-
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
 export class Shell {
   readonly #lines: AsyncIterator<string>;
@@ -41,7 +40,7 @@ export class Shell {
   }
 
   async #run(script: string, args: readonly string[]): Promise<string> {
-    const command = ['sh', '-ec', script, 'sh', ...args].map(quoted).join(' ');
+    const command = ['sh', '-ec', script, 'sh', ...args].map(shellWord).join(' ');
     this.stream.write(`${command} </dev/null 2>&1; printf '\\n%s %s\\n' ${this.#endMark} $?\n`);
     const lines: string[] = [];
     for (let next = await this.#lines.next(); !next.done; next = await this.#lines.next()) {

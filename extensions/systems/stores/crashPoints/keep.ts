@@ -6,6 +6,7 @@
 import { isUtf8 } from 'node:buffer';
 import { chmodSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { shellWord } from '../../../../reports/shellWord.ts';
 import { Folder, type Image, pathsIn } from '../../../host/fileSystem/index.ts';
 import type { Program } from '../../../host/processes/host.ts';
 import { redact } from '../../../host/processes/secrets.ts';
@@ -29,15 +30,11 @@ function withoutSecrets(text: string): string {
   return redacted === text ? text : redacted.replaceAll('***', 'hidden-password');
 }
 
-function quoted(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
-}
-
 function commandOf({ name, folder }: KeptServer, { name: program, args, env, isUnprivileged }: Program): string {
   const variables = Object.entries({ HOME: folder, TMPDIR: folder, ...env }).flatMap(([key, value]) =>
     value === undefined ? [] : `${key}=${value}`,
   );
-  const words = ['env', ...variables, program, ...args].map((word) => quoted(withoutSecrets(String(word))));
+  const words = ['env', ...variables, program, ...args].map((word) => shellWord(withoutSecrets(String(word))));
   return `(cd "$work"/${name} && exec ${isUnprivileged ? '$unprivileged ' : ''}${words.join(' ')}) &\nservers="$servers $!"`;
 }
 
@@ -53,7 +50,7 @@ function scriptOf(servers: readonly KeptServer[], finding: readonly string[]): s
     '#!/bin/sh',
     ...comment.map((line) => `# ${line}`.trimEnd()),
     'set -e',
-    `work=${quoted(dirname(servers[0]?.folder ?? ''))}`,
+    `work=${shellWord(dirname(servers[0]?.folder ?? ''))}`,
     'mkdir -p "$(dirname "$work")"',
     'mkdir -m 711 "$work"',
     `trap 'kill -9 $servers 2>&- || :; wait; rm -rf "$work"' EXIT`,
