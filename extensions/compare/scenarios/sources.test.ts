@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { storedCapabilities } from '../../../../adapters/adapter.ts';
-import { seededFor } from '../../../../engine/scenarios/seeded.ts';
-import { turnOf } from '../../../../engine/scenarios/sources.ts';
-import { isUnfollowedSetting } from '../../../../engine/scenarios/swarm/settled.ts';
-import { monitorGroups } from '../../../../model/commands/inspected.ts';
-import { isUnmodelled } from '../../../../model/commands/kinds.ts';
-import { isDerivable } from '../../../../model/grammar/grammar.ts';
-import { profiles } from '../../../../model/profile.ts';
-import { type ComparedDrawing, comparisonSources } from '../../../compare/scenarios/sources.ts';
+import { storedCapabilities } from '../../../adapters/adapter.ts';
+import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { turnOf } from '../../../engine/scenarios/sources.ts';
+import { isUnfollowedSetting } from '../../../engine/scenarios/swarm/settled.ts';
+import { monitorGroups } from '../../../model/commands/inspected.ts';
+import { isUnmodelled } from '../../../model/commands/kinds.ts';
+import { isDerivable } from '../../../model/grammar/grammar.ts';
+import { profiles } from '../../../model/profile.ts';
+import { type ComparedDrawing, comparisonSources } from './sources.ts';
 
 const capabilities = new Set(storedCapabilities);
 const options = { profile: profiles['documented-3.4'], suite: 'replication', length: 60, capabilities, isDense: true };

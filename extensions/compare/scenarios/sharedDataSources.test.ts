@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { carriesOut } from '../../../../adapters/adapter.ts';
-import { seededFor } from '../../../../engine/scenarios/seeded.ts';
-import { turnOf } from '../../../../engine/scenarios/sources.ts';
-import { profiles } from '../../../../model/profile.ts';
-import { snapshotParts } from '../../../../model/snapshot/commands.ts';
-import { comparisonSources } from '../../../compare/scenarios/sources.ts';
-import { sharedDataAbilities } from '../../sharedData/stepped/abilities.ts';
+import { carriesOut } from '../../../adapters/adapter.ts';
+import { seededFor } from '../../../engine/scenarios/seeded.ts';
+import { turnOf } from '../../../engine/scenarios/sources.ts';
+import { profiles } from '../../../model/profile.ts';
+import { snapshotParts } from '../../../model/snapshot/commands.ts';
+import { sharedDataAbilities } from '../../simulation/sharedData/stepped/abilities.ts';
+import { comparisonSources } from './sources.ts';
 
 const options = {
   ...sharedDataAbilities,
