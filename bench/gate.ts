@@ -6,8 +6,8 @@ import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { usableCores } from '../adapters/cores.ts';
 import { UsageError } from '../cli/errors.ts';
-import { alignedTable, numeric } from '../cli/table.ts';
 import { GIB } from '../extensions/simulation/supervisor/memory.ts';
+import { alignedTable, numeric } from '../reports/alignedTable.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn, thisClone } from './usage.ts';
 

@@ -2,8 +2,8 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../cli/errors.ts';
 import { exits } from '../cli/exits.ts';
-import { alignedTable, numeric } from '../cli/table.ts';
 import { countOf, grouped } from '../model/util/lists.ts';
+import { alignedTable, numeric } from '../reports/alignedTable.ts';
 
 /** The ways to look for a bug: by search alone, or with the fixtures of fixed bugs first. */
 export const ways = ['compare', 'certify', 'compare+fixtures', 'certify+fixtures'] as const;

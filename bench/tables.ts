@@ -1,4 +1,4 @@
-import { alignedTable, numeric } from '../cli/table.ts';
+import { alignedTable, numeric } from '../reports/alignedTable.ts';
 import type { BenchDocument, Ratio } from './document.ts';
 import type { CommandTime } from './wholeCommands.ts';
 

@@ -1,12 +1,12 @@
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
 import { groupsOf, type SoundnessResult } from '../engine/selfCheck/soundness.ts';
+import { alignedTable } from '../reports/alignedTable.ts';
 import { plain } from '../reports/text.ts';
 import { type Context, print } from './context.ts';
 import { exits } from './exits.ts';
 import { namedAmong } from './names.ts';
 import type { DrawOptions, OutputOptions, ProfileOptions } from './options.ts';
 import { progressLine } from './progress.ts';
-import { alignedTable } from './table.ts';
 import { judgeAsOrdered } from './threads/mutantOrders.ts';
 import { type JobsOptions, mapInThreads, threadCount } from './threads/threads.ts';
 

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
 import { listText } from '../../reports/cases/text.ts';
@@ -13,7 +14,6 @@ import { exits } from '../exits.ts';
 import { expectOnly, UNLIMITED_RUNS } from '../options.ts';
 import { SearchProgress } from '../progress.ts';
 import { type ReportingOptions, reportingOptions } from '../reporting.ts';
-import { alignedTable } from '../table.ts';
 import { searchTime } from '../timeBudget.ts';
 import { lastViolations, searchAfter } from './history.ts';
 import { followSearch, publishRecord } from './publish.ts';

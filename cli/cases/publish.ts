@@ -1,7 +1,9 @@
 /** What the user sees of a search on a target with its own kind of case, while it runs and when it has ended. */
 import { join } from 'node:path';
 import { type CasePlace, type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import type { HistoryPlaces } from '../../reports/cases/histories.ts';
+import { incidentTables } from '../../reports/cases/incidents.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
 import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
@@ -15,7 +17,6 @@ import { exitOf } from '../exits.ts';
 import { UNLIMITED_RUNS } from '../options.ts';
 import type { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions } from '../reporting.ts';
-import { alignedTable } from '../table.ts';
 import { colorsOf } from '../terminal.ts';
 
 const phaseWords = {
@@ -88,6 +89,7 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
   if (quiet) return verdict;
   return [
     colors.bold(wrapped(plain(report.headline), 0)),
+    ...incidentTables(report).map((table) => alignedTable(...table)),
     ...report.findings.map((each) =>
       verbose || ['violation', 'unconfirmed', 'untried'].includes(each.status)
         ? findingText(each)

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { worstOf } from '../../properties/questions/index.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import { type ReplayedCase, replayCase } from '../../reports/cases/replay.ts';
 import { caseTables } from '../../reports/cases/text.ts';
 import { plain } from '../../reports/text.ts';
@@ -11,7 +12,6 @@ import { type Io, print } from '../context.ts';
 import { exitOf, exits } from '../exits.ts';
 import { expectOnly, type OutputOptions } from '../options.ts';
 import { SearchProgress } from '../progress.ts';
-import { alignedTable } from '../table.ts';
 import { withSession } from './session.ts';
 import { type CaseTargetEntry, nameAfterScheme } from './targets.ts';
 

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type CampaignResult, gateVerdict, type PropertyResult } from '../../engine/index.ts';
 import { lackText } from '../../properties/prerequisites.ts';
+import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { cyclesIn } from '../../reports/cycles.ts';
 import { sightOf } from '../../reports/deviations.ts';
@@ -22,7 +23,6 @@ import { testedSubjectLines, wouldCatchLines } from '../../reports/subjects.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
-import { alignedTable, numeric } from '../table.ts';
 import { type Colors, section, wrappedCommand } from '../terminal.ts';
 
 const columns = ['property', 'level', 'verdict', ...numeric('exercised'), 'clauses', 'promise'];

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check, Finding } from '../../adapters/check.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withSession } from '../cases/session.ts';
@@ -13,7 +14,6 @@ import { closedOnInterrupt } from '../interrupt.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile, withTarget } from '../options.ts';
 import { announced } from '../progress.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
-import { alignedTable } from '../table.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';

@@ -6,12 +6,12 @@ import { allScopes } from '../../extensions/explore/cli/order.ts';
 import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
 import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
+import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { progressLine } from '../progress.ts';
-import { alignedTable, numeric } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 import { integerValue, profileValue } from '../values.ts';
 

@@ -8,6 +8,7 @@ import { propertiesOf } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
 import { clausesOfSubjects, isBaseSuite } from '../../properties/subjects.ts';
+import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { type Case, needsOf } from '../../reports/expectations/cases.ts';
 import { drawnExercises, isDrawn } from '../../reports/expectations/exercises/drawn.ts';
 import { exercises } from '../../reports/expectations/exercises/exercises.ts';
@@ -25,7 +26,6 @@ import { type OutputOptions, withDrawing, withFormat, withProfile } from '../opt
 import { chosenMutants, type PlantOptions } from '../plantedFaults.ts';
 import { progressLine } from '../progress.ts';
 import { narrowed, type SelectOptions, withSelection } from '../selecting.ts';
-import { alignedTable, numeric } from '../table.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import { expectAsOrdered } from '../threads/caseOrders.ts';
 import { mapInThreads, threadCount, withJobs } from '../threads/threads.ts';

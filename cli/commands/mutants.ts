@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
 import type { Mutant } from '../../adapters/mutants/catalog.ts';
 import type { MutantReport, MutantResult } from '../../engine/selfCheck/mutation.ts';
+import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, withDrawing, withFormat, withProfile } from '../options.ts';
 import { chosenMutants, type PlantOptions, plant } from '../plantedFaults.ts';
 import { judgeVariants, listVariants } from '../soundVariants.ts';
-import { alignedTable, numeric } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 
 type MutantsOptions = OutputOptions & PlantOptions & { readonly list?: true; readonly sound?: true };

@@ -4,6 +4,7 @@ import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import { isCycle } from '../../properties/incidents.ts';
 import { worstOf } from '../../properties/questions/index.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import { stackLines } from '../../reports/stacks.ts';
 import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';
@@ -17,7 +18,6 @@ import { exitOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
 import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
-import { alignedTable } from '../table.ts';
 import { parseTarget } from '../targets/registry.ts';
 import { integerValue, profileValue } from '../values.ts';
 

@@ -3,11 +3,11 @@ import { type ClauseCoverage, coverage } from '../../fixtures/coverage.ts';
 import { allProperties, properties } from '../../properties/catalog.ts';
 import { incidentProperties } from '../../properties/incidents.ts';
 import type { Property } from '../../properties/questions/index.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import { basisText } from '../../reports/basis.ts';
 import { type Context, print } from '../context.ts';
 import { unknownName } from '../names.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
-import { alignedTable } from '../table.ts';
 
 type SpecOptions = OutputOptions & { readonly coverage?: true };
 

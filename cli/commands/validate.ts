@@ -2,13 +2,13 @@ import type { Command } from 'commander';
 import type { ReadOptions } from '../../adapters/clusterSnapshotFile/read.ts';
 import { isPlaced, lineOf, type PlacedFlaw } from '../../adapters/documents/document.ts';
 import { DataError, messageOf } from '../../fixtures/errors.ts';
+import { alignedTable } from '../../reports/alignedTable.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exitOfError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { checkFile } from '../files/checkFile.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
-import { alignedTable } from '../table.ts';
 
 /** What one file is, or what is wrong with it; a file may have several flaws. */
 type Validated =

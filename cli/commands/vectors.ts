@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { checkVectors, type VectorsReport } from '../../reports/recordings/vectors/checkVectors.ts';
 import { decisionsOf } from '../../reports/recordings/vectors/decisions.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
-import { alignedTable, numeric } from '../table.ts';
 
 type VectorsOptions = OutputOptions & ProfileOptions;
 

@@ -5,6 +5,8 @@
 
 import { parse } from 'node:path';
 import { test } from 'vitest';
+import { alignedTable } from '../../reports/alignedTable.ts';
+import { incidentTables } from '../../reports/cases/incidents.ts';
 import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
 import { findingText, listTexts } from '../../reports/cases/text.ts';
@@ -42,6 +44,7 @@ export function conformance({ system, replayTarget, out: given, ...options }: Sy
     const findings = report.findings.filter(({ status }) => status === 'violation').map(findingText);
     const text = [
       plain(report.headline),
+      ...incidentTables(report).map((table) => alignedTable(...table)),
       ...findings,
       ...listTexts(report),
       ...report.facts.map((line) => plain(line)),

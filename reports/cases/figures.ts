@@ -63,8 +63,9 @@ export function faultLine({ faults }: Totals): string {
 /** What the target says that no case tries, and the faults and outages that the histories lack. */
 export function notTriedIn(
   { notTried = [], faults = [] }: Pick<CaseRecord, 'notTried' | 'faults'>,
-  { totals, goals }: CaseResult,
+  { totals, goals, bailed }: CaseResult,
 ): readonly string[] {
+  if (bailed) return ['all that would have come after the first violation (see --bail)'];
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
   const ms = totals?.longestOutageMs;
   const extras = goals.filter(({ obstacle }) => obstacle === EXTRA_NOT_RUN).length;

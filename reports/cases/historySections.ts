@@ -1,9 +1,10 @@
 /** The parts of `report.html` that come from histories. */
-import type { Citation, Claim, Evidence, RunSummary, Totals } from '../../engine/search/index.ts';
-import { sumOf } from '../../model/util/lists.ts';
+import type { Citation, Claim, Cost, Evidence, Incident, RunSummary, Totals } from '../../engine/search/index.ts';
+import { distinctBy, sumOf } from '../../model/util/lists.ts';
 import { type Content, folded, html, table } from '../html/markup.ts';
 import { amount, citationText, durationText, figure } from './figures.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
+import { incidentsIn, incidentTables } from './incidents.ts';
 import { latencyPlot } from './plot.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { eventTable, LOST_FILE, scenarioTable } from './text.ts';
@@ -53,12 +54,15 @@ export function proofSection(report: CaseReport, { scenario: { proof }, folder }
     <div class="proof">${table('Evidence', heads, stressed)}</div><p class="soft">Lines of ${linked(report, proof)}.${lost}</p>`;
 }
 
+/** A sentence with the events that it cites. */
+export function evidenceBlock(report: CaseReport, { situation, file, lines, events }: Evidence): Content {
+  const source = html`<p class="soft">From ${linked(report, { file }, `${file}:${lines.join(',')}`)}</p>`;
+  return html`<div class="proof fact"><p><b>${situation}</b></p>${events && table('Events', ...eventTable(events))}${source}</div>`;
+}
+
 /** The facts of each fixed scenario. Each fact opens to the events that it cites. */
 export function claimList(report: CaseReport): Content {
-  const fact = ({ situation, file, lines, events }: Evidence): Content => {
-    const source = html`<p class="soft">From ${linked(report, { file }, `${file}:${lines.join(',')}`)}</p>`;
-    return html`<div class="proof fact"><p><b>${situation}</b></p>${events && table('Events', ...eventTable(events))}${source}</div>`;
-  };
+  const fact = (evidence: Evidence): Content => evidenceBlock(report, evidence);
   const item = ({ bug, evidence }: Claim): Content =>
     evidence.length === 0
       ? html`<p>${bug}</p>`
@@ -103,5 +107,31 @@ export function errorSection({ errors }: Totals): Content {
   return (
     rows.length > 0 &&
     html`<h2>Errors that the driver threw</h2><p class="soft">Errors are expected while nodes start or have a fault.</p>${table('Errors', ['times', 'error'], rows)}`
+  );
+}
+
+function runOf({ evidence }: Cost, summaries: readonly RunSummary[]): RunSummary | undefined {
+  const last = Math.max(...evidence.lines);
+  return summaries.find(({ file, lines: [from = 0, to = 0] }) => file === evidence.file && from <= last && last <= to);
+}
+
+/** The table of `report.html`. Each row opens to the plots and the events of its worst cases. */
+export function incidentSection(report: CaseReport): Content {
+  const [heads = [], rows = []] = incidentTables(report)[0] ?? [];
+  const spans = (cells: readonly string[]): Content => cells.map((cell) => html`<span>${cell}</span>`);
+  const row = (incident: Incident, nth: number): Content => {
+    const measured = incident.costs.filter(({ harm }) => harm >= 0);
+    const runs = measured.flatMap((cost) => runOf(cost, report.record.result.summaries ?? []) ?? []);
+    const plots = distinctBy(runs, ({ file, lines }) => `${file} ${lines}`).map((run) =>
+      latencyPlot(`Latency in "${run.name}".`, [run]),
+    );
+    const proofs = measured.map(({ evidence }) => evidenceBlock(report, evidence));
+    return html`<details><summary>${spans(rows[nth] ?? [])}</summary>${plots}${proofs}</details>`;
+  };
+  return (
+    rows.length > 0 &&
+    html`<section class="incidents" aria-label="What happened, and what it cost">
+    <div class="heads">${spans(heads)}</div>${incidentsIn(report).map(row)}
+    <p class="soft">Each cell shows the worst case that clients saw. A row opens to its plot and its evidence.</p></section>`
   );
 }

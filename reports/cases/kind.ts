@@ -87,7 +87,10 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notSelected?: readonly ListedProperty[];
   /** What no case tries, each with its reason or remedy. */
   readonly notTried?: readonly string[];
-  /** What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are. */
+  /**
+   * What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are,
+   * but one that begins with `The fault NAME` only if that fault has come.
+   */
   readonly notes?: readonly string[] | undefined;
   /** The faults that its cases may have. Those that no history shows were not tried either. */
   readonly faults?: readonly ListedFault[];

@@ -12,6 +12,7 @@ import {
   errorSection,
   figureTiles,
   hitSection,
+  incidentSection,
   overviewPlot,
   proofSection,
   scenarioSection,
@@ -36,12 +37,14 @@ const MOST_OPEN_EVENTS = 60;
 /** `report.html`. */
 export function casePage(report: CaseReport): string {
   const { record, verdict, headline, verdictLine, findings } = report;
-  const { totals, summaries = [] } = record.result;
+  const { summaries = [] } = record.result;
+  const { totals } = report;
   const inTiles = totals ? writeLines(totals) : [];
   const lines = runLines(report).filter((line) => !inTiles.includes(line));
   const sections = [
-    totals && figureTiles(totals),
+    incidentSection(report),
     findings.map((each) => section(report, each)),
+    totals && figureTiles(totals),
     keptSection(keptGroups(report)),
     claimList(report),
     limitLists(report).map((list) => listOverview(...list)),
@@ -71,7 +74,7 @@ function propertySection(report: CaseReport): Markup {
 }
 
 function section(report: CaseReport, finding: ReportedFinding): Markup {
-  const { heading, status, expected, failure, about, scenario, command: line } = finding;
+  const { heading, status, expected, failure, about, scenario, command: line, promotion } = finding;
   const [seen, ...log] = failure.message.split('\n');
   const steps = [
     ...setupLines(scenario).map((text) => html`<p>${text}</p>`),
@@ -83,7 +86,8 @@ function section(report: CaseReport, finding: ReportedFinding): Markup {
   return html`<section class="finding"><h2>${heading}</h2>
     <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${seen}</p></div>
     ${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}${steps.length > 0 && (status === 'violation' ? html`<h3>Steps</h3>${steps}` : folded('Steps', steps))}
-    <h3>Reproduce</h3><p class="soft">${about}</p>${command({ purpose: 'See it again', line })}</section>`;
+    <h3>Reproduce</h3><p class="soft">${about}</p>${command({ purpose: 'See it again', line })}
+    ${promotion !== undefined && command({ purpose: 'Keep it as a regression test', line: promotion })}</section>`;
 }
 
 /** Time runs down, with a column for each lane. */

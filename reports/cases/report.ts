@@ -9,7 +9,9 @@ import {
   failedFirst,
   findingStatuses,
   NOT_BROUGHT_ABOUT,
+  type Totals,
 } from '../../engine/search/index.ts';
+import { sumOf } from '../../model/util/lists.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
@@ -39,6 +41,8 @@ export interface ReportedFinding extends CaseFinding<DescribedCase> {
   readonly about: string;
   /** The line for a shell that replays it. */
   readonly command: string;
+  /** The line that keeps it as a regression test. A stored history has no system to run that on. */
+  readonly promotion: string | undefined;
 }
 
 /** A record with its verdicts, in words. Its properties include those that are not checked. */
@@ -49,6 +53,8 @@ export interface CaseReport extends CaseSetting, CaseVerdict {
   /** The verdict in a few words, for the last line of a terminal. */
   readonly verdictLine: string;
   readonly extent: string;
+  /** Those of the record, but `lost` counts each finding once, and not again for each run that has repeated it. */
+  readonly totals: Totals | undefined;
   /** Sentences with the date, the versions and the counts, if the target records histories. */
   readonly facts: readonly string[];
   readonly notTried: readonly string[];
@@ -84,6 +90,8 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
   const extent = kind.extent?.(result, record) ?? extentText(record, stepNoun);
   const subjects = subjectVerdicts(record, properties);
   const cause = causeOfUnknown(verdict.properties, result);
+  const lost = sumOf(result.findings.map(({ scenario }) => scenario.proof?.lost?.length ?? 0));
+  const totals = result.totals && { ...result.totals, lost };
   return {
     ...verdict,
     properties,
@@ -93,19 +101,26 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     headline: caseHeadline(record, { verdict: verdict.verdict, properties, subjects, cause }),
     verdictLine: verdict.verdict === 'unknown' ? `unknown: ${cause}` : verdictLine(verdict, record, subjects),
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
-    facts: result.totals
+    totals,
+    facts: totals
       ? [
-          dateLine(result.totals, record),
-          ...writeLines(result.totals),
-          faultLine(result.totals),
+          dateLine(totals, record),
+          ...writeLines(totals),
+          faultLine(totals),
           ...gridFacts(result.summaries),
-          ...(record.notes ?? []),
+          ...notesOf(record, totals),
         ]
       : [],
     notTried: notTriedIn(record, result),
     subjects,
     findings: reportedFindings(record, out, stepNoun),
   };
+}
+
+/** A note about a fault says nothing of a run without that fault. */
+function notesOf({ notes = [], faults = [] }: CaseRecord, totals: Totals): readonly string[] {
+  const unused = faults.filter(({ name }) => !totals.faults.some((each) => each.name === name));
+  return notes.filter((note) => !unused.some(({ name }) => note.startsWith(`The fault ${name} `)));
 }
 
 function extentText({ result: { goals, runs, steps, summaries, totals }, seed }: CaseRecord, noun: string): string {
@@ -206,6 +221,7 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
           ? ['certify', '--target', `recording:${out}`, '--out', out]
           : ['replay', path, '--target', target],
       ),
+      promotion: target.startsWith('recording:') ? undefined : kitCommand(['promote', path]),
     };
   });
 }

@@ -1,12 +1,14 @@
 /** The forms in which shards and `report.json` store what histories show. */
 import {
   type CallSeries,
+  type Cost,
   type Counted,
   callOutcomes,
   type Evidence,
   type FaultBand,
   type GridCell,
   type Hit,
+  type Incident,
   purposes,
   type RunPlot,
   type RunSummary,
@@ -62,6 +64,12 @@ export const evidenceSchema = open<Evidence>({
   events: optional(listOf(record({ line: count, atMs: number, text: words }))),
 });
 
+const incident = open<Incident>({
+  happened: words,
+  times: count,
+  costs: listOf(open<Cost>({ column: words, text: words, harm: number, evidence: evidenceSchema })),
+});
+
 /** See {@link Totals}. */
 export const totalsSchema = open<Totals>({
   began: words,
@@ -76,6 +84,7 @@ export const totalsSchema = open<Totals>({
   errors: counted,
   readBack: optional(count),
   hits: optional(listOf(open<Hit>({ fault: words, target: words, isIdle: flag, times: count }))),
+  incidents: optional(listOf(incident)),
 });
 
 const listedRunMembers = { name: words, purpose: oneOf(purposes), outcome: oneOf(runOutcomes), ...citation };

@@ -9,6 +9,7 @@ import { subjectExtent } from '../subjects.ts';
 import { codeBlock, markdown, markdownTable, plain } from '../text.ts';
 import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
+import { incidentTables } from './incidents.ts';
 import type { CaseDescription, ListedProperty } from './kind.ts';
 import type { CaseRecord } from './record.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
@@ -198,6 +199,7 @@ export function caseMarkdown(report: CaseReport): string {
   const hits = hitTable(report.record.faults, report.record.result.totals?.hits);
   const blocks = [
     `# ${markdown(report.headline)}`,
+    ...incidentTables(report).map(tableMarkdown),
     ...runLines(report).map(markdown),
     ...report.findings.map((each) =>
       findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
@@ -220,7 +222,7 @@ export function runLines({ verdict, verdictLine, extent, facts }: CaseReport): r
 
 /** A finding as Markdown. */
 export function findingMarkdown(finding: ReportedFinding): string {
-  const { heading, expected, failure, about, scenario, command } = finding;
+  const { heading, expected, failure, about, scenario, command, promotion } = finding;
   const inBlock = (lines: readonly string[]): string =>
     codeBlock(
       'text',
@@ -238,6 +240,7 @@ export function findingMarkdown(finding: ReportedFinding): string {
     '### Reproduce',
     markdown(about),
     codeBlock('sh', [command]),
+    ...(promotion === undefined ? [] : ['Keep it as a regression test:', codeBlock('sh', [promotion])]),
     ...(scenario.logs ?? []).flatMap(({ name, text }) => [
       `### ${markdown(logTitle(name))}`,
       codeBlock('text', text.split('\n')),

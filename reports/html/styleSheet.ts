@@ -43,6 +43,11 @@ summary { padding: 3px 0; cursor: pointer; }
 .tiles { display: flex; flex-wrap: wrap; gap: 0 8px; }
 .tiles p { flex: 1 0 110px; padding: 6px 12px; border-radius: 4px; background: var(--tone); font-size: 13px; }
 .tiles b { display: block; font-size: 1.3rem; }
+.incidents { margin: 16px 0; }
+.incidents .heads, .incidents summary { display: grid; grid-auto-flow: column; grid-template-columns: minmax(0, 1.6fr); grid-auto-columns: minmax(0, 1fr); gap: 12px; padding: 4px 0; border-bottom: 1px solid var(--rule); font-size: 14px; }
+.incidents .heads { color: var(--soft); font-size: 13px; font-weight: bold; }
+.incidents summary span:first-child::before { content: "\\25B8  "; color: var(--soft); }
+.incidents [open] > summary span:first-child::before { content: "\\25BE  "; }
 .fact { margin: 8px 0 8px 4px; padding-left: 16px; border-left: 2px solid var(--rule); }
 .proof td:nth-child(2) { width: 1%; white-space: nowrap; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }

@@ -1,5 +1,5 @@
 /** What a target that records histories tells of its runs, as plain JSON. Sums stay small however long a search takes. */
-import { distinctBy } from '../../../model/util/lists.ts';
+import { distinctBy, grouped, sumOf } from '../../../model/util/lists.ts';
 import type { GridCell } from './grid.ts';
 
 /** Why a case is run. To `confirm` a failure that must recur, or to `replay` any other, it starts on a fresh target. */
@@ -46,6 +46,25 @@ export interface Hit {
   readonly times: number;
 }
 
+/** One cost of an incident, such as the writes that were lost. It is a cell of the table with which a report begins. */
+export interface Cost<Proof = Evidence> {
+  /** The head of its column. */
+  readonly column: string;
+  readonly text: string;
+  /** Of several costs in one cell the greatest is shown. 0 is no harm, and -1 says that it was not measured. */
+  readonly harm: number;
+  /** The events that show it. */
+  readonly evidence: Proof;
+}
+
+/** Something that has happened to the target, such as `the leader crashed`, with the worst that it has cost. */
+export interface Incident<Proof = Evidence> {
+  readonly happened: string;
+  readonly times: number;
+  /** The gravest column comes first. */
+  readonly costs: readonly Cost<Proof>[];
+}
+
 /** The figures of one run, or of many. */
 export interface Totals {
   /** As ISO 8601 writes them. */
@@ -66,6 +85,8 @@ export interface Totals {
   readonly readBack?: number;
   /** Of the scenarios that have passed. Each has the highest count that any one system has reached. */
   readonly hits?: readonly Hit[];
+  /** Of the search itself, without the runs that repeat or shrink a finding. */
+  readonly incidents?: readonly Incident[];
 }
 
 /** What became of a call, in the order in which a plot draws them. */
@@ -132,6 +153,18 @@ export function highestHits(hits: readonly Hit[]): readonly Hit[] {
   return distinctBy(mostFirst, keyOf).sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
 }
 
+/** One incident for each thing that has happened, with the worst cost in each column. */
+export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
+  return [...grouped(all, ({ happened }) => happened)].slice(0, MOST_NAMES).map(([happened, same]) => {
+    const columns = grouped(
+      same.flatMap(({ costs }) => costs),
+      ({ column }) => column,
+    );
+    const costs = [...columns.values()].map((own) => own.reduce((one, other) => (other.harm > one.harm ? other : one)));
+    return { happened, times: sumOf(same.map(({ times }) => times)), costs };
+  });
+}
+
 /** The figures of both. */
 export function sumTotals(one: Totals | undefined, other: Totals): Totals {
   if (one === undefined) return other;
@@ -148,6 +181,9 @@ export function sumTotals(one: Totals | undefined, other: Totals): Totals {
     errors: sumCounted([...one.errors, ...other.errors]),
     ...((one.readBack ?? other.readBack) !== undefined && { readBack: (one.readBack ?? 0) + (other.readBack ?? 0) }),
     ...((one.hits ?? other.hits) && { hits: highestHits([...(one.hits ?? []), ...(other.hits ?? [])]) }),
+    ...((one.incidents ?? other.incidents) && {
+      incidents: worstIncidents([...(one.incidents ?? []), ...(other.incidents ?? [])]),
+    }),
   };
 }
 

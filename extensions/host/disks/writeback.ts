@@ -20,5 +20,5 @@ export function writebackNote(): string {
   const values = SETTINGS.flatMap((name) =>
     unlessGone(() => [`vm.${name}=${readFileSync(`/proc/sys/vm/${name}`, 'utf8').trim()}`]),
   );
-  return `A power loss takes only what the host has not written back. Its settings: ${values.join(', ') || 'unknown'}.`;
+  return `The fault power takes only what the host has not written back. Its settings: ${values.join(', ') || 'unknown'}.`;
 }

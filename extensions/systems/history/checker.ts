@@ -3,7 +3,7 @@
  * through which it reports. A checker has no clock and calls no driver, so a stored history gives the same results.
  */
 
-import type { GridCell, Hit } from '../../../engine/search/index.ts';
+import type { Cost, GridCell, Hit } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** A broken promise. */
@@ -26,6 +26,12 @@ export interface Violation {
   readonly precedence?: number;
   /** Where a step tries many faults in turn: the steps that try only the one that has failed. */
   readonly steps?: readonly { readonly do: string }[];
+}
+
+/** The lines that show a cost, and a sentence about them if the cell's text does not say enough. */
+export interface CostProof {
+  readonly lines: readonly number[];
+  readonly sentence?: string;
 }
 
 /** Takes the next event. An answer comes with its call. Values from a file are untrusted: validate them, or throw. */
@@ -69,6 +75,8 @@ export interface CheckContext {
   readBack(writes: number): void;
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
+  /** Adds one occurrence to a row of the table with which the report begins. It counts whether or not the scenario passes. */
+  incident(happened: string, costs: readonly Cost<CostProof>[]): void;
   /** Says what became of a fault at one request. */
   cell(cell: GridCell): void;
 }

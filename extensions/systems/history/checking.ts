@@ -1,6 +1,6 @@
 /** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
-import { addCell, type GridCell, type Hit } from '../../../engine/search/index.ts';
-import type { CheckContext, Checker, Follower, View, Violation } from './checker.ts';
+import { addCell, type Cost, type GridCell, type Hit, type Incident } from '../../../engine/search/index.ts';
+import type { CheckContext, Checker, CostProof, Follower, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** An entry of the timeline. */
@@ -30,6 +30,7 @@ export interface Observations {
   /** The sentences for the certificate, each with its lines. */
   readonly facts: Map<string, readonly number[]>;
   readonly hits: Hit[];
+  readonly incidents: Incident<CostProof>[];
   readBack: number;
 }
 
@@ -43,6 +44,7 @@ export function noObservations(): Observations {
     cells: new Map(),
     facts: new Map(),
     hits: [],
+    incidents: [],
     readBack: 0,
   };
 }
@@ -163,6 +165,10 @@ export class Checking implements CheckContext {
   note(lane: string, text: string, fault?: TimelineEvent['fault']): void {
     const atMs = Math.round(this.#nowMs - this.#beganMs);
     this.#seen.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
+  }
+
+  incident(happened: string, costs: readonly Cost<CostProof>[]): void {
+    this.#seen.incidents.push({ happened, times: 1, costs });
   }
 
   cell(cell: GridCell): void {

@@ -3,8 +3,8 @@
  * events that prove each violation, in words. It uses only the events, so a stored history gives the same report.
  */
 
-import type { EventInWords, RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
-import { highestHits, sumCounted } from '../../../engine/search/index.ts';
+import type { EventInWords, Incident, RunPlot, RunSummary, Totals } from '../../../engine/search/index.ts';
+import { highestHits, sumCounted, worstIncidents } from '../../../engine/search/index.ts';
 import { figure } from '../../../reports/cases/figures.ts';
 import type { FailureProof } from '../../../reports/cases/kind.ts';
 import { clip } from '../../../reports/text.ts';
@@ -116,7 +116,7 @@ export class Journal {
   }
 
   /** Tells the events that were not told yet. */
-  account({ violations, cells, facts, hits, readBack }: Observations): Account {
+  account({ violations, cells, facts, hits, incidents, readBack }: Observations): Account {
     const entries = this.#entries.slice(this.#told.entries);
     const first = this.#told.line + 1;
     this.#told = { line: this.line, entries: this.#entries.length };
@@ -129,10 +129,11 @@ export class Journal {
     const stated = [...facts]
       .slice(0, MOST_FACTS)
       .map(([situation, lines]) => ({ situation, file: this.file, lines, events: this.#inWords(lines, began) }));
+    const purpose = scenario?.purpose ?? 'search';
     const summary = {
       name: nameOf(scenario, first === 1),
       isFixed,
-      purpose: scenario?.purpose ?? 'search',
+      purpose,
       outcome,
       file: this.file,
       lines: [first, this.line],
@@ -142,6 +143,7 @@ export class Journal {
         lost: lost.size,
         ...(hasPassed && readBack > 0 && { readBack }),
         ...(hasPassed && hits.length > 0 && { hits: highestHits(hits) }),
+        ...(purpose === 'search' && incidents.length > 0 && { incidents: this.#withEvidence(incidents, began) }),
       },
       plot: this.#plotFrom(began, entries, lost),
       ...(cells.size > 0 && { cells: [...cells.values()] }),
@@ -150,6 +152,17 @@ export class Journal {
     const stepTexts = entries.flatMap((each) => (each.type === 'step' ? each.text : []));
     const proofs = violations.map((each) => this.#proofOf(each, began));
     return { summary, scenario, stepTexts, proofs };
+  }
+
+  #withEvidence(incidents: Observations['incidents'], began: number): readonly Incident[] {
+    return worstIncidents(incidents).map(({ costs, ...incident }) => ({
+      ...incident,
+      costs: costs.map(({ evidence, ...cost }) => {
+        const lines = [...new Set(evidence.lines)].sort((one, other) => one - other);
+        const situation = evidence.sentence ?? `${cost.column}: ${cost.text}`;
+        return { ...cost, evidence: { situation, file: this.file, lines, events: this.#inWords(lines, began) } };
+      }),
+    }));
   }
 
   /** Cited lines in words, with their times since the line at which the scenario began. */

@@ -7,6 +7,8 @@ import { nameOf, someOf, type Write } from '../state/dataset.ts';
 interface Sum {
   sent: number;
   acknowledged: number;
+  /** How many of those are ids. The others are changes of keys. */
+  ids: number;
   reads: number;
   first?: Write;
   last?: Write;
@@ -15,17 +17,19 @@ interface Sum {
 /** Sums up the calls of each step for the timeline, which has no room for thousands. */
 export const narration: Checker = (context) => {
   const data = context.view(Data);
-  const none = (): Sum => ({ sent: 0, acknowledged: 0, reads: 0 });
+  const none = (): Sum => ({ sent: 0, acknowledged: 0, ids: 0, reads: 0 });
   let sum = none();
   // Answers overtake each other, so the range goes by the order of the calls.
   const widenRange = (write: Write): void => {
+    sum.ids += 1;
     if (write.called <= (sum.first ?? write).called) sum.first = write;
     if (write.called >= (sum.last ?? write).called) sum.last = write;
   };
   const tell = (): void => {
-    const { sent, acknowledged, reads, first, last } = sum;
+    const { sent, acknowledged, ids, reads, first, last } = sum;
     const range = first === last ? (first?.key ?? '') : `${first?.key} to ${last?.key}`;
-    const writes = `${counted(acknowledged, 'write')} acknowledged${range && ` (${range})`}`;
+    const others = acknowledged > ids ? `, and ${counted(acknowledged - ids, 'change')} of keys` : '';
+    const writes = `${counted(acknowledged, 'write')} acknowledged${range && ` (${range}${others})`}`;
     const parts = [sent + acknowledged > 0 && writes, reads > 0 && `${counted(reads, 'read')} answered`].filter(
       Boolean,
     );

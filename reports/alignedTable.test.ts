@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { alignedTable, numeric } from './table.ts';
+import { alignedTable, numeric } from './alignedTable.ts';
 
 test('a table is aligned, and its cells cannot break it', () => {
   const table = alignedTable(
