@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { UsageError } from '../../../cli/errors.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
-import { blankProposal, proposalFor } from '../compose/file/proposal.ts';
+import { proposalFor } from '../compose/file/proposal.ts';
 import { expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
 
 /** The files to write, and what to tell the user then. */
@@ -15,8 +15,6 @@ export interface ComposeStart {
   readonly files: readonly (readonly [name: string, text: string])[];
   readonly advice: readonly string[];
 }
-
-const libraries: Readonly<Record<string, string>> = { postgres: ' pg', redis: ' ioredis', etcd: ' etcd3' };
 
 const fromRoot = (path: string): string => relative('.', path).replaceAll(sep, '/');
 
@@ -48,22 +46,22 @@ export async function composeStart(given: string | undefined, folder: string): P
   if (project['x-tabletproof'] !== undefined)
     return { files: [['compose.test.ts', testOf(own)]], advice: [`${target} has its block already`, command(own)] };
 
-  const proposal = proposalFor(project);
-  const block = proposal ?? blankProposal;
+  const { block, protocol, doubt } = proposalFor(project);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
-  const client = /client: (\w+)/.exec(block)?.[1] ?? '';
+  const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
+  const advice =
+    doubt === undefined
+      ? [
+          `this block is a guess, so read it and correct ${all.at(-1)}`,
+          `it needs Docker, and: npm install --save-dev ${packages}`,
+          command(all),
+        ]
+      : [`${doubt} If a client fits all the same, fill in ${all.at(-1)}.`];
   return {
     files: [
       ['tabletproof.yaml', block],
       ['compose.test.ts', testOf(all)],
     ],
-    advice: [
-      `\n${block}`,
-      proposal === undefined
-        ? `no service looks like a store that the kit knows, so fill in ${all.at(-1)}`
-        : `this block is a guess, so read it and correct ${all.at(-1)}`,
-      `it needs Docker, and: npm install --save-dev testcontainers@11${libraries[client] ?? ''}`,
-      command(all),
-    ],
+    advice: [`\n${block}`, ...advice],
   };
 }

@@ -12,7 +12,10 @@ import { answerTo, refusingIf } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
+import type { Launch, Protocol, Site } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
+
+const library = optionalLibrary('etcd3', async () => await import('etcd3'));
 
 const IDS = 'tabletproof/ids';
 const KEYS = 'tabletproof/keys';
@@ -106,10 +109,10 @@ function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Op
 
 /** A client that reads linearizably, and always finds the leader itself. */
 export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
-  const library = await optionalLibrary('etcd3', async () => await import('etcd3'));
+  const etcd3 = await library.load();
   const { nodes, entry = [] } = options;
   const servers = [...nodes, ...entry];
-  const connections = new Map(servers.map((server) => [server, new library.Etcd3(settingsFor(options, server))]));
+  const connections = new Map(servers.map((server) => [server, new etcd3.Etcd3(settingsFor(options, server))]));
   function on(server: string): Etcd3 {
     const connection = connections.get(server);
     if (connection === undefined) throw new Error(`${server} is none of the nodes`);
@@ -141,3 +144,44 @@ export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
     },
   });
 }
+
+/** etcd refuses a setting that is given both as an option and as a variable. */
+function joiningExistingCluster(launch: Launch): Launch {
+  const option = /(-initial-cluster-state[= ])["']?new["']?/;
+  const command = (launch.command ?? []).map((word, nth, all) =>
+    all[nth - 1]?.endsWith('-initial-cluster-state') ? 'existing' : word.replace(option, '$1existing'),
+  );
+  if (command.some((word) => word.includes('-initial-cluster-state'))) return { command };
+  return { environment: { ...launch.environment, ETCD_INITIAL_CLUSTER_STATE: 'existing' } };
+}
+
+/** etcd's procedure for a lost disk: remove the member, add it anew, and let it join. */
+async function readd(client: EtcdClient, site: Site, node: string) {
+  const peerUrls = (await client.members()).flatMap(({ peerUrls }) => peerUrls);
+  const own = peerUrls.find((url) => site.nodeAt(new URL(url).hostname) === node);
+  if (own === undefined) throw new Error(`none of the peer URLs ${peerUrls.join(', ')} leads to ${node}`);
+  await client.readdMember(own);
+  return joiningExistingCluster;
+}
+
+/** etcd in a compose file. */
+export const etcd: Protocol = {
+  name: 'etcd',
+  port: 2379,
+  library,
+  leadership: 'elected',
+  recognition: {
+    servers: /etcd/,
+    dataFrom: ['--data-dir', '-data-dir', 'ETCD_DATA_DIR', /^data-dir:[ \t]*["']?([^\s"']+)/m],
+    dataFolders: /^\/(etcd[-_]data|var\/etcd(\/data)?|var\/lib\/etcd)$/,
+    logins: [{ user: [], password: ['ETCD_ROOT_PASSWORD'] }],
+    presetData: (node) =>
+      /bitnami/.test(node.image)
+        ? undefined
+        : `${node.setting(['--name', '-name', 'ETCD_NAME'])?.value ?? 'default'}.etcd`,
+  },
+  async open(options, site) {
+    const client = await etcdClient(options);
+    return { client, beforeReplacing: (node) => readd(client, site, node) };
+  },
+};

@@ -8,6 +8,8 @@ import { endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { adopted } from './lifetime.ts';
+import type { Protocol } from './protocol.ts';
+import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { type Dialect, prepareSql, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
 
@@ -121,3 +123,42 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
     },
   });
 }
+
+function guess(nodes: readonly ServiceView[]): Guesses {
+  const have = (pattern: RegExp) => nodes.some((node) => node.mentions(pattern) || node.says(pattern));
+  const anyNode = ['any', 'no node is a fixed primary'] as const;
+  if (nodes.every((node) => node.isLabelled(/tikv/)))
+    return { leader: anyNode, ownCopies: [false, 'the nodes speak no SQL'] };
+  if (have(/group[-_]replication/i)) {
+    const isMultiPrimary = have(/single[-_]primary[-_]mode[ \t]*=[ \t]*["']?(off|false|0)/i);
+    return isMultiPrimary ? { leader: anyNode } : { failover: [true, 'the group elects a leader'] };
+  }
+  if (!have(/galera|wsrep|xtradb/i)) return {};
+  const waits = have(/wsrep[-_](sync[-_]wait[ \t]*=[ \t]*["']?[1-9]|causal[-_]reads)/i);
+  return {
+    leader: anyNode,
+    ...(!waits && { staleReads: [true, 'without wsrep_sync_wait=1, a node may answer before it has applied a write'] }),
+  };
+}
+
+/** MySQL, MariaDB and Galera in a compose file. */
+export const mysql: Protocol = {
+  name: 'mysql',
+  port: 3306,
+  leadership: 'primary',
+  recognition: {
+    servers: /mysql|mariadb|percona|galera|tikv/,
+    starts: /\b(mysqld|mariadbd|galera_new_cluster|tikv)/,
+    portFrom: ['--port', 'MYSQL_TCP_PORT', 'MYSQL_PORT_NUMBER', 'MARIADB_PORT_NUMBER'],
+    dataFrom: ['--datadir', '--data-dir'],
+    dataFolders: /^\/var\/lib\/mysql$/,
+    logins: [
+      { user: ['MARIADB_ROOT_USER', 'MYSQL_ROOT_USER'], password: ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD'] },
+      { user: ['MARIADB_USER', 'MYSQL_USER'], password: ['MARIADB_PASSWORD', 'MYSQL_PASSWORD'] },
+    ],
+    databaseFrom: ['MARIADB_DATABASE', 'MYSQL_DATABASE'],
+    isVoter: (service) => service.isLabelled(/garbd|arbit/),
+    guess,
+  },
+  open: async (options) => ({ client: await mysqlClient(options) }),
+};

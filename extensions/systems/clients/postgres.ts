@@ -9,8 +9,11 @@ import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
+import type { Protocol } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { type Dialect, prepareSql, type Row, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
+
+const library = optionalLibrary('pg', async () => await import('pg'));
 
 /** SQLSTATEs that abort a transaction before its commit. 40003, "statement completion unknown", is none of them. */
 const refusals: ReadonlySet<unknown> = new Set([
@@ -60,7 +63,7 @@ function placeOf(options: SqlOptions, server: string): Endpoint {
 
 /** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
 export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
-  const { default: pg } = await optionalLibrary('pg', async () => await import('pg'));
+  const { default: pg } = await library.load();
   const { user = 'postgres', password = '', database = 'postgres', timeoutMs } = options;
   const connector: Connector<Connection> = {
     async connect(server, onLost) {
@@ -93,3 +96,38 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
     },
   });
 }
+
+const FAILOVER = /patroni|repmgr|spilo|stolon|pg_auto/i;
+/** Patroni's settings in YAML, where the key stands within a few lines below `superuser`. */
+const ofSuperuser = (key: string) =>
+  new RegExp(String.raw`^[ \t]*superuser:[ \t]*\r?\n(?:.*\r?\n)??[ \t]+${key}:[ \t]*["']?([^\s"']+)`, 'm');
+
+/** PostgreSQL in a compose file. */
+export const postgres: Protocol = {
+  name: 'postgres',
+  port: 5432,
+  library,
+  leadership: 'primary',
+  recognition: {
+    servers: /postgres|patroni|spilo|timescale|postgis|pgvector/,
+    starts: /(^|exec |gosu \w+ |-c ["']?|[;&|\n][ \t]*|bin\/)postgres\b|pg_ctl|pg_autoctl|patroni\b|pg_basebackup/,
+    portFrom: ['PGPORT', 'POSTGRESQL_PORT_NUMBER'],
+    dataFrom: ['PGDATA', 'PATRONI_POSTGRESQL_DATA_DIR', /^[ \t]+data_dir:[ \t]*["']?(\/[^\s"'$]+)["']?\s/m],
+    dataFolders: /^\/(var\/lib\/postgresql(\/\d+)?(\/data|\/docker|\/main)?|home\/postgres\/(pg)?data)$/,
+    logins: [
+      { user: ['POSTGRES_USER', 'POSTGRESQL_USERNAME'], password: ['POSTGRES_PASSWORD', 'POSTGRESQL_PASSWORD'] },
+      {
+        user: ['PATRONI_SUPERUSER_USERNAME', ofSuperuser('username')],
+        password: ['PATRONI_SUPERUSER_PASSWORD', 'PGPASSWORD_SUPERUSER', ofSuperuser('password')],
+      },
+    ],
+    databaseFrom: ['POSTGRES_DB', 'POSTGRESQL_DATABASE'],
+    presetData: ({ image }) => (/(^|\/)patroni(:|$)/.test(image) ? '/home/postgres' : undefined),
+    isVoter: (service) => service.isLabelled(/etcd|consul|zookeeper|witness/),
+    guess: (nodes) =>
+      nodes.some((node) => node.mentions(FAILOVER) || node.isLabelled(FAILOVER) || node.says(/\bpatroni\b/))
+        ? { failover: [true, 'the images elect a leader'] }
+        : {},
+  },
+  open: async (options) => ({ client: await postgresClient(options) }),
+};

@@ -5,6 +5,7 @@
 
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { between, listOf, type Members, optional, text } from '../../../model/util/schema.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
@@ -14,7 +15,11 @@ import type { Client, ClientOptions, Operations } from './client.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
+import type { Protocol } from './protocol.ts';
+import type { ServiceView } from './recognition.ts';
 import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
+
+const library = optionalLibrary('ioredis', async () => await import('ioredis'));
 
 const IDS = 'tabletproof:ids';
 const KEYS = 'tabletproof:keys';
@@ -46,11 +51,11 @@ export function isRedisRefusal(error: unknown): boolean {
 }
 
 async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
-  const library = await optionalLibrary('ioredis', async () => await import('ioredis'));
+  const ioredis = await library.load();
   return {
     async connect(server, onLost) {
       const isSentinel = options.sentinels?.includes(server);
-      const connection = new library.Redis({
+      const connection = new ioredis.Redis({
         ...endpointOf(options, server),
         username: isSentinel ? '' : (options.user ?? ''),
         password: (isSentinel ? options.sentinelPassword : options.password) ?? '',
@@ -153,3 +158,65 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
     },
   });
 }
+
+type Settings = Pick<RedisOptions, 'wait' | 'sentinels' | 'sentinelPassword'>;
+
+/** A line of a configuration file, also where a script prints it. */
+const directive = (name: string) => new RegExp(String.raw`(?:^|["']|\\n)[ \t]*${name}[ \t]+["']?([^\s"'\\]+)`, 'm');
+
+const isSentinel = (service: ServiceView): boolean =>
+  service.words.some((word) => /^--sentinel$|(redis|valkey)-sentinel$/.test(word)) ||
+  (service.isLabelled(/sentinel/) &&
+    service.isLabelled(/redis|valkey|keydb|^sentinel/) &&
+    !service.mentions(/^--(replica|slave)of$/));
+
+function isSharded(node: ServiceView): boolean {
+  const isEnabled = node.setting(['--cluster-enabled', directive('cluster-enabled')])?.value === 'yes';
+  return isEnabled || node.mentions(/^(REDIS|VALKEY)_NODES$|(redis|valkey)-cluster$/);
+}
+
+/** Redis and Valkey in a compose file. */
+export const redis: Protocol<Settings> = {
+  name: 'redis',
+  port: 6379,
+  library,
+  leadership: 'primary',
+  keys: {
+    wait: optional('For redis: for how many replicas the application waits by WAIT.', between(0, 99)),
+    sentinels: optional(
+      'For redis: the Sentinels that the application asks, as SERVICE or SERVICE:PORT.',
+      listOf(text(200, 1), 100, 1),
+    ),
+    sentinelPassword: optional('For redis: the password of the Sentinels.', text(500)),
+  } satisfies Members<Settings>,
+  locators: { key: 'sentinels', port: 26_379, portFrom: ['--port', 'REDIS_SENTINEL_PORT_NUMBER', directive('port')] },
+  recognition: {
+    servers: /redis|valkey|keydb/,
+    starts: /(redis|redis-stack|valkey|keydb)-server/,
+    portFrom: ['--port', 'REDIS_PORT_NUMBER', 'VALKEY_PORT_NUMBER', directive('port')],
+    dataFrom: ['--dir'],
+    dataFolders: /^\/var\/lib\/(redis|valkey)$/,
+    logins: [{ user: [], password: ['--requirepass', 'REDIS_PASSWORD', 'VALKEY_PASSWORD', directive('requirepass')] }],
+    presetData: ({ image }) => /bitnami\w*\/(redis|valkey)/.exec(image)?.[1]?.replace(/.+/, '/bitnami/$&/data'),
+    isVoter: isSentinel,
+    refusal: (node) =>
+      isSharded(node)
+        ? {
+            found: `${node.name} is part of a Redis Cluster, which is sharded and redirects clients to the addresses of containers`,
+            expected: 'a primary with its replicas',
+          }
+        : undefined,
+    guess(_, others) {
+      const sentinels = others.filter(isSentinel).map(({ name }) => name);
+      return sentinels.length > 0 ? { sentinels: [sentinels, 'the application asks these for the primary'] } : {};
+    },
+  },
+  flaws: ({ wait = 0 }, nodes) =>
+    wait > 0 && wait >= nodes
+      ? [{ pointer: '/wait', found: `wait is ${wait}`, expected: `at most ${nodes - 1}, the number of replicas` }]
+      : [],
+  quorum: ({ wait }) => (wait ? 1 + wait : undefined),
+  open: async (options, site) => ({
+    client: await redisClient({ ...options, sentinels: site.locators, nodeAt: (host) => site.nodeAt(host) }),
+  }),
+};

@@ -6,12 +6,15 @@
 import { Agent } from 'node:http';
 import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
 import { codeOf } from '../../../fixtures/errors.ts';
+import { type Members, optional, text } from '../../../model/util/schema.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, refusingIf } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';
 import { adopted } from './lifetime.ts';
+import type { Protocol } from './protocol.ts';
+import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor } from './routing.ts';
 import { type Fetched, KeyObjects, type Listed } from './s3Keys.ts';
 
@@ -162,3 +165,38 @@ export async function s3Client(options: S3Options): Promise<Client> {
     },
   });
 }
+
+type Settings = Pick<S3Options, 'bucket' | 'region'>;
+
+const isSeaweed = ({ image }: ServiceView): boolean => /seaweedfs/.test(image);
+
+function gatewayAmong(others: readonly ServiceView[]): Guesses {
+  const gateway = others.find((each) => isSeaweed(each) && each.words.some((word) => /^-?s3$/.test(word)));
+  return gateway ? { entry: [`${gateway.name}:${gateway.setting(['-port'])?.value ?? 8333}`, 'the S3 gateway'] } : {};
+}
+
+/** MinIO and SeaweedFS in a compose file. */
+export const s3: Protocol<Settings> = {
+  name: 's3',
+  port: 9000,
+  leadership: 'none',
+  keys: {
+    bucket: optional('For s3; `tabletproof` when absent.', text(200, 1)),
+    region: optional('For s3; `us-east-1` when absent.', text(200, 1)),
+  } satisfies Members<Settings>,
+  recognition: {
+    servers: /minio|seaweedfs|^weed$/,
+    portFrom: ['MINIO_API_PORT_NUMBER'],
+    dataFrom: ['-dir'],
+    logins: [
+      { user: ['MINIO_ROOT_USER', 'MINIO_ACCESS_KEY'], password: ['MINIO_ROOT_PASSWORD', 'MINIO_SECRET_KEY'] },
+      { user: ['AWS_ACCESS_KEY_ID'], password: ['AWS_SECRET_ACCESS_KEY'] },
+    ],
+    presetLogin: ({ image }) => (/minio/.test(image) ? { user: 'minioadmin', password: 'minioadmin' } : undefined),
+    // Of SeaweedFS, only the volume servers hold the objects.
+    isAuxiliary: (service) => isSeaweed(service) && !service.words.some((word) => ['volume', 'server'].includes(word)),
+    guess: (_, others) => gatewayAmong(others),
+  },
+  mark: ({ bucket }) => bucket,
+  open: async (options) => ({ client: await s3Client(options) }),
+};

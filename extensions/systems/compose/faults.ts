@@ -34,8 +34,8 @@ function reasonsAgainst({ cluster, storage, obstacles }: Blueprint): Readonly<Re
 export function faultsOn(stack: Stack): Faults {
   const { disks, blueprint } = stack;
   const reasons = reasonsAgainst(blueprint);
-  // Every client has this word in the names of its tables, keys or bucket.
-  const mark = blueprint.cluster.block.bucket ?? 'tabletproof';
+  const { protocol, block } = blueprint.cluster;
+  const mark = protocol.mark?.(block) ?? 'tabletproof';
 
   /** A fault of a disk proves nothing if the data lies elsewhere. */
   async function doubtAbout(nodes: readonly string[]): Promise<Proof | undefined> {

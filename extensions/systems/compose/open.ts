@@ -6,17 +6,18 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { Scope } from '../../host/processes/scope.ts';
+import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
-import { expectLibrary, type OpenClient, openClient } from './clients.ts';
+import { openClient } from './clients.ts';
 import { hasFixedSubnets } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
-import { imagesOf, toolImage } from './engine/images.ts';
 import { faultsOn } from './faults.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
+import { imagesOf, toolImage } from './images.ts';
 import { designOf, watchingForFailover } from './roles.ts';
 import { type Blueprint, Stack } from './stack.ts';
 import { patiently, runSetup } from './startup.ts';
@@ -30,9 +31,9 @@ const PREPARE_MS = 1000;
 async function blueprintOf(target: string): Promise<Blueprint> {
   const cluster = clusterIn(await readComposeFiles(target));
   expectOrdinaryMounts(cluster);
-  await expectLibrary(cluster.block.client).catch((error: unknown) =>
-    Promise.reject(new TargetError('unable', messageOf(error))),
-  );
+  await cluster.protocol.library
+    ?.load()
+    .catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
   const engine = await Engine.open();
   const images = await imagesOf(engine, cluster);
   const storage = storageFor(cluster, images.volumes);

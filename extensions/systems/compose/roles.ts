@@ -21,12 +21,13 @@ export interface Design {
 }
 
 async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quorum'>> {
-  const { block, nodeEndpoints, sentinels } = stack.blueprint.cluster;
+  const { block, protocol, nodeEndpoints, locators } = stack.blueprint.cluster;
   const declared = block.leader === ANY_NODE ? undefined : block.leader;
-  const hasReplicas = ['mysql', 'postgres', 'redis'].includes(block.client) && nodeEndpoints.length > 0;
+  const hasReplicas = protocol.leadership !== 'none' && nodeEndpoints.length > 0;
   if (!hasReplicas || block.leader === ANY_NODE) return { roles: { leader: declared }, notes: [] };
   const leader = await soleLeader(stack, client, declared);
-  if (block.failover || sentinels.length > 0) return { roles: { failover: true }, notes: [] };
+  if (protocol.leadership === 'elected') return { roles: {}, notes: [] };
+  if (block.failover || locators.length > 0) return { roles: { failover: true }, notes: [] };
   if (declared !== undefined) return { roles: { leader }, notes: [] };
   const note = `${leader} was found to lead, and is taken as a fixed leader (see leader and failover in x-tabletproof).`;
   return { roles: { leader }, assumedLeader: leader, notes: [note] };
@@ -34,12 +35,12 @@ async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quor
 
 /** Waits until the nodes have their roles. */
 export async function designOf(stack: Stack, client: Client): Promise<Design> {
-  const { block, nodes } = stack.blueprint.cluster;
+  const { block, protocol, nodes } = stack.blueprint.cluster;
   const design = await rolesOf(stack, client);
   if (block.quorum !== undefined) return { ...design, quorum: block.quorum };
   // Replication from a leader is asynchronous unless somebody says otherwise.
   const hasLeader = design.roles.leader !== undefined || design.roles.failover === true;
-  const quorum = hasLeader ? 1 + (block.wait ?? 0) : Math.floor(nodes.length / 2) + 1;
+  const quorum = protocol.quorum?.(block, nodes.length) ?? (hasLeader ? 1 : Math.floor(nodes.length / 2) + 1);
   const note = `An acknowledged write is taken to be on ${quorum} of ${nodes.length} nodes (see quorum in x-tabletproof).`;
   return { ...design, quorum, notes: [...design.notes, note] };
 }

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
+import type { Launch } from '../clients/protocol.ts';
 import type { Obstacles } from './abilities.ts';
 import {
   GATE,
@@ -22,14 +23,13 @@ import type { Storage } from './copy/storage.ts';
 import { Disks } from './disks.ts';
 import { accepting, type Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
-import type { Images } from './engine/images.ts';
 import { COPY_LABEL } from './engine/removal.ts';
 import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
-import type { Service } from './file/project.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import type { Holder } from './firewall.ts';
+import type { Images } from './images.ts';
 import { Server } from './server.ts';
 
 const SERVICE_LABEL = 'com.docker.compose.service';
@@ -110,13 +110,13 @@ export class Stack implements Resource {
     return this.#nodesByHost.get(host);
   }
 
-  /** Gives a node a new container and empty disks. `change` may alter its service. */
-  async recreate(node: string, change = (service: Service) => service): Promise<void> {
+  /** Gives a node a new container and empty disks. `change` may alter how it is started. */
+  async recreate(node: string, change = (_: Launch): Launch => ({})): Promise<void> {
     await this.server(node).remove();
     await this.disks.wipe(node);
     const { services } = this.#file;
     await this.#up(
-      { ...this.#file, services: { ...services, [node]: change(services[node] ?? {}) } },
+      { ...this.#file, services: { ...services, [node]: { ...services[node], ...change(services[node] ?? {}) } } },
       '--no-deps',
       node,
     );

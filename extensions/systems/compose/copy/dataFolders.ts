@@ -3,9 +3,10 @@ import { readdirSync } from 'node:fs';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Block } from '../file/block.ts';
 import type { Cluster } from '../file/cluster.ts';
+import { holdsData } from '../file/conventions.ts';
 import { statOf } from '../file/hostPaths.ts';
 import type { Mount } from '../file/project.ts';
-import { holdsData } from '../file/protocols.ts';
+import { viewOf } from '../file/view.ts';
 
 /** The folders that each service's image declares by `VOLUME`. */
 export type ImageVolumes = ReadonlyMap<string, readonly string[]>;
@@ -48,8 +49,7 @@ export function isForData(
   // Some images declare their folders for scripts and settings as volumes too.
   const ofImage = (images.get(service) ?? []).filter((path) => !/conf|init|etc\/|cert/.test(path));
   return (
-    holdsData(project, project.services[service] ?? {}, folder) ||
-    [...declared, ...ofImage].some((path) => isWithin(path, folder))
+    holdsData(viewOf(project, service), folder) || [...declared, ...ofImage].some((path) => isWithin(path, folder))
   );
 }
 

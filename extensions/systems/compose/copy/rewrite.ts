@@ -51,8 +51,8 @@ export function heldServices({ nodes, block }: Cluster): readonly string[] {
 }
 
 /** Each endpoint of the client, with the port of the gate that leads to it. */
-export function gatePorts({ nodeEndpoints, entry, sentinels }: Cluster): readonly (readonly [Endpoint, number])[] {
-  return [...nodeEndpoints, ...entry, ...sentinels].map((endpoint, nth) => [endpoint, FIRST_GATE_PORT + nth]);
+export function gatePorts({ nodeEndpoints, entry, locators }: Cluster): readonly (readonly [Endpoint, number])[] {
+  return [...nodeEndpoints, ...entry, ...locators].map((endpoint, nth) => [endpoint, FIRST_GATE_PORT + nth]);
 }
 
 /** Whether the file has its engine start a service again that has ended with this exit code. */

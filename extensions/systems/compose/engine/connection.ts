@@ -57,7 +57,9 @@ export async function connectToEngine(): Promise<Connection> {
   const { openRuntime } = await optionalLibrary(
     'testcontainers@11',
     async () => await import('../../../host/containers/runtime.ts'),
-  ).catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
+  )
+    .load()
+    .catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
   const docker = (await openRuntime()).container.dockerode;
   const address = addressOf(docker);
   if (chosen?.startsWith('unix:') && address !== chosen)

@@ -5,7 +5,6 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import type { Settings } from '../file/project.ts';
 import { type Connection, connectToEngine, type Docker } from './connection.ts';
 import { type Guarding, startGuard } from './guard.ts';
 import { runCompose } from './program.ts';
@@ -21,7 +20,7 @@ export interface Lease {
 /** A compose file that is handed to Compose on its standard input, so that its passwords are written to no disk. */
 export interface Handover {
   readonly name: string;
-  readonly file: Settings;
+  readonly file: object;
   /** Where Compose looks for `.env`. */
   readonly folder: string;
   readonly signal?: AbortSignal;

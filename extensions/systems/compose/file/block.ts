@@ -9,22 +9,23 @@ import { didYouMean } from '../../../../model/util/closest.ts';
 import type { Checked, Flaw } from '../../../../model/util/flaw.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import {
+  type AnyMembers,
   between,
   closed,
   described,
   either,
   flag,
   listOf,
+  type Members,
   mapOf,
   matching,
-  oneOf,
   optional,
+  someOf,
   text,
 } from '../../../../model/util/schema.ts';
+import type { Protocol } from '../../clients/protocol.ts';
+import { protocolNamed, protocols } from '../../clients/protocols.ts';
 import { mapValues, type Project, replicasOf } from './project.ts';
-
-export const clientNames = ['mysql', 's3', 'postgres', 'redis', 'etcd'] as const;
-export type ClientName = (typeof clientNames)[number];
 
 /** The value of `leader` for a cluster in which every node takes writes. */
 export const ANY_NODE = 'any';
@@ -37,9 +38,9 @@ export interface Command {
   readonly run: OneOrMore;
 }
 
-/** As in `schemas/compose.schema.json`. */
+/** The keys of `schemas/compose.schema.json` that no client declares. A block also has those of its client. */
 export interface Block {
-  readonly client: ClientName;
+  readonly client: string;
   readonly nodes: readonly string[];
   readonly leader?: string;
   readonly failover?: boolean;
@@ -51,11 +52,6 @@ export interface Block {
   readonly user?: string;
   readonly password?: string;
   readonly database?: string;
-  readonly bucket?: string;
-  readonly region?: string;
-  readonly wait?: number;
-  readonly sentinels?: readonly string[];
-  readonly sentinelPassword?: string;
   readonly sides?: Readonly<Record<string, string>>;
   readonly skip?: readonly string[];
   readonly setup?: readonly Command[];
@@ -87,8 +83,8 @@ const commands = listOf(
   }),
 );
 
-export const blockSchema = closed<Block>({
-  client: described('The protocol in which the kit writes and reads.', oneOf(clientNames)),
+const commonKeys: Members<Block> = {
+  client: described('The protocol in which the kit writes and reads.', someOf(protocols.map(({ name }) => name))),
   nodes: described('The services that hold the data. Faults hit only these.', names),
   leader: optional('The node that takes the writes, if there is no failover; `any` if every node does.', name),
   failover: optional('Whether another node takes over when the leader fails.', flag),
@@ -102,12 +98,7 @@ export const blockSchema = closed<Block>({
   ownCopies: optional('False if the nodes behind the entry do not speak the protocol.', flag),
   user: optional('For S3, the access key. Taken from the usual variables when absent.', text(500)),
   password: optional('For S3, the secret key. Taken from the usual variables when absent.', text(500)),
-  database: optional('For mysql and postgres: where the two tables are created.', name),
-  bucket: optional('For s3; `tabletproof` when absent.', name),
-  region: optional('For s3; `us-east-1` when absent.', name),
-  wait: optional('For redis: for how many replicas the application waits by WAIT.', between(0, 99)),
-  sentinels: optional('For redis: the Sentinels that the application asks, as SERVICE or SERVICE:PORT.', names),
-  sentinelPassword: optional('For redis: the password of the Sentinels.', text(500)),
+  database: optional("The database in which the test's data is stored.", name),
   sides: optional('For other services: the node with which each is cut off in a partition.', mapOf(name)),
   skip: optional('Services that are not started.', names),
   setup: optional("Commands after the start, in order. A node's run again when it gets an empty disk.", commands),
@@ -121,19 +112,42 @@ export const blockSchema = closed<Block>({
   writeTimeoutMs: optional('How long writes are watched without a quorum.', milliseconds),
   diskGigabytes: optional('The size of each data folder; 4 when absent.', between(1, 64)),
   jobs: optional('How many copies of the cluster may run at once.', between(1, 16)),
-});
+};
+
+const clientKeys: AnyMembers = Object.fromEntries(protocols.flatMap(({ keys = {} }) => Object.entries(keys)));
+const allKeys: AnyMembers = { ...commonKeys, ...clientKeys };
+
+export const blockSchema = closed<Block>({ ...commonKeys, ...clientKeys });
 
 const checkForm = checkOfWritten<Block>(blockSchema.json);
 
-const numbers = ['quorum', 'port', 'wait', 'settleMs', 'writeTimeoutMs', 'diskGigabytes', 'jobs'];
-const flags = ['failover', 'ownCopies', 'staleReads', 'monotonicReads', 'dynamicQuorum', 'lazyRepair'];
-const credentials = ['user', 'password', 'sentinelPassword'];
+const PASSWORD_KEY = /password/i;
+
+/** The JSON types that the schema allows for a key. */
+function typesOf(key: string): readonly unknown[] {
+  const member = Object.hasOwn(allKeys, key) ? allKeys[key] : undefined;
+  const json = member && ('ifPresent' in member ? member.ifPresent : member).json;
+  const cases: unknown = json && Reflect.get(json, 'anyOf');
+  return (Array.isArray(cases) ? cases : [json]).map((each: unknown) => (isObject(each) ? each.type : undefined));
+}
 
 /** The value of a variable is always a text, and a password of digits is a number to YAML. */
 function withIntendedType(value: unknown, key: string): unknown {
-  if (numbers.includes(key) && typeof value === 'string' && /^\d+$/.test(value)) return Number(value);
-  if (flags.includes(key) && (value === 'true' || value === 'false')) return value === 'true';
-  return credentials.includes(key) && typeof value === 'number' ? String(value) : value;
+  const types = typesOf(key);
+  if (types.includes('integer') && typeof value === 'string' && /^\d+$/.test(value)) return Number(value);
+  if (types.includes('boolean') && (value === 'true' || value === 'false')) return value === 'true';
+  return (key === 'user' || PASSWORD_KEY.test(key)) && typeof value === 'number' ? String(value) : value;
+}
+
+/** The services that the application asks for the leader, as `SERVICE` or `SERVICE:PORT`. */
+export function locatorsIn(block: Block): readonly string[] {
+  const listed: unknown = Reflect.get(block, protocolNamed(block.client).locators?.key ?? '');
+  return Array.isArray(listed) ? listed.map(String) : [];
+}
+
+/** The values of the keys that are passwords. */
+export function passwordsOf(block: Block): readonly string[] {
+  return Object.entries(block).flatMap(([key, value]) => (PASSWORD_KEY.test(key) ? String(value) : []));
 }
 
 /** The service in `SERVICE` or `SERVICE:PORT`. */
@@ -158,7 +172,7 @@ function unknownNames(pointer: string, given: readonly string[], known: readonly
 }
 
 function nameFlaws(block: Block, project: Project): readonly Flaw[] {
-  const { leader = ANY_NODE, sides = {}, skip = [], setup = [], repair = [], sentinels = [], data, port } = block;
+  const { leader = ANY_NODE, sides = {}, skip = [], setup = [], repair = [], data, port } = block;
   const all = Object.keys(project.services);
   const started = all.filter((service) => !skip.includes(service));
   const containers = started.flatMap((service) => containersOf(project, service));
@@ -172,7 +186,12 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
     ...unknownNames('/skip', skip, all, 'service'),
     ...unknownNames('/leader', [leader], [...nodes, ANY_NODE], 'node'),
     ...unknownNames('/entry', [block.entry ?? []].flat().map(serviceIn), either, 'service'),
-    ...unknownNames('/sentinels', sentinels.map(serviceIn), either, 'service'),
+    ...unknownNames(
+      `/${protocolNamed(block.client).locators?.key}`,
+      locatorsIn(block).map(serviceIn),
+      either,
+      'service',
+    ),
     ...unknownNames('/sides', Object.keys(sides), others, 'service beside the nodes'),
     ...unknownNames('/sides', Object.values(sides), nodes, 'node'),
     ...unknownNames('/data', keysOf(data), nodes, 'node'),
@@ -182,35 +201,31 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
   ];
 }
 
-const clientsOfKey: Readonly<Record<string, readonly ClientName[]>> = {
-  leader: ['mysql', 'postgres', 'redis', 's3'],
-  failover: ['mysql', 'postgres', 'redis'],
-  database: ['mysql', 'postgres'],
-  bucket: ['s3'],
-  region: ['s3'],
-  wait: ['redis'],
-  sentinels: ['redis'],
-  sentinelPassword: ['redis'],
-};
+function hasKey({ leadership, recognition, keys = {} }: Protocol, key: string): boolean {
+  if (key === 'leader') return leadership !== 'elected';
+  if (key === 'failover') return leadership === 'primary';
+  if (key === 'database') return recognition.databaseFrom !== undefined;
+  return key in commonKeys || key in keys;
+}
 
 function contradictions(block: Block, project: Project): readonly Flaw[] {
-  const { client, leader, failover, sentinels, quorum = 1, wait = 0, ownCopies, entry } = block;
+  const { client, leader, failover, quorum = 1, ownCopies, entry } = block;
+  const protocol = protocolNamed(client);
+  const clientsWith = (key: string) => protocols.flatMap((each) => (hasKey(each, key) ? each.name : []));
   const nodes = block.nodes.flatMap((node) => containersOf(project, node));
   const flaw = (key: string, found: string, expected: string): Flaw => ({ pointer: `/${key}`, found, expected });
-  const strayKeys = Object.keys(block).filter((key) => clientsOfKey[key]?.includes(client) === false);
+  const strayKeys = Object.keys(block).filter((key) => !hasKey(protocol, key));
   return [
     ...strayKeys.map((key) =>
-      flaw(key, `the client ${client} has no ${key}`, `it only with ${clientsOfKey[key]?.join(', ')}`),
+      flaw(key, `the client ${client} has no ${key}`, `it only with ${clientsWith(key).join(', ')}`),
     ),
     new Set(nodes).size < nodes.length && flaw('nodes', 'a node is named twice', 'each once'),
     nodes.length === 0 && flaw('nodes', 'these services have no replicas', 'at least one container'),
     leader !== undefined &&
-      (failover || sentinels) &&
+      (failover || locatorsIn(block).length > 0) &&
       flaw('leader', 'a fixed leader beside failover', 'one of the two'),
     quorum > nodes.length && flaw('quorum', `quorum is ${quorum}`, `at most ${nodes.length}, the number of nodes`),
-    wait > 0 &&
-      wait >= nodes.length &&
-      flaw('wait', `wait is ${wait}`, `at most ${nodes.length - 1}, the number of replicas`),
+    ...(protocol.flaws?.(block, nodes.length) ?? []),
     ownCopies === false && entry === undefined && flaw('ownCopies', 'no service is left to talk to', 'an entry'),
   ].flatMap((each) => each || []);
 }

@@ -5,13 +5,17 @@
 
 import { DataError } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
-import { type Block, type Command, checkBlock, containersOf, serviceIn } from './block.ts';
-import { mapValues, optionOf, type Project, replicasOf, type Service, without } from './project.ts';
-import { blankProposal, proposalFor } from './proposal.ts';
-import { type Login, loginFor, protocols, settingOf } from './protocols.ts';
+import type { Protocol } from '../../clients/protocol.ts';
+import { protocolNamed } from '../../clients/protocols.ts';
+import type { Sources } from '../../clients/recognition.ts';
+import { type Block, type Command, checkBlock, containersOf, locatorsIn, passwordsOf, serviceIn } from './block.ts';
+import { type Login, loginFor } from './conventions.ts';
+import { mapValues, type Project, replicasOf, type Service, without } from './project.ts';
+import { proposalFor } from './proposal.ts';
 import { type ComposeFiles, errorOf, expectFewContainers } from './read.ts';
 import { unsafeSettings } from './safety.ts';
 import { notePassword, notePasswordsIn } from './secrets.ts';
+import { viewOf } from './view.ts';
 
 /** A port of a service that the client uses. */
 export interface Endpoint {
@@ -27,25 +31,25 @@ export interface Cluster {
   /** The services that are started, each with one container. */
   readonly project: Project;
   readonly block: Block;
+  readonly protocol: Protocol;
   readonly nodes: readonly string[];
   /** Those of the nodes, if they speak the protocol. */
   readonly nodeEndpoints: readonly Endpoint[];
   readonly entry: readonly Endpoint[];
-  readonly sentinels: readonly Endpoint[];
+  /** The services that the application asks for the leader. */
+  readonly locators: readonly Endpoint[];
   readonly setup: readonly Command[];
   readonly repair: readonly Command[];
   readonly login: Login;
   readonly notes: readonly string[];
 }
 
-const SENTINEL_PORT = 26_379;
-
 function withoutBlock({ paths, project }: ComposeFiles): DataError {
-  const proposal = proposalFor(project);
+  const { block, doubt } = proposalFor(project);
   const advice =
-    proposal === undefined
-      ? `No service looks like a store that the kit knows. Add one like this:\n\n${blankProposal}`
-      : `This one is a guess. Check it, and add it to the file, or let \`tabletproof init compose ${paths[0]}\` write it to a second one:\n\n${proposal}`;
+    doubt !== undefined
+      ? `${doubt} If a client fits all the same, add this:\n\n${block}`
+      : `This one is a guess. Check it, and add it to the file, or let \`tabletproof init compose ${paths[0]}\` write it to a second one:\n\n${block}`;
   const found = 'this compose file has no block x-tabletproof';
   return new DataError(paths.join(','), { pointer: '', found, expected: `one that names the cluster. ${advice}` });
 }
@@ -73,28 +77,19 @@ function withOneContainerEach(project: Project, skip: readonly string[]): Projec
   return { ...project, services: Object.fromEntries(services) };
 }
 
-function isRedisCluster(service: Service): boolean {
-  const { image = '', environment = {} } = service;
-  return (
-    optionOf(service, '--cluster-enabled') === 'yes' ||
-    'REDIS_NODES' in environment ||
-    /(redis|valkey)-cluster/.test(image)
-  );
-}
-
 /** Nodes that the kit cannot treat as the machines of a replicated store. */
-function unfitNodes({ client, nodes, sides = {} }: Block, { services }: Project): readonly Flaw[] {
-  const sharded = nodes.find((node) => client === 'redis' && isRedisCluster(services[node] ?? {}));
-  const shardedFlaw = {
-    pointer: `/services/${sharded}`,
-    found: `${sharded} is part of a Redis Cluster, which is sharded and redirects clients to the addresses of containers`,
-    expected: 'a primary with its replicas. A sharded store needs a driver',
-  };
+function unfitNodes({ client, nodes, sides = {} }: Block, project: Project): readonly Flaw[] {
+  const { services } = project;
+  const { recognition } = protocolNamed(client);
+  const refused = nodes.flatMap((node) => {
+    const refusal = recognition.refusal?.(viewOf(project, node));
+    return refusal === undefined ? [] : { pointer: `/services/${node}`, ...refusal };
+  });
   const joined = [...nodes, ...Object.keys(sides)].filter((name) =>
     /^(none|service:)/.test(services[name]?.network_mode ?? ''),
   );
   return [
-    ...(sharded === undefined ? [] : [shardedFlaw]),
+    ...refused.slice(0, 1),
     ...joined.map((name) => ({
       pointer: `/services/${name}`,
       key: 'network_mode',
@@ -104,29 +99,41 @@ function unfitNodes({ client, nodes, sides = {} }: Block, { services }: Project)
   ];
 }
 
-function endpointsAt(project: Project, addresses: readonly string[], usualPort: number): readonly Endpoint[] {
+function endpointsAt(
+  project: Project,
+  addresses: readonly string[],
+  portOf: (service: string) => number,
+): readonly Endpoint[] {
   return addresses.flatMap((address) => {
-    const port = Number(/:(\d+)$/.exec(address)?.[1] ?? usualPort);
+    const port = Number(/:(\d+)$/.exec(address)?.[1] ?? portOf(serviceIn(address)));
     return containersOf(project, serviceIn(address)).map((service) => ({ name: `${service}:${port}`, service, port }));
   });
 }
 
-function portOf({ client, port }: Block, project: Project, node: string): number {
-  const declared = typeof port === 'object' ? port[node] : port;
-  const configured = Number(settingOf(project, project.services[node] ?? {}, protocols[client].portFrom)?.value);
-  return declared ?? (configured > 0 ? configured : protocols[client].port);
+function configuredPort(project: Project, service: string, usual?: { port: number; portFrom?: Sources }): number {
+  const configured = Number(viewOf(project, service).setting(usual?.portFrom)?.value);
+  return configured > 0 ? configured : (usual?.port ?? 0);
 }
 
-function noteBlockSecrets({ setup = [], repair = [], sentinelPassword = '' }: Block, { password = '' }: Login): void {
-  [password, sentinelPassword].forEach(notePassword);
+function portOf({ client, port }: Block, project: Project, node: string): number {
+  const { port: usual, recognition } = protocolNamed(client);
+  return (
+    (typeof port === 'object' ? port[node] : port) ?? configuredPort(project, node, { ...recognition, port: usual })
+  );
+}
+
+function noteBlockSecrets(block: Block, { password = '' }: Login): void {
+  const { setup = [], repair = [] } = block;
+  [password, ...passwordsOf(block)].forEach(notePassword);
   for (const { run } of [...setup, ...repair]) notePasswordsIn([run].flat().join(' '));
 }
 
 /** The first of these services whose variables have credentials, with those. */
 function findLogin(block: Block, project: Project, candidates: readonly string[]) {
-  const all = candidates.map((from) => ({ from, login: loginFor(block, project, project.services[from] ?? {}) }));
+  const all = candidates.map((from) => ({ from, login: loginFor(block, viewOf(project, from)) }));
   return (
-    all.find(({ login }) => login.password !== undefined) ?? all[0] ?? { from: '', login: loginFor(block, project, {}) }
+    all.find(({ login }) => login.password !== undefined) ??
+    all[0] ?? { from: '', login: loginFor(block, viewOf(project, '')) }
   );
 }
 
@@ -139,6 +146,7 @@ export function clusterIn(files: ComposeFiles): Cluster {
   if ('flaws' in checked) throw errorOf(files, checked.flaws);
   const block = checked.value;
   const { skip = [], leader } = block;
+  const protocol = protocolNamed(block.client);
   const started = Object.entries(given.services).filter(
     ([name, service]) => !skip.includes(name) && replicasOf(service) > 0,
   );
@@ -147,8 +155,8 @@ export function clusterIn(files: ComposeFiles): Cluster {
 
   const project = withOneContainerEach(given, skip);
   const nodes = block.nodes.flatMap((node) => containersOf(given, node));
-  const usualPort = typeof block.port === 'number' ? block.port : protocols[block.client].port;
-  const entry = endpointsAt(given, [block.entry ?? []].flat(), usualPort);
+  const usualPort = typeof block.port === 'number' ? block.port : protocol.port;
+  const entry = endpointsAt(given, [block.entry ?? []].flat(), () => usualPort);
   const speakers = block.ownCopies === false ? [] : nodes;
   const leaderFirst = [...nodes.filter((node) => node === leader), ...nodes, ...entry.map(({ service }) => service)];
   const { from, login } = findLogin(block, project, leaderFirst);
@@ -159,10 +167,11 @@ export function clusterIn(files: ComposeFiles): Cluster {
     files,
     project,
     block,
+    protocol,
     nodes,
     nodeEndpoints: speakers.map((node) => ({ name: node, service: node, port: portOf(block, project, node) })),
     entry,
-    sentinels: endpointsAt(given, block.sentinels ?? [], SENTINEL_PORT),
+    locators: endpointsAt(given, locatorsIn(block), (service) => configuredPort(given, service, protocol.locators)),
     setup: inEachContainer(block.setup),
     repair: inEachContainer(block.repair),
     login,

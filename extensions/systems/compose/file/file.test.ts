@@ -124,16 +124,17 @@ test.each<[string, Record<string, Service>, object]>([
       failover: true,
       quorum: 1,
       entry: 'proxy:5000',
+      sides: { etcd: 'two' },
       data: '/home/postgres',
     },
   ],
   [
     'Sentinel',
     { a: { image: 'redis' }, b: { image: 'redis' }, watcher: { image: 'redis', command: ['redis-sentinel', '/conf'] } },
-    { client: 'redis', nodes: ['a', 'b'], sentinels: ['watcher'], quorum: 1 },
+    { client: 'redis', nodes: ['a', 'b'], sentinels: ['watcher'], quorum: 1, sides: { watcher: 'b' } },
   ],
 ])('the proposal for %s is a valid block', (_, services, expected) => {
-  const block = parse(proposalFor(projectOf(services)) ?? '')['x-tabletproof'];
+  const block = parse(proposalFor(projectOf(services)).block)['x-tabletproof'];
   expect(block).toEqual(expected);
   expect(clusterOf(services, block).nodes).toEqual(block.nodes);
 });

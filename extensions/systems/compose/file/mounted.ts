@@ -1,9 +1,9 @@
-/** Reads the files that a compose file hands to its containers: mounts of the host, configs and secrets. */
+/** Reads the files that a compose file hands to its containers: mounts of the host, configs, secrets and builds. */
 
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { isSystemPath } from './hostPaths.ts';
-import type { GrantedFile, Project, Service } from './project.ts';
+import { type GrantedFile, type Project, type Service, wordsOf } from './project.ts';
 
 const LARGEST_TEXT = 1_000_000;
 /** A mounted folder may be a whole repository, so the search for its settings ends at these limits. */
@@ -35,6 +35,8 @@ export function mountedText(project: Project, service: Service, path: string): s
     [target, `/run/secrets/${target}`].includes(path),
   );
   if (granted !== undefined) return contentOf(project.secrets?.[granted.source] ?? {});
+  const config = service.configs?.find(({ source, target = `/${source}` }) => target === path);
+  if (config !== undefined) return contentOf(project.configs?.[config.source] ?? {});
   const [mount] = (service.volumes ?? [])
     .filter(({ type, target }) => type === 'bind' && !relative(target, path).startsWith('..'))
     .sort((one, other) => other.target.length - one.target.length);
@@ -96,4 +98,31 @@ export function settingsAt(path: string): readonly string[] {
     if (bytes > most.bytes) break;
   }
   return texts;
+}
+
+/**
+ * The scripts and settings that a service mounts, those that its command names first. One folder often has the settings
+ * of all services, so folders count only if the command names no file.
+ */
+export function mountedTexts(project: Project, service: Service): readonly string[] {
+  const paths = wordsOf(service).flatMap((word) => /\/[\w./-]+/.exec(word)?.[0] ?? []);
+  const named = paths.flatMap((path) => mountedText(project, service, path) ?? []);
+  const binds = (service.volumes ?? []).flatMap(({ type, source }) => (type === 'bind' && source) || []);
+  return [
+    ...named,
+    ...binds.flatMap((path) => smallText(path) ?? []),
+    ...(service.configs ?? []).flatMap(({ source }) => contentOf(project.configs?.[source] ?? {}) ?? []),
+    ...(named.length > 0 ? [] : binds.filter((path) => entriesIn(path).length > 0).flatMap(settingsAt)),
+  ];
+}
+
+/** The Dockerfile of a service, and then the scripts and settings that it copies by name. */
+export function buildTexts({ build }: Service): readonly string[] {
+  const { context, dockerfile = 'Dockerfile', dockerfile_inline } = build ?? {};
+  if (typeof context !== 'string') return [];
+  const text = typeof dockerfile_inline === 'string' ? dockerfile_inline : smallText(resolve(context, `${dockerfile}`));
+  const copies = [...(text ?? '').matchAll(/^(?:COPY|ADD)[ \t]+(.*)/gim)].slice(0, most.files);
+  const sources = copies.flatMap(([, words = '']) => words.trim().split(/\s+/).slice(0, -1));
+  const settings = sources.filter((source) => SETTINGS_NAME.test(basename(source)));
+  return [text ?? '', ...settings.flatMap((source) => smallText(join(context, source)) ?? [])];
 }

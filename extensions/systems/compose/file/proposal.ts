@@ -1,170 +1,186 @@
 /**
- * Guesses the section `x-tabletproof` for a compose file that lacks one, from the images, commands and variables of its
+ * Guesses the section `x-tabletproof` for a compose file that lacks one, from the images, commands and settings of its
  * services. `init compose` writes the guess to a file, and the error about a missing section quotes it.
  */
 
 import { basename } from 'node:path';
 import { stringify } from 'yaml';
-import { type ClientName, clientNames, containersOf } from './block.ts';
-import { optionOf, type Project, type Service, wordsOf } from './project.ts';
-import { holdsData, protocols, settingOf } from './protocols.ts';
+import type { Protocol } from '../../clients/protocol.ts';
+import { protocols } from '../../clients/protocols.ts';
+import type { Guesses } from '../../clients/recognition.ts';
+import { containersOf } from './block.ts';
+import { holdsData, loginFor } from './conventions.ts';
+import { mountedText } from './mounted.ts';
+import type { Project } from './project.ts';
+import { PROXY, proxyAmong } from './proxy.ts';
 import { unsafeSettings } from './safety.ts';
+import { imageName, type View, viewOf } from './view.ts';
 
-/** Where several stores stand in one file, the earlier ones mostly use the later ones. */
-const preference: readonly ClientName[] = ['postgres', 'mysql', 's3', 'redis', 'etcd'];
-
-const SENTINEL = /sentinel/;
-const PROXY = /haproxy|nginx|proxysql|pgpool|pgbouncer|maxscale|router|^tidb$/;
-const HELPER = /exporter|admin|backup|dump|init|setup|client|insight|commander|^mc$|^ui$|-ui$/;
+const HELPER = /exporter|admin|backup|dump|init|setup|client|insight|commander|express|^mc$|^ui$|-ui$/;
 const FOLLOWER = /slave|replica|secondary|standby|follower/;
-const FAILOVER = /patroni|repmgr|spilo|stolon|group[-_]replication/i;
-const MULTI_PRIMARY = /galera|wsrep|xtradb/i;
+const SHELL = /^(ba|a|da)?sh$/;
 
-/** A key of the block, with the reason for its value. */
-type Line = readonly [key: string, value: unknown, reason: string];
-
-/** A service with its name. */
-interface Named {
-  readonly name: string;
-  readonly service: Service;
+/** A proposal for the block. */
+export interface Proposal {
+  /** As YAML, with a comment on each guess. It has no password. */
+  readonly block: string;
+  /** Absent if the file's store is none that the kit knows. `block` then lacks its client. */
+  readonly protocol?: Protocol;
+  /** Why there is no `protocol`, as a sentence. */
+  readonly doubt?: string;
 }
 
-function imageName({ image = '' }: Service): string {
-  return basename(image.replace(/@.*/, '')).replace(/:.*/, '');
-}
-
-/** The program that a service runs, as far as its command names one, then its image, then its own name. */
-function labelsOf({ name, service }: Named): readonly string[] {
-  return [basename(wordsOf(service)[0] ?? ''), imageName(service), name].map((label) => label.toLowerCase());
-}
-
-const isLabelled = (named: Named, pattern: RegExp): boolean => labelsOf(named).some((label) => pattern.test(label));
-
-function mentions({ service }: Named, pattern: RegExp): boolean {
-  return [imageName(service), ...wordsOf(service), ...Object.keys(service.environment ?? {})].some((word) =>
-    pattern.test(word),
-  );
-}
-
-const isSentinel = (named: Named): boolean =>
-  isLabelled(named, SENTINEL) || wordsOf(named.service).includes('--sentinel');
-
-function clientOf(named: Named): ClientName | undefined {
-  if (named.service.network_mode?.startsWith('service:')) return undefined;
-  if (isLabelled(named, PROXY) || isLabelled(named, HELPER) || isSentinel(named)) return undefined;
-  const [program = '', image = '', name = ''] = labelsOf(named);
-  const labels = named.service.image === undefined ? [program, name] : [program, image];
-  const client = labels.flatMap((label) => clientNames.filter((each) => protocols[each].servers.test(label)))[0];
-  // Of SeaweedFS, only the volume servers hold the objects.
-  const holdsNothing =
-    /seaweedfs/.test(image) && !['volume', 'server'].some((word) => wordsOf(named.service).includes(word));
-  return holdsNothing ? undefined : client;
-}
-
-function follows(named: Named): boolean {
-  const modes = Object.entries(named.service.environment ?? {}).filter(([name]) => name.endsWith('REPLICATION_MODE'));
+/** Whether the settings of a service make it copy another. Undefined if they do not say. */
+function followsBySettings(service: View): boolean | undefined {
+  const modes = Object.entries(service.variables).filter(([name]) => name.endsWith('REPLICATION_MODE'));
   if (modes.length > 0) return modes.some(([, mode]) => FOLLOWER.test(mode ?? ''));
-  return FOLLOWER.test(named.name) || mentions(named, /^(--replicaof|--slaveof|pg_basebackup)$/);
+  return service.mentions(/^(--replicaof|--slaveof|pg_basebackup|\w+_MASTER_HOST)$/) || undefined;
 }
 
-function roleLines(client: ClientName, nodes: readonly Named[], others: readonly Named[]): readonly Line[] {
-  if (client === 'etcd' || client === 's3') return [];
-  const sentinels = client === 'redis' ? others.filter(isSentinel).map(({ name }) => name) : [];
-  if (sentinels.length > 0) return [['sentinels', sentinels, 'the application asks these for the primary']];
-  if (nodes.some((node) => mentions(node, FAILOVER))) return [['failover', true, 'the images elect a leader']];
-  if (nodes.some((node) => mentions(node, MULTI_PRIMARY) || isLabelled(node, /tikv/)))
-    return [['leader', 'any', 'no node is a fixed primary']];
-  const leaders = nodes.filter((node) => !follows(node));
-  return leaders.length === 1 ? [['leader', leaders[0]?.name, 'the others look like its replicas']] : [];
-}
-
-function entryLines(client: ClientName, nodes: readonly Named[], others: readonly Named[]): readonly Line[] {
-  const gateway = others.find(
-    ({ service }) => /seaweedfs/.test(imageName(service)) && /(^| )-?s3( |$)/.test(wordsOf(service).join(' ')),
+/** Whether the command of a service, as far as it can be read, does something other than start the image's server. */
+function runsNoServer(project: Project, view: View, starts: RegExp): boolean {
+  const [program = ''] = view.labels;
+  if (program === '' || /^-|\.conf$/.test(program)) return false;
+  const scripts = view.words.flatMap(
+    (word) => (word.startsWith('/') && mountedText(project, view.service, word)) || [],
   );
-  if (gateway !== undefined)
-    return [['entry', `${gateway.name}:${optionOf(gateway.service, '-port') ?? 8333}`, 'the S3 gateway']];
-  const proxy = others.find((named) => isLabelled(named, PROXY) && (client === 's3' || !isLabelled(named, /nginx/)));
-  if (proxy === undefined) return [];
-  const ports = proxy.service.ports?.map(({ target }) => target) ?? [];
-  const port = ports.length === 0 || ports.includes(protocols[client].port) ? protocols[client].port : ports[0];
-  const entry: Line = ['entry', `${proxy.name}:${port}`, 'it looks like the proxy that the application uses'];
-  const areStorage = nodes.every((node) => isLabelled(node, /tikv/));
-  return areStorage ? [entry, ['ownCopies', false, 'the nodes speak no SQL']] : [entry];
+  const hasUnreadScript = scripts.length === 0 && view.words.some((word) => word.endsWith('.sh'));
+  const isReadable = !hasUnreadScript && (scripts.length > 0 || SHELL.test(program) || !view.words[0]?.includes('/'));
+  return isReadable && ![view.command, ...scripts].some((text) => starts.test(text) || /entrypoint\S* \w/.test(text));
 }
 
-/** Where an image keeps its data if the file does not say. Others declare a volume themselves. */
-function presetData(client: ClientName, { name, service }: Named): string | undefined {
-  const image = imageName(service);
-  if (/bitnami/.test(service.image ?? ''))
-    return `/bitnami/${image.replace(/-.*/, '')}${client === 'redis' ? '/data' : ''}`;
-  if (image === 'patroni') return '/home/postgres';
-  return client === 'etcd'
-    ? `/${optionOf(service, '--name') ?? service.environment?.ETCD_NAME ?? name}.etcd`
-    : undefined;
+function protocolOf(project: Project, view: View): Protocol | undefined {
+  if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
+  if (view.isLabelled(HELPER) && followsBySettings(view) === undefined) return undefined;
+  const [program = '', image = '', name = ''] = view.labels;
+  const labels = view.service.build === undefined ? [program, image] : [program, image, name];
+  const [protocol] = labels.flatMap((label) => protocols.filter(({ recognition }) => recognition.servers.test(label)));
+  if (protocol === undefined) return undefined;
+  const { recognition } = protocol;
+  const isOther = recognition.isAuxiliary?.(view) || recognition.isVoter?.(view);
+  return isOther || (recognition.starts && runsNoServer(project, view, recognition.starts)) ? undefined : protocol;
 }
 
-function dataLines(project: Project, client: ClientName, nodes: readonly Named[]): readonly Line[] {
-  const isMounted = ({ service }: Named) =>
-    service.volumes?.some(({ type, target }) => type === 'volume' || holdsData(project, service, target));
+function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Guesses): Guesses {
+  if (leadership !== 'primary') return {};
+  const leaders = nodes.filter((node) => !(followsBySettings(node) ?? FOLLOWER.test(node.name)));
+  return leaders.length === 1 && own.failover === undefined
+    ? { leader: [leaders[0]?.name, 'the others look like its replicas'] }
+    : {};
+}
+
+function quorumGuess({ leadership }: Protocol, count: number, own: Guesses): Guesses {
+  return leadership === 'primary' && own.leader?.[0] !== 'any'
+    ? { quorum: [1, 'nodes that hold an acknowledged write; raise it if replication is synchronous'] }
+    : { quorum: [Math.floor(count / 2) + 1, 'nodes that hold an acknowledged write; this is a majority'] };
+}
+
+/**
+ * A voter that reaches both sides of a partition never lets the leader be in the minority. Of two nodes, the second gets
+ * the majority of the voters, so that it can take over from the first. More nodes get a voter each, or none.
+ */
+function sidesGuess(nodes: readonly string[], voters: readonly string[]): Guesses {
+  if (voters.length === 0 || (nodes.length !== 2 && nodes.length !== voters.length) || nodes.length < 2) return {};
+  const sideOf = (nth: number) => (nodes.length === 2 ? Number(nth >= Math.floor((voters.length - 1) / 2)) : nth);
+  const sides = Object.fromEntries(voters.map((voter, nth) => [voter, nodes[sideOf(nth)]]));
+  return { sides: [sides, 'a partition cuts each voter off with this node; say where yours run'] };
+}
+
+function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly View[]): Guesses {
+  const isMounted = (node: View) =>
+    node.service.volumes?.some(({ type, target }) => type === 'volume' || holdsData(node, target));
   const folders = nodes.flatMap((node) => {
-    const folder = settingOf(project, node.service, protocols[client].dataFrom)?.value ?? presetData(client, node);
+    const ofBitnami = /bitnami/.test(node.image) ? `/bitnami/${imageName(node.image).replace(/-.*/, '')}` : undefined;
+    const folder = node.setting(recognition.dataFrom)?.value ?? recognition.presetData?.(node) ?? ofBitnami;
     return isMounted(node) || !folder?.startsWith('/')
       ? []
       : containersOf(project, node.name).map((name) => [name, folder] as const);
   });
-  if (folders.length === 0) return [];
+  if (folders.length === 0) return {};
   const isCommon = folders.length >= nodes.length && new Set(folders.map(([, folder]) => folder)).size === 1;
-  return [
-    ['data', isCommon ? folders[0]?.[1] : Object.fromEntries(folders), 'no volume holds the data; check the path'],
-  ];
+  return {
+    data: [isCommon ? folders[0]?.[1] : Object.fromEntries(folders), 'no volume holds the data; check the path'],
+  };
 }
 
-function quorumLine(client: ClientName, count: number, roles: readonly Line[]): Line {
-  const hasLeader = client !== 'etcd' && client !== 's3' && roles[0]?.[1] !== 'any';
-  return hasLeader
-    ? ['quorum', 1, 'nodes that hold an acknowledged write; raise it if replication is synchronous']
-    : ['quorum', Math.floor(count / 2) + 1, 'nodes that hold an acknowledged write; this is a majority'];
-}
-
-function skipLines(project: Project, others: readonly Named[]): readonly Line[] {
+function skipGuess(project: Project, others: readonly View[]): Guesses {
   const unsafe = unsafeSettings(project).map(({ pointer }) => basename(pointer));
-  const mountsSocket = ({ service }: Named) => service.volumes?.some(({ source }) => source?.endsWith('.sock'));
-  const skipped = others.filter((named) => unsafe.includes(named.name) || mountsSocket(named)).map(({ name }) => name);
-  return skipped.length === 0 ? [] : [['skip', skipped, 'these would reach the host']];
+  const mountsSocket = ({ service }: View) => service.volumes?.some(({ source }) => source?.endsWith('.sock'));
+  const skipped = others.filter((each) => unsafe.includes(each.name) || mountsSocket(each)).map(({ name }) => name);
+  return skipped.length === 0 ? {} : { skip: [skipped, 'these would reach the host'] };
 }
 
-function render(lines: readonly Line[]): string {
+function render(guesses: Guesses, remarks: readonly string[] = []): string {
   const inFlow = (value: unknown) =>
     stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim();
-  return ['x-tabletproof:', ...lines.map(([key, value, reason]) => `  ${key}: ${inFlow(value)} # ${reason}`), ''].join(
-    '\n',
+  const lines = Object.entries(guesses).map(([key, [value, reason]]) => `  ${key}: ${inFlow(value)} # ${reason}`);
+  return ['x-tabletproof:', ...lines, ...remarks.map((remark) => `  # ${remark}`), ''].join('\n');
+}
+
+const containersOfAll = (project: Project, services: readonly View[]): readonly string[] =>
+  services.flatMap(({ name }) => containersOf(project, name));
+
+function blockFor(project: Project, protocol: Protocol, nodes: readonly View[], others: readonly View[]): string {
+  const { name: client, recognition, locators, leadership } = protocol;
+  const own = recognition.guess?.(nodes, others) ?? {};
+  const isLocated = locators !== undefined && locators.key in own;
+  const hasElections = isLocated || own.failover !== undefined || own.leader?.[0] === 'any' || leadership === 'elected';
+  const voters = hasElections ? others.filter((each) => recognition.isVoter?.(each)) : [];
+  const containers = containersOfAll(project, nodes);
+  const proxy = proxyAmong(others, protocol);
+  const lacksPassword = nodes.every((node) => loginFor({ client }, node).password === undefined);
+  return render(
+    {
+      client: [client, 'by the images and commands'],
+      nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
+      ...(isLocated ? {} : leaderGuess(protocol, nodes, own)),
+      ...own,
+      ...quorumGuess(protocol, containers.length, own),
+      ...(proxy !== undefined && { entry: [proxy, 'it looks like the proxy that the application uses'] }),
+      ...sidesGuess(containers, containersOfAll(project, voters)),
+      ...dataGuess(project, protocol, nodes),
+      ...skipGuess(project, others),
+      // The client's guesses come early, and also have the last word.
+      ...own,
+    },
+    lacksPassword ? ['The nodes name no password. If the servers demand one, add user and password here.'] : [],
   );
 }
 
-/** The block as YAML, with a comment on each guess. It has no password. Undefined if no service looks like a known store. */
-export function proposalFor(project: Project): string | undefined {
-  const all = Object.entries(project.services).map(([name, service]) => ({ name, service }));
-  const countOf = (client: ClientName) =>
-    all.filter((named) => clientOf(named) === client).flatMap(({ name }) => containersOf(project, name)).length;
-  const client = preference.find((each) => countOf(each) > 1) ?? preference.find((each) => countOf(each) > 0);
-  if (client === undefined) return undefined;
-  const nodes = all.filter((named) => clientOf(named) === client);
-  const others = all.filter((named) => !nodes.includes(named));
-  const roles = roleLines(client, nodes, others);
-  return render([
-    ['client', client, 'by the images and commands'],
-    ['nodes', nodes.map(({ name }) => name), 'the services that hold the data'],
-    ...roles,
-    quorumLine(client, countOf(client), roles),
-    ...entryLines(client, nodes, others),
-    ...dataLines(project, client, nodes),
-    ...skipLines(project, others),
-  ]);
+/** The most services that have one image, and each a volume. */
+function largestGroup(services: readonly View[]): readonly View[] {
+  const stateful = services.filter(({ service }) => service.volumes?.some(({ read_only }) => !read_only));
+  const groups = stateful.map(({ image }) => stateful.filter((each) => each.image === image));
+  return groups.toSorted((one, other) => other.length - one.length)[0] ?? [];
 }
 
-/** What to write where nothing can be proposed. */
-export const blankProposal = render([
-  ['client', 'mysql', `one of ${clientNames.join(', ')}`],
-  ['nodes', ['db1', 'db2', 'db3'], 'the services that hold the data'],
-]);
+function withoutClient(group: readonly View[]): Proposal {
+  const names = group.map(({ name }) => name);
+  const known = protocols.map(({ name }) => name).join(', ');
+  const image = group[0]?.image ? ` (${group[0].image})` : '';
+  return {
+    block: render({ client: ['', `one of ${known}`], nodes: [names, 'the services that hold the data'] }),
+    doubt:
+      names.length > 1
+        ? `${names.join(', ')}${image} look like the cluster, but like none that the kit has a client for.`
+        : 'No service looks like a store that the kit has a client for.',
+  };
+}
+
+/** Proposes no client where a single known store only stands beside a cluster of an unknown one. */
+export function proposalFor(project: Project): Proposal {
+  const all = Object.keys(project.services).map((name) => viewOf(project, name));
+  const found = new Map(all.map((view) => [view, protocolOf(project, view)]));
+  const nodesOf = (protocol: Protocol | undefined) => all.filter((view) => found.get(view) === protocol);
+  const countOf = (protocol: Protocol) => containersOfAll(project, nodesOf(protocol)).length;
+  const isKnown = (view: View) => protocols.some(({ recognition }) => view.isLabelled(recognition.servers));
+  const unknown = largestGroup(all.filter((view) => !isKnown(view) && !view.isLabelled(PROXY)));
+  // Services that are built in the file are mostly the application, and use the store.
+  const isCluster = containersOfAll(project, unknown).length > 1 && unknown.every(({ service }) => !service.build);
+  const single = isCluster ? undefined : protocols.find((each) => countOf(each) > 0);
+  const protocol = protocols.find((each) => countOf(each) > 1) ?? single;
+  if (protocol === undefined) return withoutClient(unknown);
+  const nodes = nodesOf(protocol);
+  const others = all.filter((view) => !nodes.includes(view));
+  return { protocol, block: blockFor(project, protocol, nodes, others) };
+}

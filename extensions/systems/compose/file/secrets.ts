@@ -2,7 +2,7 @@
 import { isObject } from '../../../../model/util/json.ts';
 import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
 import { noteSecrets, redact, secret } from '../../../host/processes/secrets.ts';
-import { contentOf, mountedText, settingsAt } from './mounted.ts';
+import { buildTexts, contentOf, mountedText, settingsAt } from './mounted.ts';
 import { mapValues, type Project, type Service, wordsOf } from './project.ts';
 
 const VARIABLE = /(PASS(WORD|WD)?|PWD|SECRET(_KEY)?|_AUTH)$/i;
@@ -68,6 +68,7 @@ function noteSecretsOfService(project: Project, service: Service): void {
   }
   notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   [service.healthcheck, service.post_start, service.pre_stop].flatMap(commandsIn).forEach(notePasswordsIn);
+  buildTexts(service).forEach(notePasswordsOfFile);
 }
 
 /** Notes the passwords in variables, commands, configs, secrets, and mounted files and folders. */

@@ -7,14 +7,14 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { TargetError } from '../../../../adapters/adapter.ts';
-import { messageOf } from '../../../../fixtures/errors.ts';
-import { normalized } from '../copy/dataFolders.ts';
-import type { Cluster } from '../file/cluster.ts';
-import { type Service, without } from '../file/project.ts';
-import { withoutPasswords } from '../file/secrets.ts';
-import { accepting } from './connection.ts';
-import type { Engine, Lease } from './engine.ts';
+import { TargetError } from '../../../adapters/adapter.ts';
+import { messageOf } from '../../../fixtures/errors.ts';
+import { normalized } from './copy/dataFolders.ts';
+import { accepting } from './engine/connection.ts';
+import type { Engine, Lease } from './engine/engine.ts';
+import type { Cluster } from './file/cluster.ts';
+import { type Service, without } from './file/project.ts';
+import { withoutPasswords } from './file/secrets.ts';
 
 /** Tells the user of a step that may take long. */
 function announce(text: string): void {

@@ -1,0 +1,65 @@
+/** Declares how a client recognises its servers among the services of a compose file, and finds their settings. */
+
+import type { Flaw } from '../../../model/util/flaw.ts';
+
+/**
+ * Where a setting may stand; the first that a service has counts. A text names a variable, or an option if it begins
+ * with a dash. A pattern is sought in the service's `texts`, and its first group is the value.
+ */
+export type Sources = readonly (string | RegExp)[];
+
+/** A setting of a service, and where it was found. */
+export interface Found {
+  readonly value: string;
+  readonly source: string;
+}
+
+/** A service of a compose file. */
+export interface ServiceView {
+  readonly name: string;
+  /** Its image, or else the one on which its Dockerfile builds. */
+  readonly image: string;
+  /** The words of its entry point and its command. */
+  readonly words: readonly string[];
+  readonly variables: Readonly<Record<string, string | null>>;
+  /** Its commands, and the scripts and settings that it mounts or is built with. */
+  readonly texts: readonly string[];
+  setting(sources: Sources): Found | undefined;
+  /** Whether its program, its image or its own name matches. */
+  isLabelled(pattern: RegExp): boolean;
+  /** Whether its image, one of its words or the name of one of its variables matches. */
+  mentions(pattern: RegExp): boolean;
+  /** Whether one of its `texts` matches. */
+  says(pattern: RegExp): boolean;
+}
+
+/** Keys for the block, each with its value and the reason for that. */
+export type Guesses = Readonly<Record<string, readonly [value: unknown, reason: string]>>;
+
+/** The conventions of the usual images of a protocol's servers. */
+export interface Recognition {
+  /** Matches the names of its images and programs. */
+  readonly servers: RegExp;
+  /** Matches a script that starts such a server. One that runs another program of the image makes no node. */
+  readonly starts?: RegExp;
+  readonly portFrom?: Sources;
+  readonly dataFrom?: Sources;
+  /** Matches the folders in which its images keep their data. */
+  readonly dataFolders?: RegExp;
+  /** Each is a way to log in. */
+  readonly logins?: readonly { readonly user: Sources; readonly password: Sources }[];
+  /** Only a client with this has the key `database`. */
+  readonly databaseFrom?: Sources;
+  /** The user and the password that an image has without any variable. */
+  presetLogin?(service: ServiceView): { readonly user: string; readonly password: string } | undefined;
+  /** Where an image that declares no volume keeps its data. A relative path begins in its working folder. */
+  presetData?(service: ServiceView): string | undefined;
+  /** Whether a service of such an image holds no data. */
+  isAuxiliary?(service: ServiceView): boolean;
+  /** Whether a service helps to elect the leader without holding data. */
+  isVoter?(service: ServiceView): boolean;
+  /** Why the client cannot test this node, if it cannot. */
+  refusal?(node: ServiceView): Pick<Flaw, 'found' | 'expected'> | undefined;
+  /** What `init compose` proposes beside, or in place of, its general guesses. */
+  guess?(nodes: readonly ServiceView[], others: readonly ServiceView[]): Guesses;
+}
