@@ -13,7 +13,7 @@ import type { Step } from '../extensions/systems/scenarios/check.ts';
 import type { SystemDriver } from '../extensions/systems/scenarios/driver.ts';
 import { propertiesOf } from '../extensions/systems/scenarios/kind.ts';
 import type { Store } from '../extensions/systems/stores/driver/store.ts';
-import type { ReplicatedStep } from '../extensions/systems/stores/goals/step.ts';
+import type { StoreStep } from '../extensions/systems/stores/goals/step.ts';
 import { workloads } from '../extensions/systems/stores/workloads/index.ts';
 
 const MEASURED_MS = 5000;
@@ -59,7 +59,7 @@ async function kitRate(system: Instance): Promise<number> {
   const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
   const files = new HistoryFiles({ out });
   const journal = new Journal(files.begin());
-  const steps: readonly ReplicatedStep[] = [{ do: 'startWriters' }, { do: 'wait', ms: MEASURED_MS }];
+  const steps: readonly StoreStep[] = [{ do: 'startWriters' }, { do: 'wait', ms: MEASURED_MS }];
   let [acknowledged, endMs] = [0, 0];
   await play(system, steps, (event) => {
     journal.take(event);

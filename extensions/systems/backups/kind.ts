@@ -36,7 +36,7 @@ function notTried(driver: Backups): readonly string[] {
 /** Backup jobs, checked by what their store holds. */
 export const backups: Kind<Backups, BackupStep> = {
   name: 'backups',
-  marker: 'list',
+  markers: ['list'],
   members: {
     keep: 'count',
     keepAtMost: 'count?',

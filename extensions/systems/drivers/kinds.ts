@@ -1,7 +1,6 @@
 import { backups } from '../backups/kind.ts';
 import type { AnyKind } from '../scenarios/kind.ts';
-import { replicated } from '../stores/kind.ts';
-import { sharded } from '../stores/shardedKind.ts';
+import { plain, replicated, sharded, shardedWithQuorum } from '../stores/kind.ts';
 
-/** Every kind of system. A driver is of the first whose marker it has. */
-export const kinds: readonly AnyKind[] = [sharded, replicated, backups];
+/** Every kind of system. A driver is of the first whose markers it has. */
+export const kinds: readonly AnyKind[] = [shardedWithQuorum, sharded, replicated, plain, backups];

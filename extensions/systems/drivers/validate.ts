@@ -108,11 +108,9 @@ function misspeltPromises(driver: SystemDriver, kind: AnyKind): readonly string[
  */
 export function validated(value: unknown): { readonly driver: SystemDriver; readonly kind: AnyKind } {
   if (!isObject(value)) throw new InvalidDriver('it is no object');
-  const kind = kinds.find(({ marker }) => Reflect.get(value, marker) !== undefined);
-  if (kind === undefined) {
-    const markers = kinds.map(({ marker, name }) => `${marker} (${name})`).join(', ');
-    throw new InvalidDriver(`it must have one of ${markers}`);
-  }
+  const kind = kinds.find(({ markers }) => markers.every((name) => Reflect.get(value, name) !== undefined));
+  if (kind === undefined)
+    throw new InvalidDriver('it must have nodes and write if it is a store, or list if it is a backup job');
   expectMembers(value, kind);
   refuse([...misspeltPromises(value, kind), ...declarationProblems(value, kind), ...(kind.problems?.(value) ?? [])]);
   return { driver: value, kind };

@@ -1,5 +1,6 @@
 /** Scenarios of real systems as files. */
 import { fixtureFormat } from '../../../fixtures/caseFixture.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
 import { between, listOf, objectOf, optional, type SchemaOf, text, unionOf } from '../../../model/util/schema.ts';
 import { kinds } from '../drivers/kinds.ts';
 import type { AnyKind, SystemScenario } from '../scenarios/kind.ts';
@@ -28,7 +29,9 @@ function withOwnNames(kind: AnyKind): AnyKind {
 
 const scenarioSchema: SchemaOf<SystemScenario> = unionOf(
   'system',
-  kinds.map(withOwnNames).map((kind) => [kind.name, [`A scenario for a ${kind.name} driver.`, members(kind)]]),
+  distinctBy(kinds, ({ name }) => name)
+    .map(withOwnNames)
+    .map((kind) => [kind.name, [`A scenario for a ${kind.name} driver.`, members(kind)]]),
 );
 
 /** The format of `schemas/system-fixture.schema.json`. */

@@ -6,7 +6,7 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import { DriverError } from '../history/run.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
-import { propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
+import { plays, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
 import type { Instance } from './instance.ts';
 
 const listIn = (driver: SystemDriver, member: string): readonly unknown[] => [Reflect.get(driver, member) ?? []].flat();
@@ -29,7 +29,7 @@ export function sizeToOpen({ nodes }: SystemScenario, driver: SystemDriver): num
  * @throws DriverError if `open` has ignored the size.
  */
 export function expectPlayable({ system, steps, only = [], nodes }: SystemScenario, { kind, driver }: Instance): void {
-  if (system !== kind.name)
+  if (!plays(kind, system))
     throw new TargetError('unable', `the scenario is for a ${system} driver, and this is a ${kind.name} one`);
   const { length } = listIn(driver, 'nodes');
   if (nodes !== undefined && nodes !== length)

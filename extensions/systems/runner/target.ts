@@ -13,7 +13,7 @@ import { withoutMethods } from '../drivers/wrappers.ts';
 import { HistoryFiles, type HistoryPlace } from '../history/files.ts';
 import { DriverError, MethodFailure } from '../history/run.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
-import type { AnyKind, SystemScenario } from '../scenarios/kind.ts';
+import { type AnyKind, plays, type SystemScenario } from '../scenarios/kind.ts';
 import { doctorChecks } from './doctor.ts';
 import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts';
 import { headerOf } from './header.ts';
@@ -196,7 +196,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
     const kind = this.#kind;
     const all = [...steps, ...earlier.flatMap((each) => each.steps)];
-    return system === kind.name && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
+    return plays(kind, system) && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
   }
 
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {

@@ -1,7 +1,6 @@
 /**
- * Declares `Kind`, the interface by which each kind of system (replicated stores, sharded stores and backup jobs) gives
- * the kit its steps, fixed scenarios and checks. It also declares a scenario, and the `Session` that plays one on a
- * driver. `kinds.ts` lists the kinds.
+ * Declares `Kind`, the interface by which stores and backup jobs give the kit their steps, fixed scenarios and checks.
+ * It also declares a scenario, and the `Session` that plays one on a driver. `drivers/kinds.ts` lists the kinds.
  */
 
 import type * as fc from 'fast-check';
@@ -24,6 +23,11 @@ export function propertiesOf({ checks }: Pick<AnyKind, 'checks'>): readonly Syst
   return checks.flatMap(({ properties }) => properties).sort((one, other) => rank(one) - rank(other));
 }
 
+/** Whether a kind plays the scenarios that fixtures give this name. */
+export function plays({ name, playsAlso }: Pick<AnyKind, 'name' | 'playsAlso'>, system: string): boolean {
+  return system === name || system === playsAlso;
+}
+
 /** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
 export interface Session<S extends Step> {
   /** Called before the first step of each scenario. */
@@ -42,14 +46,17 @@ export type MemberType =
 /** The members of a driver, beside the common ones. */
 export type MemberTypes<Driver> = Readonly<Record<Exclude<keyof Driver, keyof SystemDriver>, MemberType>>;
 
-/** Replicated stores, sharded stores or backup jobs. */
+/** Backup jobs, or stores of one design. */
 export interface Kind<Driver extends SystemDriver, S extends Step> {
+  /** What fixtures call it. */
   readonly name: string;
-  /** The member by which its drivers are recognised. */
-  readonly marker: keyof Driver & string;
+  /** The name of a kind whose scenarios it can play too. */
+  readonly playsAlso?: string;
+  /** Its drivers are recognised by having all of these members. */
+  readonly markers: readonly (keyof Driver & string)[];
   readonly members: MemberTypes<Driver>;
   /** The optional methods without which a run can go on, if they turn out never to work. */
-  readonly dispensable?: readonly (keyof Driver & string)[];
+  readonly dispensable?: readonly string[];
   /** All verdicts come from these. Of the violations at one event, that of the first check leads the report. */
   readonly checks: readonly Check<Driver, S>[];
   /** A driver conforms only if it has the methods for all properties of this subject. */
@@ -66,7 +73,7 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   /** How many random scenarios run unless the user says so; 5 when absent. */
   readonly runs?: number;
   /** How long a run goes on after its first violation unless the user says so; to its end when absent. */
-  readonly afterViolationMs?: number;
+  readonly afterViolationMs?: number | undefined;
   /** The most random steps in one of them; 10 when absent. */
   readonly maxSteps?: number;
   /** What shrinking tries in the place of a step that it cannot drop. */
@@ -88,10 +95,9 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
 
 /** A kind as the kit sees it. It gets only drivers and steps that were validated against it. */
 export interface AnyKind
-  extends Omit<Kind<SystemDriver, Step>, 'marker' | 'members' | 'dispensable' | 'stepSchema' | 'checks' | 'goals'> {
-  readonly marker: string;
+  extends Omit<Kind<SystemDriver, Step>, 'markers' | 'members' | 'stepSchema' | 'checks' | 'goals'> {
+  readonly markers: readonly string[];
   readonly members: Readonly<Record<string, MemberType>>;
-  readonly dispensable?: readonly string[];
   readonly stepSchema: SchemaOf<never>;
   readonly checks: readonly AnyCheck[];
   goals?(driver: SystemDriver, ofChecks: readonly AnyGoal[]): readonly AnyGoal[];

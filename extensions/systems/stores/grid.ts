@@ -1,19 +1,20 @@
 /**
- * Generates the fixed scenarios of a replicated store that combine each lasting fault with each target (a follower, the
+ * Generates the fixed scenarios of a store that combine each lasting fault with each target (a follower, the
  * leader, a majority, all nodes), under load and idle. The fault comes three times in a scenario, since a flaw may need
  * more than one: once on a cluster at rest, and then twice in quick succession.
  */
 
 import { type Target, targets, targetsIn } from './checks/hits.ts';
-import type { Replicated } from './driver/store.ts';
+import { asReplicated, asSharded } from './driver/design.ts';
+import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
-import { stepsOf, wasInForce } from './goals/goals.ts';
-import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from './goals/shorthands.ts';
-import type { NodeRef, ReplicatedStep } from './goals/step.ts';
+import { stepsOf, thrice, wasInForce } from './goals/goals.ts';
+import { followersOf, heal, rolesOf, type StoreGoal, start, write, writers } from './goals/shorthands.ts';
+import type { NodeRef, StoreStep } from './goals/step.ts';
 import { isDynamic, isLeaderless, toleratedOutages } from './state/quorum.ts';
 
 /** What a fault can hit on this driver. */
-export function targetsOf(fault: Fault, driver: Replicated): readonly Target[] {
+export function targetsOf(fault: Fault, driver: Store): readonly Target[] {
   return targetsIn(fault, driver.nodes.length, !isLeaderless(driver));
 }
 
@@ -39,7 +40,7 @@ function nodesFor(target: Target, driver: Replicated): readonly [first: readonly
   }
 }
 
-function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly ReplicatedStep[] {
+function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly StoreStep[] {
   const [action] = fault.actions;
   if (action?.endedBy === undefined) return [];
   const hit = stepsOf(action.name);
@@ -54,9 +55,8 @@ function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly Re
   return [...steps, ...(followersFirst ? [start(...followersOf(driver))] : []), write];
 }
 
-/** The goals of the grid. An idle cluster matters, since the load uses up what a store acknowledges ahead of its replicas. */
-export function gridGoals(faults: readonly Fault[], driver: Replicated): readonly ReplicatedGoal[] {
-  const goalFor = (fault: Fault, target: Target, isIdle: boolean): readonly ReplicatedGoal[] => {
+function byTarget(faults: readonly Fault[], driver: Replicated): readonly StoreGoal[] {
+  const goalFor = (fault: Fault, target: Target, isIdle: boolean): readonly StoreGoal[] => {
     const steps = stepsFor(fault, target, driver);
     const name = `${fault.name} of ${targets[target]}, ${isIdle ? 'idle' : 'under load'}`;
     const goal = {
@@ -82,4 +82,26 @@ export function gridGoals(faults: readonly Fault[], driver: Replicated): readonl
         .flatMap((target) => goalFor(fault, target, isIdle)),
     ),
   );
+}
+
+/** Without a quorum the promises are the same for every target, so one recovery does for all that the fault can reach. */
+function spreading({ name, state, reach, actions: [action] }: Fault, driver: Store): readonly StoreGoal[] {
+  const isPointless = reach === 'minority' && (driver.nodes.length === 1 || asSharded(driver)?.replicas === 1);
+  if (reach === undefined || action?.endedBy === undefined || isPointless) return [];
+  const hit = stepsOf(action.name);
+  const all = rolesOf(driver);
+  const sizes = reach === 'all' ? new Set([1, Math.floor(all.length / 2) + 1, all.length]) : [1];
+  const steps = thrice<StoreStep>(...[...sizes].flatMap((size) => [hit(...all.slice(0, size)), write]), heal);
+  const title = reach === 'all' ? `${name} spreads to all nodes` : `a node is ${state} three times`;
+  const goal = { properties: ['DU-1', 'WQ-6', 'WQ-12', 'SC-24'], situation: wasInForce(name), isExtra: true };
+  return [
+    { ...goal, scenarios: [{ name: `${title}, idle`, steps: [write, ...steps] }] },
+    { ...goal, scenarios: [{ name: `${title}, under load`, steps: [writers, ...steps] }] },
+  ];
+}
+
+/** The goals of the grid. An idle cluster matters, since the load uses up what a store acknowledges ahead of its replicas. */
+export function gridGoals(faults: readonly Fault[], driver: Store): readonly StoreGoal[] {
+  const replicated = asReplicated(driver);
+  return replicated ? byTarget(faults, replicated) : faults.flatMap((fault) => spreading(fault, driver));
 }

@@ -1,91 +1,93 @@
 /**
- * Defines replicated stores, in which every node holds each item or its share of it, as one of the three kinds of
- * system that the kit tests. The definition ties together the members that a driver must have, the steps, the faults,
- * the scenarios and the checks.
+ * Defines stores as a kind of system. A plain store has nodes, writes and reads. A quorum or a placement adds members
+ * and checks to it. The steps, the faults and the session are the same for all.
  */
 
-import { seconds } from '../history/run.ts';
-import { adviceFor } from '../scenarios/advice.ts';
-import { offeredBy } from '../scenarios/faultSelection.ts';
+import type { SubjectName } from '../../../properties/questions/index.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { targets } from './checks/hits.ts';
-import { checks } from './checks/index.ts';
-import type { Replicated } from './driver/store.ts';
+import { placementAndQuorumChecks, placementChecks, plainChecks, quorumChecks } from './checks/index.ts';
+import type { Sharded } from './driver/sharded.ts';
+import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
-import { faults } from './faults/index.ts';
+import { faultsFor } from './faults/index.ts';
 import { faultIn } from './faults/steps.ts';
-import type { ReplicatedGoal } from './goals/shorthands.ts';
-import type { ReplicatedStep } from './goals/step.ts';
-import { gridGoals, targetsOf } from './grid.ts';
-import { dispensableOnStores, notTriedOn, storeMembers } from './members.ts';
-import { ReplicatedSession } from './session.ts';
-import { isDynamic, longestOutageMs } from './state/quorum.ts';
+import { fixedScenarios } from './fixedScenarios.ts';
+import type { StoreCheck } from './goals/shorthands.ts';
+import type { StoreStep } from './goals/step.ts';
+import { targetsOf } from './grid.ts';
+import { dispensable, placementMembers, problemsOf, quorumMembers, storeMembers } from './members.ts';
+import { notTried } from './notTried.ts';
+import { StoreSession } from './session.ts';
 import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
 import { swarm } from './swarm.ts';
 
-/** Each fault's first goal, then those of the checks, then the faults' others, and last the grid. */
-function goals(driver: Replicated, ofChecks: readonly ReplicatedGoal[]): readonly ReplicatedGoal[] {
-  const offered = offeredBy(driver, faults);
-  const ofFaults = offered.map((fault) => fault.replicatedGoals?.(driver) ?? []);
-  const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
-  return [...firsts, ...ofChecks, ...ofFaults.flatMap((own) => own.slice(1)), ...gridGoals(offered, driver)];
+/** The checks that all stores share count for the subject `quorum`, which a store without one must not be said to pass. */
+function countedFor<Driver extends Store>(subjects: readonly SubjectName[], checks: readonly StoreCheck<Driver>[]) {
+  return checks.map((check) => ({
+    ...check,
+    properties: check.properties.map((each) => (each.subjects.includes('quorum') ? { ...each, subjects } : each)),
+  }));
 }
 
-function notTried(driver: Replicated): readonly string[] {
-  const hasFailover = driver.fixedLeader === undefined;
-  return [
-    `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
-    `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', or in a bridged or one-way partition' : ''}`,
-    'demanding that writes fail while the disks of a majority are full, since a store may have set space aside',
-    ...(hasFailover
-      ? ['judging a stall beside one frozen or cut-off node that does not come again with another node']
-      : ['whether a follower keeps its copy through a crash or a power loss, since the fixed leader refills it']),
-    ...(driver.compact ? [] : [`catching up after the log was discarded (${adviceFor(['compact'], driver)})`]),
-    ...(driver.dynamicQuorum === undefined && isDynamic(driver)
-      ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
-      : []),
-    ...notTriedOn(driver),
-  ];
+function faultOf(steps: readonly StoreStep[]): string {
+  const has = (name: string): boolean => steps.some((step) => step.do === name);
+  return has('replace') ? 'empty disk' : (faultIn(steps)?.name ?? (has('lose') ? 'empty disk' : 'crash'));
 }
 
-/** Stores in which each node holds everything, or its share of each item: write quorum and clones. */
-export const replicated: Kind<Replicated, ReplicatedStep> = {
-  name: 'replicated',
-  marker: 'quorum',
+/** Its scenarios can be played on every store. */
+export const plain = {
+  name: 'store',
+  markers: ['nodes', 'write'],
+  members: storeMembers,
+  checks: countedFor([], plainChecks),
+  mainSubject: 'quorum',
+  faults: faultsFor(false),
   // Each failure costs a new cluster and a long wait for what is missing, and cannot change the verdict any more.
   afterViolationMs: 270_000,
-  members: {
-    ...storeMembers,
-    quorum: 'count',
-    dynamicQuorum: 'boolean?',
-    clusterSizes: 'counts?',
-    fixedLeader: 'string?',
-    staleReads: 'boolean?',
-    lazyRepair: 'boolean?',
-    writeTimeoutMs: 'count?',
-    leader: 'function?',
-    restoreQuorum: 'function?',
-    compact: 'function?',
-    fullCopies: 'function?',
-  },
-  dispensable: [...dispensableOnStores, 'leader', 'compact', 'fullCopies'],
-  checks,
-  mainSubject: 'quorum',
-  stepSchema,
-  problems: ({ nodes, quorum, fixedLeader, leader }) => [
-    ...(quorum > nodes.length ? [`quorum is ${quorum}, but there are only ${nodes.length} nodes`] : []),
-    ...(fixedLeader === undefined || nodes.includes(fixedLeader) ? [] : ['fixedLeader must be one of the nodes']),
-    ...(fixedLeader !== undefined && leader !== undefined ? ['give fixedLeader or leader(), not both'] : []),
-  ],
-  goals,
-  faults,
-  faultOf: (steps) => (steps.some((step) => step.do === 'replace') ? 'empty disk' : (faultIn(steps)?.name ?? '')),
+  dispensable,
+  problems: problemsOf,
+  goals: fixedScenarios,
+  faultOf,
   targetsOf: (fault: Fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),
   notTried,
+  stepSchema,
   swarm,
-  maxSteps: 10,
   simpler: simplerSteps,
   lacking,
   describe: (step) => describeStep(step),
-  attach: (driver, run) => new ReplicatedSession(driver, run),
+  attach: (driver, run) => new StoreSession(driver, run),
+} satisfies Kind<Store, StoreStep>;
+
+/** A store with a quorum. Fixtures call it `replicated`. */
+export const replicated: Kind<Replicated, StoreStep> = {
+  ...plain,
+  name: 'replicated',
+  playsAlso: plain.name,
+  markers: ['quorum'],
+  members: { ...storeMembers, ...quorumMembers },
+  checks: quorumChecks,
+};
+
+/** A store with a placement. Its nodes tend to start slowly, so it gets fewer and shorter random scenarios. */
+export const sharded: Kind<Sharded, StoreStep> = {
+  ...plain,
+  name: 'sharded',
+  playsAlso: plain.name,
+  markers: ['placement'],
+  members: { ...storeMembers, ...placementMembers },
+  checks: countedFor(['clones'], placementChecks),
+  mainSubject: 'clones',
+  faults: faultsFor(true),
+  afterViolationMs: undefined,
+  runs: 2,
+  maxSteps: 6,
+};
+
+/** A store with both. */
+export const shardedWithQuorum: Kind<Sharded & Pick<Replicated, 'quorum'>, StoreStep> = {
+  ...sharded,
+  markers: ['placement', 'quorum'],
+  members: { ...sharded.members, quorum: 'count' },
+  checks: placementAndQuorumChecks,
 };

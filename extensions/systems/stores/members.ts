@@ -1,17 +1,10 @@
-/**
- * Holds the parts that `replicated/kind.ts` and `sharded/kind.ts` share in defining their kinds of store: the driver
- * members of every store, the methods that a run can do without, the checkers that only observe, and the list of what
- * is not tried.
- */
+/** Says which members the driver of a store may have, and what is wrong with their values. */
 
-import { adviceFor } from '../scenarios/advice.ts';
-import type { Check } from '../scenarios/check.ts';
+import { closest } from '../../../model/util/closest.ts';
 import type { MemberTypes } from '../scenarios/kind.ts';
-import { facts } from './checks/facts.ts';
-import { hits } from './checks/hits.ts';
-import { narration } from './checks/narration.ts';
-import { proofs } from './checks/proofs.ts';
-import type { Store } from './driver/store.ts';
+import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
+import type { Sharded } from './driver/sharded.ts';
+import type { Replicated, Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
 import { workloads } from './workloads/index.ts';
 
@@ -28,6 +21,10 @@ export const storeMembers: MemberTypes<Store> = {
   freeze: 'function?',
   replace: 'function?',
   repair: 'function?',
+  addNode: 'function?',
+  removeNode: 'function?',
+  staleReads: 'boolean?',
+  writeTimeoutMs: 'count?',
   monotonicReads: 'boolean?',
   putKey: 'function?',
   deleteKey: 'function?',
@@ -43,35 +40,70 @@ export const storeMembers: MemberTypes<Store> = {
   strictPosix: 'boolean?',
 };
 
-/** The methods without which a run on any store can go on. */
-export const dispensableOnStores: readonly (keyof Store)[] = [
-  ...new Set<keyof Store>([
-    'readValue',
-    'readNode',
-    'replace',
-    'repair',
+/** The members that a quorum adds. */
+export const quorumMembers: MemberTypes<Omit<Replicated, keyof Store>> = {
+  quorum: 'count',
+  dynamicQuorum: 'boolean?',
+  clusterSizes: 'counts?',
+  fixedLeader: 'string?',
+  lazyRepair: 'boolean?',
+  leader: 'function?',
+  restoreQuorum: 'function?',
+  compact: 'function?',
+  fullCopies: 'function?',
+};
+
+/** The members that a placement adds. */
+export const placementMembers: MemberTypes<Omit<Sharded, keyof Store>> = {
+  replicas: 'count',
+  limits: 'object?',
+  spread: 'count?',
+  placement: 'function',
+  copies: 'function?',
+  throttle: 'function?',
+  forget: 'function?',
+};
+
+/** The methods without which a run can go on. */
+export const dispensable: readonly string[] = [
+  ...new Set<keyof (Replicated & Sharded)>([
+    ...(['readValue', 'readNode', 'replace', 'repair', 'addNode', 'removeNode'] as const),
     ...[...workloads, ...faults].flatMap(({ needs }) => needs),
+    ...(['leader', 'compact', 'fullCopies', 'copies', 'throttle'] as const),
   ]),
 ];
 
-/** The checks that judge nothing, and tell reports and goals what has happened. */
-export const observers: readonly Check<Store, never>[] = [narration, proofs, hits, facts].map((checker) => ({
-  properties: [],
-  checker: () => checker,
-}));
-
-/** What no scenario tries on this store, beside the faults that it lacks. */
-export function notTriedOn(driver: Store): readonly string[] {
-  const unused = workloads.flatMap(({ title, needs }) => {
-    const lacking = needs.filter((name) => driver[name] === undefined);
-    return lacking.length === 0 ? [] : `${title} (${adviceFor(lacking, driver)})`;
+/** A driver that has forgotten or misspelt its quorum or its placement must not pass on the few checks of a plain store. */
+function plainProblems(driver: Store): readonly string[] {
+  return Object.entries({ quorum: quorumMembers, placement: placementMembers }).flatMap(([needed, members]) => {
+    const misspelt = Object.keys(driver).find((name) => name !== needed && closest(name, [needed]) !== undefined);
+    if (misspelt !== undefined) return `the kit knows no ${misspelt} (did you mean ${needed}?)`;
+    const given = Object.keys(members).filter((name) => Reflect.get(driver, name) !== undefined);
+    return given.length === 0 ? [] : `a driver with ${given.join(' and ')} must have ${needed} too`;
   });
+}
+
+function leaderProblems({ nodes, fixedLeader, leader }: Replicated): readonly string[] {
   return [
-    ...(driver.readNode ? [] : ['looking at the copy of a single node: only what the application reads was judged']),
-    ...unused,
-    driver.readValue
-      ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'
-      : `values, since only ids are stored (${adviceFor(['readValue'], driver)})`,
-    'clock faults, transactions, and changes of membership during a fault',
+    ...(fixedLeader === undefined || nodes.includes(fixedLeader) ? [] : ['fixedLeader must be one of the nodes']),
+    ...(fixedLeader !== undefined && leader !== undefined ? ['give fixedLeader or leader(), not both'] : []),
   ];
+}
+
+function limitProblems({ limits = {} }: Sharded): readonly string[] {
+  const areValid = Object.entries(limits).every(
+    ([end, limit]) => ['incoming', 'outgoing'].includes(end) && Number.isInteger(limit) && limit > 0,
+  );
+  return areValid ? [] : ['limits may have only incoming and outgoing, as whole numbers from 1'];
+}
+
+/** What is wrong with a driver whose members have the right types. */
+export function problemsOf(driver: Store): readonly string[] {
+  const [replicated, sharded] = [asReplicated(driver), asSharded(driver)];
+  const { length } = driver.nodes;
+  const tooMany = Object.entries({ quorum: quorumOf(driver), replicas: sharded?.replicas ?? 1 }).flatMap(
+    ([name, count]) => (count > length ? `${name} is ${count}, but there are only ${length} nodes` : []),
+  );
+  if (sharded) return [...tooMany, ...limitProblems(sharded)];
+  return [...tooMany, ...(replicated ? leaderProblems(replicated) : plainProblems(driver))];
 }

@@ -249,7 +249,7 @@ describe('what a driver declares', () => {
     [{ quorum: 4 }, 'only 3 nodes'],
     [{ nodes: ['a', 'a'], read: 1 }, 'nodes must be a list of distinct names; read must be a function'],
     [{ settleMs: Number.NaN }, 'settleMs must be a whole number'],
-    [{ quorum: undefined }, 'must have one of'],
+    [{ quorum: undefined }, 'must have quorum too'],
     [{ fixedLeader: 'x' }, 'fixedLeader must be one of the nodes'],
     [{ notPromised: { 'XY-1': 'no' } }, 'notPromised names XY-1'],
   ])('%j is refused', (change, message) => expect(check(changed(change))).rejects.toThrow(message));

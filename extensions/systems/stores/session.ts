@@ -1,43 +1,53 @@
 /**
- * Plays the steps of a scenario on one open replicated store, and afterwards ends all faults and reads the data. It
+ * Plays the steps of a scenario on one open store, and afterwards ends all faults and reads the data. It
  * judges nothing: the checkers in `checks/` do that from the recorded history.
  */
 
 import type { Run } from '../history/run.ts';
 import type { Session } from '../scenarios/kind.ts';
-import { missingCopies } from './checks/quorum/acknowledgements.ts';
-import { ReplicatedCluster } from './cluster/cluster.ts';
-import type { Replicated } from './driver/store.ts';
-import type { FaultStep } from './faults/fault.ts';
+import { Cluster } from './cluster/cluster.ts';
+import { Liveness } from './cluster/liveness.ts';
+import { PlacementCluster } from './cluster/placementCluster.ts';
+import { asSharded, quorumOf, replicationOf } from './driver/design.ts';
+import type { Store } from './driver/store.ts';
+import { faults } from './faults/index.ts';
 import { inject } from './faults/steps.ts';
-import type { ReplicatedStep } from './goals/step.ts';
+import type { FaultStep, StoreStep } from './goals/step.ts';
+import { PlacementSteps } from './placementSteps.ts';
+import { missingCopies } from './state/copies.ts';
 import { cannotRefill, longestOutageMs, outlook } from './state/quorum.ts';
 import { describeStep } from './steps.ts';
 
 /** How many further writes are spread over an outage of the quorum. */
 const LATER_WRITES = 4;
 
-/** The session of a replicated store. */
-export class ReplicatedSession implements Session<ReplicatedStep> {
-  readonly #cluster: ReplicatedCluster;
+/** The session of a store. */
+export class StoreSession implements Session<StoreStep> {
+  readonly #cluster: Cluster;
+  readonly #placement: PlacementSteps | undefined;
 
   constructor(
-    private readonly driver: Replicated,
+    private readonly driver: Store,
     private readonly run: Run,
   ) {
-    this.#cluster = new ReplicatedCluster(driver, run);
+    const sharded = asSharded(driver);
+    this.#placement = sharded && new PlacementSteps(sharded, run, new PlacementCluster(sharded, run, faults));
+    this.#cluster = this.#placement?.cluster ?? new Cluster(driver, run, faults, Liveness);
   }
 
   begin(): Promise<void> {
+    if (this.#placement) this.#placement.cluster.staysIdle = false;
     this.#cluster.nodes.lastStarted = [];
     return this.#cluster.roles.assign();
   }
 
-  describe(step: ReplicatedStep): string {
-    return describeStep(step, (ref) => this.#cluster.roles.describe(ref));
+  describe(step: StoreStep): string {
+    const destination = step.do === 'interrupt' ? this.#placement?.destination : undefined;
+    const words = describeStep(step, (ref) => this.#cluster.roles.describe(ref));
+    return destination === undefined ? words : `${words}, ${destination}`;
   }
 
-  apply(step: ReplicatedStep): Promise<void> {
+  async apply(step: StoreStep): Promise<void> {
     const cluster = this.#cluster;
     if ('nodes' in step) return this.#inject(step);
     switch (step.do) {
@@ -57,6 +67,13 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
         return this.#countCopies();
       case 'compact':
         return this.#compact();
+      case 'addNode':
+        return cluster.addNode();
+      case 'removeNode':
+        for (const node of await cluster.roles.named([step.node], 1)) await cluster.removeNode(node);
+        return;
+      default:
+        return this.#placement?.apply(step);
     }
   }
 
@@ -64,7 +81,7 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const [cluster, isNew] = [this.#cluster, this.run.step < 0];
     if (isNew) await cluster.liveness.ready();
     await cluster.heal();
-    if (isNew) await cluster.nodes.syncDisks(this.driver.nodes);
+    if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
     if (cluster.isWornOut) this.run.isReusable = false;
   }
 
@@ -72,7 +89,7 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const cluster = this.#cluster;
     const nodes = await cluster.roles.named(step.nodes, cluster.hasQuorum ? this.run.settleMs / 2 : 1);
     if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
-    await cluster.awaitRefill();
+    await cluster.prepareForFault();
     await inject({ ...step, nodes }, cluster);
   }
 
@@ -125,7 +142,7 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
     const [cluster, since] = [this.#cluster, this.run.line];
     await this.run.waitFor('copies', async () => {
       await cluster.readNodes(cluster.nodes.running());
-      return missingCopies(this.driver, cluster.client.data, since) === undefined;
+      return missingCopies(cluster.nodes.members, quorumOf(this.driver), cluster.client.data, since) === undefined;
     });
   }
 
@@ -135,6 +152,6 @@ export class ReplicatedSession implements Session<ReplicatedStep> {
       outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && outages.links.length === 0;
     if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
     await this.#cluster.write();
-    if (!this.run.isFailing) await this.run.retry('compact', () => this.driver.compact?.());
+    if (!this.run.isFailing) await this.run.retry('compact', () => replicationOf(this.driver).compact?.());
   }
 }

@@ -3,7 +3,7 @@ import { propertiesOf } from '../scenarios/kind.ts';
 import { never } from '../testing/memoryCluster.ts';
 import { MemoryShards, type ShardFlaw, type ShardFreedom } from '../testing/memoryShards.ts';
 import { check, complaints, withVerdict } from '../testing/verdicts.ts';
-import { sharded } from './shardedKind.ts';
+import { sharded } from './kind.ts';
 
 const mutants: readonly [ShardFlaw, property: string, ...ShardFreedom[]][] = [
   ['writes to one replica', 'DU-1'],

@@ -1,9 +1,10 @@
 /**
- * Defines the schema and the wording of the steps in a scenario for a replicated store. It also says what a driver
+ * Defines the schema and the wording of the steps in a scenario for a store. It also says what a driver
  * lacks to take a step, and which simpler steps to try when a failed scenario is shrunk.
  */
 
 import {
+  type AnyMembers,
   between,
   type Cases,
   flag,
@@ -14,18 +15,23 @@ import {
   unionOf,
 } from '../../../model/util/schema.ts';
 import { lackingFor } from '../scenarios/faultSelection.ts';
-import type { Replicated } from './driver/store.ts';
+import { asReplicated } from './driver/design.ts';
+import type { Sharded } from './driver/sharded.ts';
+import type { Replicated, Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
 import { actionOf, faultCases } from './faults/steps.ts';
 import { placesOf } from './goals/goals.ts';
 import { rolesOf } from './goals/shorthands.ts';
-import { LONGEST_WAIT_MS, type NodeRef, type OwnStep, type ReplicatedStep } from './goals/step.ts';
+import {
+  LONGEST_WAIT_MS,
+  movingRoles,
+  type OwnStep,
+  type PlacementStep,
+  type StoreStep,
+  wordsFor,
+} from './goals/step.ts';
 
-const movingRoles = new Map([
-  ['newLeader', 'the node that leads next'],
-  ['lastStarted', 'the node that was started last'],
-]);
-const node = matching(`^(leader|(follower|node)[1-9][0-9]?|${[...movingRoles.keys()].join('|')})$`);
+const node = matching(`^(leader|(follower|node)[1-9][0-9]{0,2}|${[...movingRoles.keys()].join('|')})$`);
 
 const ownCases: Cases<OwnStep, 'do'> = {
   write: [
@@ -37,55 +43,114 @@ const ownCases: Cases<OwnStep, 'do'> = {
   wait: ['Lets time pass.', { ms: between(0, LONGEST_WAIT_MS) }],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
+  addNode: [
+    'Adds an empty node. Without a placement, it first ends all faults, and waits until the node has its data.',
+    {},
+  ],
+  removeNode: [
+    'Ends all faults, and takes a node out for good, if the cluster has more nodes than at first.',
+    { node },
+  ],
   countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
 };
 
+const place = between(1, 1000);
+const nodes = listOf(node, 1000, 1);
+const placementCases: Cases<PlacementStep, 'do'> = {
+  crash: ['Kills a node, unless a fault is in force or it has the only complete replica of a shard.', { node: place }],
+  lose: ['The same, and its disk is lost.', { node: place }],
+  stayIdle: ['Keeps faults from starting writers, until the scenario ends.', {}],
+  start: ['Without nodes, ends all faults and starts the nodes that are down.', {}],
+  throttle: ['Slows copies down until the next `settle`.', {}],
+  watch: ['Waits for copies to run, and watches them beside concurrent writers.', {}],
+  interrupt: ['Kills the destination of a running copy, as `crash` does.', {}],
+  settle: ['Ends the throttling and the faults of the machines, and waits for the repairs and moves that are due.', {}],
+};
+
+/** The fault `crash` and the placement both have a step `start`. Only the first names nodes. */
+const start: [string, [string, AnyMembers]] = [
+  'start',
+  [`Starts those of the nodes that are stopped. ${placementCases.start[0]}`, { nodes: optional(nodes) }],
+];
+
 /** The schema of a step in a fixture. */
-export const stepSchema: SchemaOf<ReplicatedStep> = unionOf('do', [
-  ...Object.entries(ownCases),
-  ...faultCases(faults, listOf(node, 100, 1)),
+export const stepSchema: SchemaOf<StoreStep> = unionOf('do', [
+  ...new Map([...Object.entries({ ...ownCases, ...placementCases }), ...faultCases(faults, nodes), start]),
 ]);
 
-/** A role in words. */
-export function wordsFor(ref: NodeRef): string {
-  return movingRoles.get(ref) ?? ref;
-}
+const words = {
+  startWriters: 'start concurrent writers',
+  heal: 'end all faults, and check',
+  addNode: 'add an empty node',
+  countCopies: 'count the copies of the acknowledged writes',
+  compact: 'discard the old log',
+  stayIdle: 'start no writers',
+  start: 'end the faults, and start what is stopped',
+  throttle: 'slow copies down',
+  watch: 'watch the copies while clients write',
+  interrupt: 'crash the destination of a copy',
+  settle: 'let the cluster come to rest',
+};
 
 /** The step in words. */
-export function describeStep(step: ReplicatedStep, nameOf = wordsFor): string {
+export function describeStep(step: StoreStep, nameOf = wordsFor): string {
   if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step);
   switch (step.do) {
     case 'write':
       return step.patient ? 'write, and wait for the answer' : 'write';
     case 'read':
       return step.patient ? 'read once a stale node answers' : 'read';
-    case 'startWriters':
-      return 'start concurrent writers';
     case 'wait':
       return `wait ${step.ms} ms`;
-    case 'heal':
-      return 'end all faults, and check';
     case 'replace':
       return `give ${nameOf(step.node)} an empty disk`;
-    case 'countCopies':
-      return 'count the copies of the acknowledged writes';
-    case 'compact':
-      return 'discard the old log';
+    case 'removeNode':
+      return `take ${nameOf(step.node)} out of the cluster`;
+    case 'crash':
+      return `crash ${nameOf(`node${step.node}`)}`;
+    case 'lose':
+      return `lose ${nameOf(`node${step.node}`)} with its disk`;
+    default:
+      return words[step.do];
   }
 }
 
+/** The members of the driver that a step needs. */
+const needs: Readonly<Record<string, readonly (keyof (Replicated & Sharded))[]>> = {
+  addNode: ['addNode'],
+  removeNode: ['removeNode'],
+  replace: ['quorum', 'replace'],
+  countCopies: ['quorum'],
+  compact: ['quorum', 'compact'],
+  crash: ['placement'],
+  lose: ['placement', 'replace'],
+  stayIdle: ['placement'],
+  start: ['placement'],
+  throttle: ['placement', 'throttle'],
+  watch: ['placement', 'copies'],
+  interrupt: ['placement', 'copies'],
+  settle: ['placement'],
+};
+
+function refsIn(step: StoreStep): readonly string[] {
+  if ('nodes' in step) return step.nodes;
+  if (!('node' in step)) return [];
+  return [typeof step.node === 'number' ? `node${step.node}` : step.node];
+}
+
 /** What a driver lacks to take a step of a fixture. */
-export function lacking(step: ReplicatedStep, driver: Replicated): readonly string[] {
+export function lacking(step: StoreStep, driver: Store): readonly string[] {
   const known = [...rolesOf(driver), ...placesOf(driver), ...movingRoles.keys()];
-  const named = 'nodes' in step ? step.nodes : 'node' in step ? [step.node] : [];
-  const own = (['replace', 'compact'] as const).filter((each) => each === step.do && !driver[each]);
-  const methods = 'nodes' in step && actionOf(step).weight > 0 ? lackingFor(actionOf(step).fault, driver) : own;
-  return [...named.filter((each) => !known.includes(each)), ...methods];
+  const unknown = refsIn(step).filter((each) => !known.includes(each));
+  if ('nodes' in step)
+    return [...unknown, ...(actionOf(step).weight > 0 ? lackingFor(actionOf(step).fault, driver) : [])];
+  const has = (member: string): unknown => (member === 'quorum' ? asReplicated(driver) : Reflect.get(driver, member));
+  return [...unknown, ...(needs[step.do] ?? []).filter((member) => has(member) === undefined)];
 }
 
 /** The same fault on fewer nodes. */
-export function simplerSteps(step: ReplicatedStep): readonly ReplicatedStep[] {
+export function simplerSteps(step: StoreStep): readonly StoreStep[] {
   if (!('nodes' in step) || step.nodes.length === 1) return [];
   return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
 }

@@ -5,20 +5,23 @@
 import * as fc from 'fast-check';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import type { DrawnScenario } from '../scenarios/kind.ts';
-import type { Replicated } from './driver/store.ts';
-import type { FaultStep } from './faults/fault.ts';
-import { faults } from './faults/index.ts';
+import { asSharded, replicationOf } from './driver/design.ts';
+import type { Sharded } from './driver/sharded.ts';
+import type { Store } from './driver/store.ts';
+import type { Action, Fault, FaultStep } from './faults/fault.ts';
+import { faultsFor } from './faults/index.ts';
 import { actionOf, besideLoneFaults, mixedActions, randomStep } from './faults/steps.ts';
+import { placesOf } from './goals/goals.ts';
 import { heal, rolesOf } from './goals/shorthands.ts';
-import type { NodeRef, ReplicatedStep } from './goals/step.ts';
+import type { NodeRef, StoreStep } from './goals/step.ts';
 import { canSeeRefill, isDynamic } from './state/quorum.ts';
 
 /** A fault, what happens under it, and whether it ends before the next one begins. */
 interface Episode {
   readonly fault: FaultStep;
-  readonly meanwhile: readonly ReplicatedStep[];
+  readonly meanwhile: readonly StoreStep[];
   readonly overlaps: boolean;
-  readonly afterwards: readonly ReplicatedStep[];
+  readonly afterwards: readonly StoreStep[];
 }
 
 function weighted<T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> {
@@ -26,20 +29,22 @@ function weighted<T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]
 }
 
 /** The ways to choose the nodes of a fault. */
-function aimsAt(roles: NodeRef[], driver: Replicated): fc.Arbitrary<NodeRef[]>[] {
+function aimsAt(roles: NodeRef[], driver: Store): fc.Arbitrary<NodeRef[]>[] {
   const some = (length: number) => fc.shuffledSubarray(roles, { minLength: length, maxLength: length });
   const majority = Math.floor(roles.length / 2) + 1;
   const sizes = [1, Math.max(1, roles.length - majority), majority, roles.length];
-  return [...sizes.map(some), fc.constant([driver.leader ? 'newLeader' : 'leader']), fc.constant(['lastStarted'])];
+  return [
+    ...sizes.map(some),
+    fc.constant([replicationOf(driver).leader ? 'newLeader' : 'leader']),
+    fc.constant(['lastStarted']),
+  ];
 }
 
-function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitrary<Episode> {
-  const only = (...steps: ReplicatedStep[]) => fc.constant(steps);
-  const wait = fc
-    .nat(Math.ceil(Math.min(1000, driver.settleMs / 20)))
-    .map((ms): ReplicatedStep[] => [{ do: 'wait', ms }]);
+function episode(driver: Store, fault: fc.Arbitrary<FaultStep>): fc.Arbitrary<Episode> {
+  const only = (...steps: StoreStep[]) => fc.constant(steps);
+  const wait = fc.nat(Math.ceil(Math.min(1000, driver.settleMs / 20))).map((ms): StoreStep[] => [{ do: 'wait', ms }]);
   const write = only({ do: 'write' });
-  const canReplace = driver.replace && canSeeRefill(driver) && driver.nodes.length > 1;
+  const canReplace = replicationOf(driver).replace && canSeeRefill(driver) && driver.nodes.length > 1;
   return fc.record({
     fault,
     meanwhile: weighted(
@@ -47,7 +52,7 @@ function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitra
       [2, wait],
       [2, only()],
       [1, only({ do: 'read' })],
-      [driver.compact ? 1 : 0, only({ do: 'compact' })],
+      [replicationOf(driver).compact ? 1 : 0, only({ do: 'compact' })],
     ),
     overlaps: weighted([2, fc.constant(false)], [1, fc.constant(true)]),
     afterwards: weighted(
@@ -60,13 +65,9 @@ function episode(driver: Replicated, fault: fc.Arbitrary<FaultStep>): fc.Arbitra
 }
 
 /** @param mustRest for a system that would need an operator if a fault hit it while its membership changes. */
-function stepsOf(
-  episodes: readonly Episode[],
-  roles: readonly NodeRef[],
-  mustRest: boolean,
-): readonly ReplicatedStep[] {
+function stepsOf(episodes: readonly Episode[], roles: readonly NodeRef[], mustRest: boolean): readonly StoreStep[] {
   const open: FaultStep[] = [];
-  const endOf = (fault: FaultStep): readonly ReplicatedStep[] => {
+  const endOf = (fault: FaultStep): readonly StoreStep[] => {
     const { endedBy } = actionOf(fault);
     if (endedBy === undefined) return [];
     // By now, a role that moves may name another node.
@@ -84,15 +85,14 @@ function stepsOf(
   });
 }
 
-/** Scenarios of at most `length` steps under load, with the faults that the driver has. */
-export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnScenario<ReplicatedStep>> {
-  const offered = mixedActions(offeredBy(driver, faults));
+function byRoles(driver: Store, faults: readonly Fault[], length: number): fc.Arbitrary<DrawnScenario<StoreStep>> {
+  const offered = mixedActions(faults);
   const actions = fc.array(weighted(...offered.map((action) => [action.weight, fc.constant(action)] as const)), {
     minLength: 1,
     maxLength: 3,
   });
-  const mustRest = isDynamic(driver) && driver.restoreQuorum === undefined;
-  const mixed = fc.constantFrom(driver.nodes.length, ...(driver.clusterSizes ?? [])).chain((size) => {
+  const mustRest = isDynamic(driver) && replicationOf(driver).restoreQuorum === undefined;
+  return fc.constantFrom(driver.nodes.length, ...(replicationOf(driver).clusterSizes ?? [])).chain((size) => {
     const roles = [...rolesOf({ nodes: { length: size } })];
     return fc
       .tuple(actions, fc.subarray(aimsAt(roles, driver), { minLength: 2 }))
@@ -103,5 +103,45 @@ export function swarm(driver: Replicated, length: number): fc.Arbitrary<DrawnSce
         steps: [{ do: 'startWriters' } as const, ...stepsOf(episodes, roles, mustRest).slice(0, length)],
       }));
   });
-  return besideLoneFaults(mixed, offeredBy(driver, faults), driver);
+}
+
+/** A fault that lasts is followed by writes, which give it time. */
+function episodeOf(action: Action, all: readonly string[]): fc.Arbitrary<StoreStep[]> {
+  const step = randomStep(action, fc.shuffledSubarray([...all], { minLength: 1 }), all.length);
+  return step.map((fault) => (action.endedBy ? [fault, { do: 'write' }] : [fault]));
+}
+
+/** Mixes the placement's own steps with the faults. None adds a node, since the cluster serves further scenarios. */
+function byPlacement(
+  driver: Sharded,
+  faults: readonly Fault[],
+  length: number,
+): fc.Arbitrary<DrawnScenario<StoreStep>> {
+  const slow = driver.throttle && driver.copies ? (['throttle', 'watch', 'interrupt'] as const) : [];
+  const plain = fc.constantFrom<StoreStep>(
+    { do: 'write' },
+    ...(['start', 'settle', ...slow] as const).map((name) => ({ do: name })),
+  );
+  const stops = fc.constantFrom('crash', ...(driver.replace ? (['lose'] as const) : []));
+  const stop = fc.record({ do: stops, node: fc.integer({ min: 1, max: driver.nodes.length }) });
+  const machines = mixedActions(faults).map((action) => ({
+    weight: action.weight,
+    arbitrary: episodeOf(action, placesOf(driver)),
+  }));
+  const fault: fc.Arbitrary<StoreStep[]> = fc.oneof({ weight: 8, arbitrary: fc.tuple(stop) }, ...machines);
+  const rest = fc.array(fc.oneof(fault, fc.tuple(plain)), { minLength: length, maxLength: length });
+  return fc
+    .tuple(fault, rest)
+    .map((drawn) => ({ steps: [{ do: 'startWriters' } as const, ...drawn.flat(2)].slice(0, length) }));
+}
+
+/** Scenarios of at most `length` steps under load, with the faults that the driver has. */
+export function swarm(driver: Store, length: number): fc.Arbitrary<DrawnScenario<StoreStep>> {
+  const sharded = asSharded(driver);
+  const faults = offeredBy(driver, faultsFor(sharded !== undefined));
+  return besideLoneFaults(
+    sharded ? byPlacement(sharded, faults, length) : byRoles(driver, faults, length),
+    faults,
+    driver,
+  );
 }

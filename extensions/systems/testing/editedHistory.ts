@@ -9,7 +9,7 @@ import type { Call, HistoryEvent } from '../history/events.ts';
 import { checkingFor } from '../runner/header.ts';
 import { Instance } from '../runner/instance.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
-import type { ReplicatedStep } from '../stores/goals/step.ts';
+import type { StoreStep } from '../stores/goals/step.ts';
 import { swarm } from '../stores/swarm.ts';
 import { inFakeTime } from './fakeTime.ts';
 import { memoryCluster } from './memoryCluster.ts';
@@ -125,7 +125,7 @@ export class EditedHistory {
 }
 
 /** Makes sure of writes without a quorum, which a random scenario may lack. */
-const outage: readonly ReplicatedStep[] = [
+const outage: readonly StoreStep[] = [
   { do: 'heal' },
   { do: 'stop', nodes: ['follower1', 'follower2'] },
   { do: 'write', patient: true },

@@ -1,5 +1,5 @@
 /**
- * Checks in the history of a replicated or sharded store that a read returns every write acknowledged before it (DU-1).
+ * Checks in the history of a store that a read returns every write acknowledged before it (DU-1).
  * When a read lacks a write, later reads decide whether the write is reported as lost or the read as stale.
  */
 
@@ -7,6 +7,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { Checker, Violation } from '../../history/checker.ts';
 import type { Waited } from '../../history/events.ts';
 import { seconds } from '../../history/run.ts';
+import { lostIn } from '../state/copies.ts';
 import { Data, type Gap } from '../state/data.ts';
 import { type Copy, type Dataset, nameOf, someOf, type Write } from '../state/dataset.ts';
 import type { Fetch } from '../state/fetches.ts';
@@ -17,19 +18,6 @@ const property = 'DU-1';
 /** The events of the first of some writes. */
 export function linesOf([write]: readonly Write[]): readonly number[] {
   return write === undefined ? [] : [write.called, write.due];
-}
-
-/**
- * The writes that neither the application nor any node shows in the reads since a line. Where the application gets no
- * answer, all nodes must have given one.
- */
-export function lostIn(set: Dataset, since: number, nodes: number): readonly Write[] {
-  const [own, copies] = [set.copy(), set.nodeCopies(since)];
-  const witness = own.called > since ? own : copies.length >= nodes ? copies[0] : undefined;
-  // A node that never had a key seems to show its deletion.
-  const isKept = (write: Write): boolean =>
-    (write.item !== undefined || witness !== own) && copies.some((copy) => copy.shows(write));
-  return (witness?.lacks(since) ?? []).filter((write) => !isKept(write));
 }
 
 function lossOf(writes: readonly Write[], read: number, step: number): Violation {
@@ -130,10 +118,10 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
 
 /**
  * Judges the application's reads: each at once, and finally at each wait for `contents`, or for `service` in vain.
- * @param witnesses how many nodes together prove a loss while the application gets no answer.
+ * @param holdAll whether each node holds every write, so that all together prove a loss while the application gets no answer.
  * @param mayNeedOperator whether a system that does not serve may be waiting for one, so that this must recur.
  */
-export function durability(witnesses: number, mayNeedOperator?: (outages: Outages) => boolean): Checker {
+export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages) => boolean): Checker {
   return (context) => {
     const data = context.view(Data);
     const outages = context.view(Outages);
@@ -143,6 +131,7 @@ export function durability(witnesses: number, mayNeedOperator?: (outages: Outage
       const isDefinite = ({ state, called }: Fetch): boolean =>
         state !== 'unreadable' || (overdue > since && called > overdue);
       const values = data.fetches.failing(since).filter(isDefinite);
+      const witnesses = holdAll ? outages.members.length : Number.POSITIVE_INFINITY;
       const loss = withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
       const isSeenOnNodes = context.header.methods.includes('readNode');
       return loss && !isSeenOnNodes

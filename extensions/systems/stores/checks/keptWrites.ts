@@ -1,19 +1,22 @@
 /**
- * Declares the check that a read of a replicated store returns every write acknowledged before it (DU-1), with the
- * fixed scenarios in which a write could be lost or a stale node be read. The checker is in `store/durability.ts`.
+ * Declares the check that a read returns every write acknowledged before it (DU-1), with the
+ * fixed scenarios in which a write could be lost or a stale node be read. The checker is in `durability.ts`.
  */
 
-import type { Replicated } from '../driver/store.ts';
+import { asReplicated, asSharded, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import { placesOf } from '../goals/goals.ts';
+import { busyOutage } from '../goals/placementScenarios.ts';
+import { situations as ofPlacement } from '../goals/placementSituations.ts';
 import {
   followersOf,
   freeze,
   patientRead,
-  type ReplicatedCheck,
-  type ReplicatedGoal,
   restart,
   resume,
   rolesOf,
+  type StoreCheck,
+  type StoreGoal,
   scenario,
   start,
   stop,
@@ -22,9 +25,8 @@ import {
 } from '../goals/shorthands.ts';
 import { answeredBeside, FORMER_LEADER, situations } from '../goals/situations.ts';
 import { LONGEST_WAIT_MS, type NodeRef } from '../goals/step.ts';
-import { canLoseDisk, isDynamic, toleratedOutages } from '../state/quorum.ts';
+import { canLoseDisk, isDynamic, mayNeedOperator, toleratedOutages } from '../state/quorum.ts';
 import { durability } from './durability.ts';
-import { mayNeedOperator } from './quorum/availability.ts';
 
 const properties = ['DU-1'];
 
@@ -33,7 +35,7 @@ function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
 }
 
 /** The last resort for a node that starts slowly, and on which the client is stuck while it is frozen. */
-function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Replicated): ReplicatedGoal['scenarios'] {
+function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Store): StoreGoal['scenarios'] {
   if (driver.readNode === undefined || driver.freeze === undefined) return [];
   const outage = [stop(stale), write, stop(...all.filter((each) => each !== stale)), start(stale)];
   const wait = { do: 'wait', ms: Math.min(driver.settleMs, LONGEST_WAIT_MS) } as const;
@@ -53,7 +55,7 @@ function resumesAfterEviction(stale: NodeRef, others: readonly NodeRef[]) {
 }
 
 /** The ways to leave only a node that has missed writes. Without `readNode`, only a resumed node is known to be up. */
-function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Replicated): ReplicatedGoal['scenarios'] {
+function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Store): StoreGoal['scenarios'] {
   const others = all.filter((each) => each !== stale);
   const started = startsAlone(stale, others);
   if (driver.freeze === undefined) return started;
@@ -62,8 +64,8 @@ function leftBehind(stale: NodeRef, all: readonly NodeRef[], driver: Replicated)
 }
 
 /** The application may read from any one node, so each takes its turn while the others are taken away. */
-function staleReadGoals(driver: Replicated): readonly ReplicatedGoal[] {
-  const goal = (node: string, scenarios: ReplicatedGoal['scenarios']): ReplicatedGoal => ({
+function staleReadGoals(driver: Store): readonly StoreGoal[] {
+  const goal = (node: string, scenarios: StoreGoal['scenarios']): StoreGoal => ({
     properties,
     situation: situations.staleNode,
     proof: [answeredBeside(node)],
@@ -77,14 +79,14 @@ function staleReadGoals(driver: Replicated): readonly ReplicatedGoal[] {
     ...startsAloneSlowly(stale, places, driver),
   ];
   const ofNodes = driver.nodes.flatMap((node, nth) =>
-    node === driver.fixedLeader ? [] : goal(node, waysFor(`node${nth + 1}`)),
+    node === replicationOf(driver).fixedLeader ? [] : goal(node, waysFor(`node${nth + 1}`)),
   );
-  if (driver.leader === undefined || driver.freeze === undefined) return ofNodes;
+  if (replicationOf(driver).leader === undefined || driver.freeze === undefined) return ofNodes;
   return [...ofNodes, goal(FORMER_LEADER, leftBehind('leader', rolesOf(driver), driver).toReversed())];
 }
 
 /** Only the leader may have kept an acknowledged write through a crash. */
-function withoutTheLeader(driver: Replicated): ReplicatedGoal {
+function withoutTheLeader(driver: Store): StoreGoal {
   const outage = [stop('follower1'), write, stop(...rolesOf(driver)), start(...followersOf(driver))];
   return {
     properties,
@@ -96,7 +98,7 @@ function withoutTheLeader(driver: Replicated): ReplicatedGoal {
 }
 
 /** Without `readNode`, the kit learns whether empty disks were filled by leaving the data nowhere else. */
-function onlyNewDisks(driver: Replicated): ReplicatedGoal {
+function onlyNewDisks(driver: Store): StoreGoal {
   const replacements = followersOf(driver)
     .slice(0, 3)
     .map((node) => ({ do: 'replace', node }) as const);
@@ -114,15 +116,24 @@ function onlyNewDisks(driver: Replicated): ReplicatedGoal {
   };
 }
 
+/** A store without a quorum may refuse all writes while a node is down, so that none of its nodes can be left behind. */
+function withoutQuorum(driver: Store): readonly StoreGoal[] {
+  const goals = [...(driver.staleReads ? [] : staleReadGoals(driver)), withoutTheLeader(driver)];
+  return goals.map((goal) => ({ ...goal, isOptional: true }));
+}
+
 /** Reads return what was acknowledged. */
-export const keptWrites: ReplicatedCheck = {
+export const keptWrites: StoreCheck = {
   properties: [
     { id: 'DU-1', subjects: ['quorum', 'clones'], title: 'a read returns every write acknowledged before it' },
   ],
-  checker: (driver) => durability(driver.nodes.length, (outages) => mayNeedOperator(driver, outages)),
+  checker: (driver) => durability(asReplicated(driver) !== undefined, (outages) => mayNeedOperator(driver, outages)),
   goals(driver) {
+    if (asSharded(driver)) return [{ properties, situation: ofPlacement.readAfterCrash, scenarios: [busyOutage] }];
+    const replicated = asReplicated(driver);
+    if (replicated === undefined) return driver.nodes.length > 1 ? withoutQuorum(driver) : [];
     if (toleratedOutages(driver) === 0) return [];
-    const hasFailover = driver.fixedLeader === undefined && driver.dynamicQuorum !== true;
+    const hasFailover = replicated.fixedLeader === undefined && replicated.dynamicQuorum !== true;
     return [
       ...(driver.staleReads ? [] : staleReadGoals(driver)),
       ...(hasFailover ? [withoutTheLeader(driver)] : []),

@@ -1,5 +1,5 @@
 /**
- * Checks in the history of a replicated or sharded store that reads return no write that was answered as failed, no id
+ * Checks in the history of a store that reads return no write that was answered as failed, no id
  * that nobody wrote, and no value other than the one written (WQ-6).
  */
 

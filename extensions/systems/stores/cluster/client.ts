@@ -1,5 +1,5 @@
 /**
- * Sends the kit's writes and reads to a replicated or sharded store through its driver, and validates the answers.
+ * Sends the kit's writes and reads to a store through its driver, and validates the answers.
  * Every answer is recorded in the history, also one that comes after the kit has given up waiting.
  */
 

@@ -1,13 +1,12 @@
 /**
- * Provides `ReplicatedCluster`, the operations on one open replicated store from which scenario steps and faults are
+ * Provides `Cluster`, the operations on one open store from which scenario steps and faults are
  * built. It writes and reads, runs the background load, replaces nodes, forces a failover, and ends all faults.
  */
 
 import { wrongAnswer } from '../../history/answers.ts';
 import { type Run, Stopped } from '../../history/run.ts';
-import type { Replicated } from '../driver/store.ts';
-import type { Cluster } from '../faults/fault.ts';
-import { endFaults } from '../faults/steps.ts';
+import { asReplicated, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import {
   canLoseDisk,
   canReachQuorum,
@@ -18,7 +17,7 @@ import {
   outlook,
 } from '../state/quorum.ts';
 import { Client } from './client.ts';
-import { Liveness } from './liveness.ts';
+import type { Liveness } from './liveness.ts';
 import { isWornOut, Load } from './load.ts';
 import { Nodes } from './nodes.ts';
 import { Probes } from './probes.ts';
@@ -27,13 +26,20 @@ import { Roles } from './roles.ts';
 /** How many writes the load makes before the next step, unless that takes too long. */
 const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100 };
 
-/** One open replicated store. */
-export class ReplicatedCluster implements Cluster {
+/** What a cluster must know of a fault. */
+export interface EndedFault {
+  readonly name: string;
+  /** Ends it wherever it is in force. */
+  end?(nodes: Nodes): Promise<void>;
+}
+
+/** One open store. `PlacementCluster` extends it for a store that shows where its replicas are. */
+export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driver> = Liveness<Driver>> {
   readonly nodes: Nodes;
   readonly client: Client;
   readonly roles: Roles;
-  readonly liveness: Liveness;
-  readonly #load: Load;
+  readonly liveness: Waiting;
+  protected readonly load: Load;
   readonly #probes: Probes;
   /** The node that has got an empty disk since the cluster last came to rest. */
   #emptied: string | undefined;
@@ -42,15 +48,18 @@ export class ReplicatedCluster implements Cluster {
   /** Whether a node may still be filling an empty disk, although the cluster is at rest. */
   #mayBeRefilling = false;
 
+  /** @param faults all of them, in the order of their list. */
   constructor(
-    private readonly driver: Replicated,
-    private readonly run: Run,
+    protected readonly driver: Driver,
+    protected readonly run: Run,
+    private readonly faults: readonly EndedFault[],
+    waits: new (driver: Driver, run: Run, client: Client, roles: Roles) => Waiting,
   ) {
     this.nodes = new Nodes(driver, run);
     this.client = new Client(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
-    this.liveness = new Liveness(driver, run, this.client, this.roles);
-    this.#load = new Load(this.client, run);
+    this.liveness = new waits(driver, run, this.client, this.roles);
+    this.load = new Load(this.client, run);
     this.#probes = new Probes(driver, this.nodes.outages, this.client, () => this.liveness.patienceMs / 2);
     this.client.beforeAcknowledgement = (called) =>
       canReachQuorum(driver, this.nodes.outages, called) ? undefined : this.#probes.expectFaults(called);
@@ -61,27 +70,30 @@ export class ReplicatedCluster implements Cluster {
     return outlook(this.driver, this.nodes.outages) !== 'need not';
   }
 
-  /** Whether the next scenario is quicker on a new system, because this one has much data or would first need a long wait. */
+  /** Whether the next scenario is quicker on a new system, because this one has much data, other nodes, or would first need a long wait. */
   get isWornOut(): boolean {
-    return isWornOut(this.client) || this.#mayBeRefilling;
+    return isWornOut(this.client) || this.#mayBeRefilling || this.nodes.membership.hasChanged;
   }
 
   /** Starts the load, and lets it come up to speed. */
   async startLoad(): Promise<void> {
-    this.#load.start(4 * this.liveness.patienceMs);
+    this.load.start(4 * this.liveness.patienceMs);
     if (!this.hasQuorum || !(await this.liveness.write())) return;
-    await this.#load.advance(WRITES.atLeast, this.run.settleMs / 4);
+    await this.load.advance(WRITES.atLeast, this.run.settleMs / 4);
     // A store with little data may never have flushed or rotated a file.
     const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
-    await this.#load.advance(lacking, Math.min(1000, this.run.settleMs / 10));
+    await this.load.advance(lacking, Math.min(1000, this.run.settleMs / 10));
   }
 
+  /** Lets clients write and read, as far as the faults in force allow. */
   async write(): Promise<void> {
     const { liveness, nodes } = this;
     if (this.hasQuorum) {
       if (!(await liveness.write())) return liveness.readOnce(liveness.glanceMs);
       await this.#probes.expectCrashes();
-      await this.#load.advance(WRITES.inAStep, liveness.glanceMs);
+      // A store without a quorum may have shards, and one write reaches only one of them.
+      if (asReplicated(this.driver) === undefined && !this.load.isRunning) await liveness.batch(liveness.patienceMs);
+      await this.load.advance(WRITES.inAStep, liveness.glanceMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
       await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.glanceMs)]);
@@ -98,20 +110,21 @@ export class ReplicatedCluster implements Cluster {
   /** Ends all faults and then the load, and reads everything. */
   async heal(): Promise<void> {
     const { driver, run, liveness, nodes } = this;
-    const wasDisturbed = nodes.outages.disturbed.size > 0;
-    await endFaults(nodes);
+    const wasDisturbed = nodes.outages.disturbed.size > 0 || this.#emptied !== undefined;
+    await this.endFaults();
     await liveness.serve();
     if (wasDisturbed) this.#levelAtMs = performance.now() + run.settleMs;
     const needsRepair = driver.repair !== undefined && wasDisturbed && (!isLazy(driver) || this.#emptied !== undefined);
-    if (this.#load.isRunning && !needsRepair) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
-    const wasLoaded = await this.#load.stop(liveness.patienceMs);
+    if (this.load.isRunning && !needsRepair) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
+    const wasLoaded = await this.load.stop(liveness.patienceMs);
     // One write after all others shows which nodes are up to date.
     if (wasLoaded) await liveness.serve();
+    if (asReplicated(driver) === undefined) await this.awaitAllShards();
     if (needsRepair) await nodes.repair();
     const refilled = this.#emptied === undefined ? [] : [this.#emptied];
     this.#emptied = undefined;
     if (!(await liveness.contents(refilled))) run.isReusable = false;
-    else if (!run.isFailing) await this.countFullCopies(driver.nodes);
+    else if (!run.isFailing) await this.countFullCopies(nodes.members);
   }
 
   /** No design survives a further fault before an empty disk is full again. */
@@ -120,15 +133,56 @@ export class ReplicatedCluster implements Cluster {
     this.#mayBeRefilling = false;
   }
 
+  /** Called before each step of a fault. */
+  prepareForFault(): Promise<void> {
+    return this.awaitRefill();
+  }
+
+  /** Ends all faults and the load, and waits until the cluster is at rest. */
   async quiesce(): Promise<void> {
-    if (this.#load.isRunning || this.nodes.outages.disturbed.size > 0) await this.heal();
+    if (this.load.isRunning || this.nodes.outages.disturbed.size > 0) await this.heal();
     if (!this.run.isReusable || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
     await this.awaitRefill();
   }
 
+  /** Ends all faults, waits until the cluster is at rest, and has its data checked. The load then goes on. */
   async settle(): Promise<void> {
-    if (this.nodes.outages.disturbed.size === 0) return;
-    const wasLoaded = this.#load.isRunning;
+    if (this.nodes.outages.disturbed.size > 0) await this.comeToRest();
+  }
+
+  /** Lets an empty node join a cluster at rest, and waits until it has its data. */
+  async addNode(): Promise<void> {
+    await this.settle();
+    await this.awaitRefill();
+    const node = await this.nodes.add();
+    this.#emptied = node;
+    await this.comeToRest();
+    this.#mayBeRefilling = !canSeeRefill(this.driver);
+    await this.nodes.syncDisks([node]);
+  }
+
+  /** Takes a node out of a cluster at rest. The driver's promises are made for its first size, so it never gets smaller than that. */
+  async removeNode(node: string): Promise<void> {
+    const { driver, nodes } = this;
+    if (nodes.members.length <= driver.nodes.length || node === replicationOf(driver).fixedLeader) return;
+    await this.settle();
+    await this.awaitRefill();
+    await nodes.remove(node);
+    await this.comeToRest();
+  }
+
+  /** Ends the faults in the reverse order of their list, so that `crash` starts the nodes which the others have left stopped. */
+  protected async endFaults(except?: string): Promise<void> {
+    for (const fault of this.faults.toReversed()) if (fault.name !== except) await fault.end?.(this.nodes);
+  }
+
+  /** Every shard has to take writes again. Says whether a whole batch was acknowledged. */
+  protected awaitAllShards(): Promise<boolean> {
+    return this.run.waitFor('batch', () => this.liveness.batch(this.run.settleMs / 4));
+  }
+
+  protected async comeToRest(): Promise<void> {
+    const wasLoaded = this.load.isRunning;
     await this.heal();
     // A further fault could take the last copy of a write, which no design survives.
     if (!this.run.isReusable || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
@@ -139,7 +193,7 @@ export class ReplicatedCluster implements Cluster {
   async failOver(): Promise<void> {
     const { driver, nodes, run, liveness } = this;
     const damaged = nodes.outages.nodes('damaged');
-    if (driver.leader && !isDynamic(driver) && !isLazy(driver) && nodes.outages.exited.size === 0) {
+    if (replicationOf(driver).leader && !isDynamic(driver) && !isLazy(driver) && nodes.outages.exited.size === 0) {
       const leader = await this.roles.leader(4 * liveness.patienceMs);
       const healthy = nodes.without(['damaged']).filter((node) => node === leader);
       await nodes.stop(healthy);
@@ -149,26 +203,29 @@ export class ReplicatedCluster implements Cluster {
     }
     await liveness.catchUp(damaged, run.settleMs / 8);
     // A client that takes the nodes in turn thus asks each of them.
-    for (const _ of driver.nodes) await liveness.read();
+    for (const _ of nodes.members) await liveness.read();
   }
 
+  /** Whether the design survives the loss of this node's disk in a cluster at rest. */
   canLose(node: string): boolean {
-    return node !== this.driver.fixedLeader && canLoseDisk(this.driver);
+    return node !== replicationOf(this.driver).fixedLeader && canLoseDisk(this.driver);
   }
 
+  /** Stops a node of a cluster at rest, once the others have all that it holds. */
   async retire(node: string): Promise<void> {
     // In a lazy design, a write that comes after the repair could again be on too few nodes.
-    const wasLoaded = isLazy(this.driver) && (await this.#load.stop(this.liveness.patienceMs));
+    const wasLoaded = isLazy(this.driver) && (await this.load.stop(this.liveness.patienceMs));
     if (isLazy(this.driver)) await this.nodes.repair();
     else if (!canSeeRefill(this.driver)) await this.#awaitLevel();
     await this.nodes.stop([node]);
     if (wasLoaded) await this.startLoad();
   }
 
+  /** Stops a node, starts it with an empty disk, and settles. */
   async replace(node: string): Promise<void> {
     await this.nodes.stop([node]);
     // An empty node may vote for one that lacks what it had acknowledged, so the others first get a quorum without it.
-    if (this.hasQuorum && this.driver.fixedLeader === undefined) await this.#writeWithout(node);
+    if (this.hasQuorum && replicationOf(this.driver).fixedLeader === undefined) await this.#writeWithout(node);
     await this.nodes.replace(node);
     this.#emptied = node;
     await this.liveness.readOnce(this.liveness.glanceMs);
@@ -179,7 +236,8 @@ export class ReplicatedCluster implements Cluster {
 
   /** Asks the driver how many full copies these nodes have received. */
   async countFullCopies(nodes: readonly string[]): Promise<void> {
-    const { driver, run } = this;
+    const { run } = this;
+    const driver = replicationOf(this.driver);
     const count = async (node: string): Promise<number> => {
       const answer = await driver.fullCopies?.(node);
       if (answer === undefined || !Number.isInteger(answer)) throw wrongAnswer('fullCopies', answer, 'a whole number');
@@ -193,7 +251,7 @@ export class ReplicatedCluster implements Cluster {
 
   /** The client of a store without a leader may first try the nodes that are down, and a write to those proves nothing. */
   async #writeWithoutQuorum(): Promise<void> {
-    const tries = isLeaderless(this.driver) ? this.driver.nodes.length : 1;
+    const tries = isLeaderless(this.driver) ? this.nodes.members.length : 1;
     for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.glanceMs);
   }
 

@@ -1,21 +1,25 @@
 /**
- * Retries writes and reads on a replicated store until it takes a write, answers a read or has the same data on all
+ * Retries writes and reads on a store until it takes a write, answers a read or has the same data on all
  * nodes, or until a deadline passes. The waits are recorded in the history, where the checkers judge them.
  */
 
 import { type Run, Stopped } from '../../history/run.ts';
-import { lostIn } from '../checks/durability.ts';
-import type { Replicated } from '../driver/store.ts';
+import { asReplicated, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { lostIn } from '../state/copies.ts';
 import type { Copy, Dataset } from '../state/dataset.ts';
 import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
 import type { Client } from './client.ts';
 import type { Roles } from './roles.ts';
 import { Waits } from './waits.ts';
 
+/** Enough for a batch to reach the shards of every node. */
+const WRITES_PER_NODE = 6;
+
 /** The waits on one open system. */
-export class Liveness extends Waits<Replicated> {
+export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   constructor(
-    driver: Replicated,
+    driver: Driver,
     run: Run,
     client: Client,
     private readonly roles: Roles,
@@ -36,6 +40,23 @@ export class Liveness extends Waits<Replicated> {
       return writes(ms);
     };
     return run.waitFor('write', this.patient(tries), this.deadlineMs);
+  }
+
+  /** Writes batches for up to `ms`, until all ids of one are acknowledged. Refused ones may be just those of one node. */
+  async batch(ms: number): Promise<boolean> {
+    const [{ client, run }, endMs] = [this, performance.now() + ms];
+    const length = WRITES_PER_NODE * this.outages.members.length;
+    const send = (set: Dataset) =>
+      Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
+    const works = async () =>
+      (await Promise.all(client.data.sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
+    for (let pauseMs = ms / 64; ; pauseMs *= 2) {
+      // A client may avoid a dead node only just after a call to it has failed.
+      const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
+      if (isWhole) run.observe('batch', since);
+      if (isWhole || run.isFailing || performance.now() > endMs) return isWhole;
+      await run.sleep(Math.min(pauseMs, endMs - performance.now()));
+    }
   }
 
   /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
@@ -68,7 +89,8 @@ export class Liveness extends Waits<Replicated> {
    * @throws Stopped if there is none.
    */
   async serve(): Promise<void> {
-    const { driver, run, client } = this;
+    const { run, client } = this;
+    const driver = replicationOf(this.driver);
     if (driver.restoreQuorum && !(await run.until(this.patient(this.writing()), run.settleMs / 3)))
       await run.call('restoreQuorum', () => driver.restoreQuorum?.(), 5 * run.settleMs);
     const [since, writes] = [run.line, this.writing()];
@@ -87,7 +109,7 @@ export class Liveness extends Waits<Replicated> {
   /** Gives nodes some time to get the ids that are acknowledged now, beside the load. Nothing is demanded. */
   async catchUp(nodes: readonly string[], ms: number): Promise<void> {
     const [{ client }, { newest, ids }] = [this, this.client.data];
-    if (this.driver.readNode === undefined || isLazy(this.driver) || newest === undefined) return;
+    if (replicationOf(this.driver).readNode === undefined || isLazy(this.driver) || newest === undefined) return;
     const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
     const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
     await this.run.until(this.patient(tries), ms);
@@ -101,7 +123,9 @@ export class Liveness extends Waits<Replicated> {
     const { driver, run, client } = this;
     const since = run.line;
     const { sets } = client.data;
-    const nodes = driver.readNode === undefined ? [] : isLazy(driver) ? refilled : driver.nodes;
+    const { members } = this.outages;
+    // Only a quorum says that each node holds everything.
+    const nodes = replicationOf(driver).readNode === undefined ? [] : isLazy(driver) ? refilled : members;
     const verifyValues = this.verifyingValues();
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
@@ -115,12 +139,12 @@ export class Liveness extends Waits<Replicated> {
       if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
       return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
     });
-    const areAllAlive = this.alive(driver.nodes).length === driver.nodes.length;
+    const areAllAlive = this.alive(members).length === members.length;
     return areValuesIntact && areAllAlive && sets.every((set) => this.#isLevel(set, nodes, since, false));
   }
 
   #isLevel(set: Dataset, nodes: readonly string[], since: number, excusesLoss: boolean): boolean {
-    const all = this.driver.nodes;
+    const all = this.outages.members;
     const alive = this.alive(nodes);
     const { newest } = this.client.data;
     const lost = new Set(excusesLoss ? lostIn(set, since, all.length).filter((write) => write !== newest) : []);
@@ -134,12 +158,12 @@ export class Liveness extends Waits<Replicated> {
 
   /** Nobody starts a server that has ended by itself. */
   get #isBeyondHope(): boolean {
-    const [{ nodes, fixedLeader }, { exited }] = [this.driver, this.outages];
-    return exited.has(fixedLeader ?? '') || nodes.length - this.alive(nodes).length > toleratedOutages(this.driver);
-  }
-
-  protected nodeCopies(): readonly Copy[] {
-    const { nodes, readNode } = this.driver;
-    return readNode ? this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node))) : [];
+    const { members, exited } = this.outages;
+    const { length: alive } = this.alive(members);
+    const replicated = asReplicated(this.driver);
+    if (replicated === undefined) return alive === 0;
+    return (
+      exited.has(replicated.fixedLeader ?? '') || members.length - alive > toleratedOutages(replicated, members.length)
+    );
   }
 }

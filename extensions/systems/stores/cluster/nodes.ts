@@ -1,17 +1,23 @@
 /**
- * Provides `Nodes`, which stops, starts, resumes and replaces the nodes of a store through its driver, and records in
+ * Provides `Nodes`, which stops, starts, resumes, replaces, adds and removes the nodes of a store through its driver, and records in
  * the history when a fault begins and ends. The faults in `faults/` are built from these operations.
  */
 
 import { isObject } from '../../../../model/util/json.ts';
+import { words } from '../../../../model/util/schema.ts';
+import { answerOf } from '../../history/answers.ts';
 import type { Effect, FaultEvent } from '../../history/events.ts';
 import type { Run } from '../../history/run.ts';
 import type { Store } from '../driver/store.ts';
+import { Membership } from '../state/membership.ts';
 import { type Outage, Outages } from '../state/outages.ts';
+
+const asNode = answerOf('addNode', words);
 
 /** What faults are built from. Each method leaves alone the nodes to which it does not apply. */
 export class Nodes {
   readonly outages: Outages;
+  readonly membership: Membership;
   /** Those that were started last, and so may be catching up. */
   lastStarted: readonly string[] = [];
 
@@ -20,15 +26,21 @@ export class Nodes {
     readonly run: Run,
   ) {
     this.outages = run.view(Outages);
+    this.membership = run.view(Membership);
+  }
+
+  /** The nodes that the cluster has now. The driver's `nodes` are only those with which it was opened. */
+  get members(): readonly string[] {
+    return this.membership.nodes;
   }
 
   /** Those of the nodes that have none of these effects. */
-  without(effects: readonly Effect[], among = this.driver.nodes): readonly string[] {
+  without(effects: readonly Effect[], among = this.members): readonly string[] {
     return among.filter((node) => !this.outages.nodes(...effects).includes(node));
   }
 
   /** Those of the nodes that are neither stopped nor frozen. */
-  running(among = this.driver.nodes): readonly string[] {
+  running(among = this.members): readonly string[] {
     return this.without(['stopped', 'frozen'], among);
   }
 
@@ -38,7 +50,7 @@ export class Nodes {
   }
 
   /** Records the end of a fault on those of the nodes that have it, and gives them. Call it before the fault ends. */
-  ends(fault: string, text: string, among = this.driver.nodes): readonly string[] {
+  ends(fault: string, text: string, among = this.members): readonly string[] {
     return this.#end((each) => each.fault === fault && among.includes(each.node), text);
   }
 
@@ -87,6 +99,19 @@ export class Nodes {
     this.endsEffect('damaged', 'its disk is removed', [node]);
     this.lastStarted = this.endsEffect('stopped', 'started with an empty disk', [node]);
     await this.run.call({ method: 'replace', node }, () => this.driver.replace?.(node), 5 * this.run.settleMs);
+  }
+
+  /** Lets an empty node join, and gives its name. Like a replacement, that may copy all data. */
+  async add(): Promise<string> {
+    const add = async (): Promise<string> => asNode(await this.driver.addNode?.());
+    const node = await this.run.call({ method: 'addNode', kept: (value) => ({ value }) }, add, 5 * this.run.settleMs);
+    this.lastStarted = [node];
+    return node;
+  }
+
+  /** Takes a running node out of the cluster. Its data may first have to move. */
+  async remove(node: string): Promise<void> {
+    await this.run.call({ method: 'removeNode', node }, () => this.driver.removeNode?.(node), 5 * this.run.settleMs);
   }
 
   /** Has the driver do an operator's repair, if it can. Like a replacement, that may copy all data. */

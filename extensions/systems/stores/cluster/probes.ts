@@ -5,7 +5,8 @@
  */
 
 import { DriverError } from '../../history/run.ts';
-import type { Replicated } from '../driver/store.ts';
+import { replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import type { Outages } from '../state/outages.ts';
 import { possibleHolders } from '../state/quorum.ts';
 import type { Client } from './client.ts';
@@ -15,7 +16,7 @@ export class Probes {
   readonly #probed = new Set<string>();
 
   constructor(
-    private readonly driver: Replicated,
+    private readonly driver: Store,
     private readonly outages: Outages,
     private readonly client: Client,
     private readonly patienceMs: () => number,
@@ -26,7 +27,7 @@ export class Probes {
     const { driver, outages } = this;
     // With failover the write may have entered on either side of a partition, so only what is down proves anything.
     const absent = (): readonly string[] =>
-      driver.fixedLeader === undefined
+      replicationOf(driver).fixedLeader === undefined
         ? outages.downSince(called).map(({ node }) => node)
         : outages.members.filter((node) => !possibleHolders(driver, outages, called).includes(node));
     await Promise.all(absent().map((node) => this.#expectAbsent(node, called, () => absent().includes(node))));

@@ -1,15 +1,15 @@
 /**
  * Resolves the roles by which scenario steps refer to nodes, such as `leader` or `follower1`, into the names of a
- * replicated store's nodes. It asks the driver which node leads.
+ * store's nodes. It asks the driver which node leads.
  */
 
 import { wrongAnswer } from '../../history/answers.ts';
 import { MethodFailure, type Run } from '../../history/run.ts';
-import type { Replicated } from '../driver/store.ts';
+import { replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import { rolesOf } from '../goals/shorthands.ts';
-import type { NodeRef } from '../goals/step.ts';
+import { type NodeRef, wordsFor } from '../goals/step.ts';
 import { isLeaderless } from '../state/quorum.ts';
-import { wordsFor } from '../steps.ts';
 import type { Nodes } from './nodes.ts';
 
 /** The roles on one open system. */
@@ -17,7 +17,7 @@ export class Roles {
   #names = new Map<NodeRef, string>();
 
   constructor(
-    private readonly driver: Replicated,
+    private readonly driver: Store,
     private readonly run: Run,
     private readonly nodes: Nodes,
   ) {}
@@ -25,12 +25,16 @@ export class Roles {
   /** Gives out the roles for a scenario. Where no node leads, the last one is called the leader. */
   async assign(): Promise<void> {
     const { driver, run } = this;
+    const { members } = this.nodes;
     const leader = await this.#runningLeader(run.settleMs);
-    if (leader === undefined && driver.leader)
+    if (leader === undefined && replicationOf(driver).leader)
       throw new MethodFailure('leader', run.problemWith('leader') ?? 'names no node, though all run');
-    const ranked = driver.nodes.toSorted((one, other) => Number(one === leader) - Number(other === leader));
-    const places = driver.nodes.map((node, nth) => [`node${nth + 1}`, node] as const);
-    this.#names = new Map([...places, ...ranked.map((node, rank) => [rolesOf(driver)[rank] ?? '', node] as const)]);
+    const ranked = members.toSorted((one, other) => Number(one === leader) - Number(other === leader));
+    const places = members.map((node, nth) => [`node${nth + 1}`, node] as const);
+    this.#names = new Map([
+      ...places,
+      ...ranked.map((node, rank) => [rolesOf({ nodes: members })[rank] ?? '', node] as const),
+    ]);
     run.observe('leader', ranked.at(-1));
   }
 
@@ -45,16 +49,18 @@ export class Roles {
   async named(refs: readonly NodeRef[], electionMs: number): Promise<readonly string[]> {
     const newLeader = refs.includes('newLeader') ? await this.#runningLeader(electionMs) : undefined;
     const moving: Readonly<Record<NodeRef, string | undefined>> = { newLeader, lastStarted: this.nodes.lastStarted[0] };
-    return [...new Set(refs.flatMap((ref) => this.#names.get(ref) ?? moving[ref] ?? []))];
+    const named = new Set(refs.flatMap((ref) => this.#names.get(ref) ?? moving[ref] ?? []));
+    return [...named].filter((node) => this.nodes.members.includes(node));
   }
 
   /** The node that leads now, if the driver names one within `ms`. */
   async leader(ms?: number): Promise<string | undefined> {
-    const { driver } = this;
+    const driver = replicationOf(this.driver);
     if (driver.leader === undefined) return driver.fixedLeader;
     const ask = async (): Promise<string | undefined> => {
       const leader = (await driver.leader?.()) || undefined;
-      if (leader !== undefined && !driver.nodes.includes(leader))
+      if (leader !== undefined && this.nodes.membership.left.has(leader)) return undefined;
+      if (leader !== undefined && !this.nodes.members.includes(leader))
         throw wrongAnswer('leader', leader, 'one of the nodes');
       return leader;
     };
@@ -65,7 +71,7 @@ export class Roles {
     let leader: string | undefined;
     const isKnown = await this.run.until(async () => {
       leader = await this.leader(ms);
-      return this.driver.leader === undefined || this.nodes.running().some((node) => node === leader);
+      return replicationOf(this.driver).leader === undefined || this.nodes.running().some((node) => node === leader);
     }, ms);
     return isKnown ? leader : undefined;
   }

@@ -1,6 +1,6 @@
 /**
- * Provides `Waits`, the base class with which the kit waits for a replicated or sharded store: it has the deadlines,
- * the retries and the wait for a new system to serve. The `liveness.ts` of each kind of store extends it.
+ * Provides `Waits`, which has the deadlines and the retries with which the kit waits for a store, and the wait for a
+ * new system to serve. `liveness.ts` adds what the kit waits for during a scenario.
  */
 
 import { DriverError, MethodFailure, type Run, seconds } from '../../history/run.ts';
@@ -14,8 +14,8 @@ const GIVE_UP = { contents: 2, service: 3 };
 
 const GAP_MS = 15_000;
 
-/** How the kit waits for any store. Each kind adds what it waits for. */
-export abstract class Waits<Driver extends Store> {
+/** How the kit waits for a store. */
+export class Waits<Driver extends Store> {
   protected readonly outages: Outages;
   #healthyWriteMs = 0;
 
@@ -28,7 +28,10 @@ export abstract class Waits<Driver extends Store> {
   }
 
   /** The copies of the nodes that can be read. */
-  protected abstract nodeCopies(): readonly Copy[];
+  protected nodeCopies(): readonly Copy[] {
+    const nodes = this.driver.readNode ? this.outages.members : [];
+    return this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node)));
+  }
 
   /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
   get patienceMs(): number {
@@ -105,9 +108,9 @@ export abstract class Waits<Driver extends Store> {
   }
 
   protected async expect(method: string, works: (ms: number) => Promise<boolean>): Promise<void> {
-    const [{ driver, run }, ms] = [this, 3 * this.run.settleMs];
+    const [{ outages, run }, ms] = [this, 3 * this.run.settleMs];
     const tries = (allowedMs: number): Promise<boolean> => {
-      if (this.alive(driver.nodes).length === driver.nodes.length) return works(allowedMs);
+      if (this.alive(outages.members).length === outages.members.length) return works(allowedMs);
       throw new DriverError('open', 'started a server that has ended, before any fault');
     };
     if (!(await run.until(this.patient(tries), ms)))

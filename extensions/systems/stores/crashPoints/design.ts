@@ -4,14 +4,9 @@
  * reads are judged.
  */
 
-import type { Replicated, Store } from '../driver/store.ts';
+import { asReplicated } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import { isDynamic, isLazy, toleratedOutages } from '../state/quorum.ts';
-
-/** The driver, if it is that of a replicated store. */
-export function asReplicated(driver: Store): Replicated | undefined {
-  const isReplicated = (store: Store): store is Replicated => typeof Reflect.get(store, 'quorum') === 'number';
-  return isReplicated(driver) ? driver : undefined;
-}
 
 /** Whether writes go on while one follower is down. */
 export function canSpareFollower(driver: Store): boolean {

@@ -5,9 +5,10 @@
  */
 
 import { DriverError, problemOf } from '../../history/run.ts';
+import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { cannotRefill } from '../state/quorum.ts';
-import { asReplicated, canSpareFollower, catchesUp } from './design.ts';
+import { canSpareFollower, catchesUp } from './design.ts';
 import type { Moment, Search } from './observations.ts';
 import type { Servers } from './servers.ts';
 import type { Writer } from './writer.ts';

@@ -5,8 +5,9 @@
 
 import type { Run } from '../../history/run.ts';
 import type { Acknowledgement, RecordingOptions, Summary } from '../driver/crashPoints.ts';
+import { asReplicated } from '../driver/design.ts';
 import { Data } from '../state/data.ts';
-import { asReplicated, canLoseLeader } from './design.ts';
+import { canLoseLeader } from './design.ts';
 import { NotRecorded, type Replacement, type Stage, scripts, startAndWrite } from './moments.ts';
 import type { Moment } from './observations.ts';
 import { LARGEST_PICK, type SearchOptions } from './step.ts';

@@ -11,9 +11,9 @@
  */
 
 import { MethodFailure, type Run } from '../../history/run.ts';
+import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { asReplicated } from './design.ts';
 import { Judge } from './judge.ts';
 import { NotRecorded, type Stage, startAndWrite } from './moments.ts';
 import { type Moment, observed, type Searched } from './observations.ts';

@@ -5,8 +5,8 @@
 
 import { DriverError, problemOf, type Run, withCauses } from '../../history/run.ts';
 import type { CallCrashPoints } from '../driver/crashPoints.ts';
+import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import { asReplicated } from './design.ts';
 
 /** Reading a large recording may take this long. */
 const LONGEST_CALL_MS = 300_000;

@@ -4,9 +4,10 @@
  */
 
 import { withCauses } from '../../history/run.ts';
+import { asReplicated } from '../driver/design.ts';
 import { ids } from '../workloads/ids.ts';
 import { fetchValue } from '../workloads/values.ts';
-import { asReplicated, catchesUp } from './design.ts';
+import { catchesUp } from './design.ts';
 import type { Stage } from './moments.ts';
 import type { Outcome } from './observations.ts';
 import type { Waited } from './servers.ts';

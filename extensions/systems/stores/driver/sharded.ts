@@ -21,7 +21,7 @@ export interface Copy {
   readonly endMs?: number;
 }
 
-/** A cluster that spreads the replicas of its shards over its nodes. */
+/** A store that spreads the replicas of its shards over its nodes. Its placement adds the checks of repairs, slots and balancing. */
 export interface Sharded extends Store {
   /** How many replicas each shard has, the primary included. */
   readonly replicas: number;
@@ -29,8 +29,6 @@ export interface Sharded extends Store {
   readonly limits?: { readonly incoming?: number; readonly outgoing?: number };
   /** By how many replicas two nodes of a balanced cluster may differ. The default is 1. */
   readonly spread?: number;
-  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
-  readonly staleReads?: boolean;
   /** The replicas at one moment, without those on nodes that the system knows to be down. */
   placement(): Promise<readonly Replica[]>;
   /** The running copies, and at least the last successful one of each replica. */
@@ -43,6 +41,4 @@ export interface Sharded extends Store {
   forget?(node: string): Promise<unknown>;
   /** Starts a stopped node with an empty disk, whether or not it was forgotten. */
   replace?(node: string): Promise<unknown>;
-  /** Starts a further, empty node and gives its name. Needed only where replacing a node causes no moves. */
-  addNode?(): Promise<string>;
 }

@@ -31,8 +31,9 @@ export interface MachineFaults {
   readonly crashPoints?: CallCrashPoints;
 }
 
-/** A cluster that stores a set of ids. */
+/** A cluster that stores a set of ids. It is checked for lost, stale and invented data, and for serving again after faults. */
 export interface Store extends SystemDriver, MachineFaults {
+  /** The nodes with which it is opened. */
   readonly nodes: readonly string[];
   /** Adds an id. It is called while other writes are under way, and never twice with one id. */
   write(id: string, value?: string): Promise<Answer>;
@@ -55,12 +56,20 @@ export interface Store extends SystemDriver, MachineFaults {
   freeze?(node: string, on: boolean): Promise<unknown>;
   /** Starts a stopped follower with an empty disk, as an operator would. */
   replace?(node: string): Promise<unknown>;
+  /** Starts a further, empty node, makes it a member, and gives its name. */
+  addNode?(): Promise<string>;
+  /** Takes a running node out of the cluster for good, as an operator would. It resolves when the others need nothing from it. */
+  removeNode?(node: string): Promise<unknown>;
   /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
   repair?(): Promise<unknown>;
   /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
   readonly crashPointsMs?: number;
   /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
   readonly strictPosix?: boolean;
+  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
+  readonly staleReads?: boolean;
+  /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
+  readonly writeTimeoutMs?: number;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
   /** Sets a key, apart from the ids. No two calls for one key overlap. */
@@ -70,7 +79,7 @@ export interface Store extends SystemDriver, MachineFaults {
   readKeys?(node?: string): Promise<Readonly<Record<string, string>>>;
 }
 
-/** A cluster in which each node holds all ids. */
+/** A store in which each node holds all ids, or its share of each. Its quorum adds the checks of acknowledgements and of catching up. */
 export interface Replicated extends Store {
   /** How many nodes, the leader included, hold a write when it is answered `ok`. */
   readonly quorum: number;
@@ -80,12 +89,8 @@ export interface Replicated extends Store {
   readonly clusterSizes?: readonly number[];
   /** Without failover: the node without which no write need succeed. */
   readonly fixedLeader?: string;
-  /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
-  readonly staleReads?: boolean;
   /** Declares that a node may lack what it has missed for as long as it likes. `repair` is then called only around the loss of a disk. */
   readonly lazyRepair?: boolean;
-  /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
-  readonly writeTimeoutMs?: number;
   /** With failover: the node that leads now, so that faults can aim at it. */
   leader?(): Promise<string | undefined>;
   /** What an operator does if all nodes were started and still no write succeeds, such as bootstrapping the newest. */

@@ -7,8 +7,7 @@
 import * as fc from 'fast-check';
 import { between, oneOf, optional } from '../../../../model/util/schema.ts';
 import { damage } from '../../../host/disks/damage.ts';
-import { extra, placesOf, stepsOf, survives } from '../goals/goals.ts';
-import { stayIdle } from '../goals/placementScenarios.ts';
+import { extra, stepsOf, survives } from '../goals/goals.ts';
 import { write, writers } from '../goals/shorthands.ts';
 import { canLoseDisk, cannotRefill } from '../state/quorum.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
@@ -79,21 +78,13 @@ export const corruption: Fault = {
   },
   actions: [action],
   obstacle: cannotRefill,
-  replicatedGoals(driver) {
+  goals(driver) {
     if (!canLoseDisk(driver)) return [];
     return [
       survives(name, 'a bit flips in a file of one node', writers, damaged({ how: 'flip', pick: 5000 }, 'follower1')),
       survives(name, 'a file of one node is truncated', write, damaged({ how: 'truncate', pick: 5000 }, 'follower1')),
       extra(survives(name, 'files are damaged three times, idle', write, ...damagedThrice('follower1'))),
       extra(survives(name, 'files are damaged three times, under load', writers, ...damagedThrice('follower1'))),
-    ];
-  },
-  shardedGoals(driver) {
-    if (driver.replicas === 1) return [];
-    return [
-      survives(name, 'a bit flips in a file of one node', damaged({ pick: 3000 }, placesOf(driver).at(-1) ?? '')),
-      extra(survives(name, 'files are damaged three times, idle', stayIdle, write, ...damagedThrice('node1'))),
-      extra(survives(name, 'files are damaged three times, under load', ...damagedThrice('node1'))),
     ];
   },
 };

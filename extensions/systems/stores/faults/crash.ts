@@ -41,7 +41,7 @@ export const crash: Fault = {
     },
   ],
   end: (nodes) => nodes.start(nodes.outages.nodes('stopped')),
-  replicatedGoals(driver) {
+  goals(driver) {
     const all = stop(...rolesOf(driver));
     const goal = { properties: ['DU-1', 'WQ-12'], situation: situations.crashedAfterWrite };
     return [

@@ -9,12 +9,13 @@ import { between, flag, oneOf, optional, text } from '../../../../model/util/sch
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
 import { wasSearched } from '../crashPoints/check.ts';
-import { asReplicated, mayNeedOperator } from '../crashPoints/design.ts';
+import { mayNeedOperator } from '../crashPoints/design.ts';
 import { appliesTo, titleOf } from '../crashPoints/moments.ts';
 import { type Search, searches } from '../crashPoints/observations.ts';
 import { searchCrashPoints } from '../crashPoints/search.ts';
 import { serviceOn } from '../crashPoints/service.ts';
 import { type CrashPointsStep, LARGEST_PICK, FAULT as name, type SearchParameters } from '../crashPoints/step.ts';
+import { asSharded, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
@@ -39,6 +40,8 @@ const thorough: readonly Search[] = [
 async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const { driver, run } = nodes;
+  // The recorder knows only the servers with which the system was opened.
+  if (nodes.membership.hasChanged) return;
   await cluster.quiesce();
   await searchCrashPoints(driver, run, () => nodes.stop(driver.nodes, name, 'stopped for crash points'), {
     search: step.during ?? 'writes',
@@ -94,8 +97,7 @@ function goals(driver: Store): readonly FixedGoal<Store, CrashPointsStep>[] {
 
 /** A search restarts all nodes a dozen times. Where that is slow by design, it would use up the time of the other faults. */
 function obstacle(driver: Store): string | undefined {
-  const replicated = asReplicated(driver);
-  const isQuick = replicated !== undefined && replicated.restoreQuorum === undefined && !mayNeedOperator(replicated);
+  const isQuick = !asSharded(driver) && replicationOf(driver).restoreQuorum === undefined && !mayNeedOperator(driver);
   if (isQuick || driver.crashPointsMs !== undefined) return undefined;
   return `each restart of such a cluster takes long; add ${name} to --nemesis`;
 }
@@ -124,6 +126,5 @@ export const crashPoints: Fault = {
   actions: [action],
   obstacle,
   aloneAtRandom,
-  replicatedGoals: goals,
-  shardedGoals: goals,
+  goals,
 };

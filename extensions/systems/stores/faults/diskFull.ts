@@ -4,9 +4,10 @@
  */
 
 import type { Nodes } from '../cluster/nodes.ts';
-import type { Replicated } from '../driver/store.ts';
-import { placesOf, stepsOf, survives, wasMet } from '../goals/goals.ts';
-import { heal, hold, type ReplicatedGoal, rolesOf, stop, write, writers } from '../goals/shorthands.ts';
+import { replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { stepsOf, survives, wasMet } from '../goals/goals.ts';
+import { heal, hold, rolesOf, type StoreGoal, stop, write, writers } from '../goals/shorthands.ts';
 import { isDynamic, toleratedOutages } from '../state/quorum.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
@@ -26,7 +27,7 @@ async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
 }
 
 /** A server may exit on a full disk, or refuse writes until it is restarted. So each is left stopped, to be started again. */
-async function end(nodes: Nodes, among = nodes.driver.nodes): Promise<void> {
+async function end(nodes: Nodes, among = nodes.members): Promise<void> {
   await nodes.stop(nodes.outages.under(name).filter((node) => among.includes(node)));
   await Promise.all(nodes.ends(name, 'its disk has room', among).map((node) => fill(nodes, node, false)));
 }
@@ -53,8 +54,8 @@ const full = stepsOf(name);
 const proof = [wasMet(name)];
 
 /** Followers may confirm what they could not store. That shows only if they have to go on without the others. */
-function withoutTheOthers(driver: Replicated): readonly ReplicatedGoal[] {
-  if (driver.fixedLeader !== undefined || isDynamic(driver) || toleratedOutages(driver) === 0) return [];
+function withoutTheOthers(driver: Store): readonly StoreGoal[] {
+  if (replicationOf(driver).fixedLeader !== undefined || isDynamic(driver) || toleratedOutages(driver) === 0) return [];
   const roles = rolesOf(driver);
   const most = roles.slice(0, roles.length - toleratedOutages(driver));
   const steps = [full(...most), write, stop(...roles.slice(most.length)), stepsOf('make-room')(...most), write];
@@ -93,14 +94,10 @@ export const diskFull: Fault = {
     },
   ],
   end,
-  replicatedGoals(driver) {
+  goals(driver) {
     // A server first uses up the files that it has allocated in advance.
     const wait = hold(driver, 1000);
     const steps = [writers, full('leader'), wait, heal, full(...rolesOf(driver)), wait];
     return [{ ...survives(name, 'disks are full', ...steps), proof }, ...withoutTheOthers(driver)];
-  },
-  shardedGoals(driver) {
-    const all = placesOf(driver);
-    return [{ ...survives(name, 'disks are full', full(...all.slice(0, 1)), write, full(...all), write), proof }];
   },
 };

@@ -7,35 +7,13 @@
 import type * as fc from 'fast-check';
 import type { AnyMembers, Members } from '../../../../model/util/schema.ts';
 import type { Equipment, Machine } from '../../../host/machine.ts';
-import type { FixedGoal } from '../../scenarios/check.ts';
 import type { NamedFault } from '../../scenarios/faultSelection.ts';
-import type { Nodes } from '../cluster/nodes.ts';
-import type { Sharded } from '../driver/sharded.ts';
-import type { MachineFaults, Replicated, Store } from '../driver/store.ts';
-import type { FaultStep } from '../goals/faultStep.ts';
-import type { ShardStep } from '../goals/shardStep.ts';
-import type { ReplicatedStep } from '../goals/step.ts';
+import type { Cluster, EndedFault } from '../cluster/cluster.ts';
+import type { MachineFaults, Store } from '../driver/store.ts';
+import type { StoreGoal } from '../goals/shorthands.ts';
+import type { FaultStep } from '../goals/step.ts';
 
-export type { FaultStep };
-
-/** An open store, as each kind offers it to faults. */
-export interface Cluster {
-  readonly nodes: Nodes;
-  /** Lets clients write and read, as far as the faults in force allow. */
-  write(): Promise<void>;
-  /** Ends all faults, waits until the cluster is at rest, and has its data checked. */
-  settle(): Promise<void>;
-  /** The same, and ends the load too. */
-  quiesce(): Promise<void>;
-  /** Makes the cluster choose its leaders anew, as far as that loses no data. */
-  failOver(): Promise<void>;
-  /** Whether the design survives the loss of this node's disk in a cluster at rest. */
-  canLose(node: string): boolean;
-  /** Stops a node of a cluster at rest, once the others have all that it holds. */
-  retire(node: string): Promise<void>;
-  /** Stops a node, starts it with an empty disk, and settles. */
-  replace(node: string): Promise<void>;
-}
+export type { Cluster, FaultStep };
 
 /**
  * One sort of step. Shrinking drops steps, so it must do nothing where it does not apply.
@@ -73,13 +51,13 @@ export interface Supply {
   methods(machine: Machine, driver: Pick<Store, 'nodes' | 'settleMs'>): MachineFaults;
 }
 
-/** A fault of a replicated or sharded store. */
-export interface Fault extends NamedFault {
-  /** Completes "b was ..." in a certificate. A fault of links uses the text of its events instead. */
+/** A fault of a store. */
+export interface Fault extends NamedFault, EndedFault {
+  /** Completes "b was ..." in a certificate. For a fault of links, the certificate has the text of its events instead. */
   readonly state?: string;
   /**
    * How many nodes it can hit at once. The report names the targets within that reach which it has not hit. If its first
-   * action outlasts the step, the kinds' grids bring it to each of them, under load and idle.
+   * action outlasts the step, `grid.ts` brings it to each of them, under load and idle.
    */
   readonly reach?: 'minority' | 'all';
   readonly needs: readonly (keyof Store)[];
@@ -89,11 +67,10 @@ export interface Fault extends NamedFault {
   readonly actions: readonly Action[];
   /** For a fault that is not mixed with others: the one step of its random scenarios, or undefined if it has none. */
   aloneAtRandom?(driver: Store): fc.Arbitrary<FaultStep> | undefined;
-  /** Ends it wherever it is in force. */
-  end?(nodes: Nodes): Promise<void>;
   obstacle?(driver: Store): string | undefined;
-  /** Its fixed scenarios for a replicated store. The first should be quick, since it runs before the other faults' second. */
-  replicatedGoals?(driver: Replicated): readonly FixedGoal<Replicated, ReplicatedStep>[];
-  /** Its fixed scenarios for a sharded store. They should be few, since such nodes tend to start slowly. */
-  shardedGoals?(driver: Sharded): readonly FixedGoal<Sharded, ShardStep>[];
+  /**
+   * Its fixed scenarios. The first should be quick and do for any store: it runs before the other faults' second, and
+   * it is the only one for which the verdict on a sharded store waits.
+   */
+  goals?(driver: Store): readonly StoreGoal[];
 }

@@ -1,4 +1,4 @@
-/** Lists all faults that the kit can inject into a replicated or sharded store. */
+/** Lists all faults that the kit can inject into a store. */
 
 import { corruption } from './corruption.ts';
 import { crash } from './crash.ts';
@@ -10,10 +10,7 @@ import { partition } from './partition.ts';
 import { power } from './power.ts';
 import { rollingRestart } from './rollingRestart.ts';
 
-/**
- * Every fault. Those that most often lose data come first, and are tried first. Faults are ended in the reverse order,
- * so that `crash` starts the nodes which the others have left stopped.
- */
+/** Every fault. Those that most often lose data come first, and are tried first. `crash` must stay the first, since it is ended last. */
 export const faults: readonly Fault[] = [
   crash,
   power,
@@ -24,3 +21,11 @@ export const faults: readonly Fault[] = [
   rollingRestart,
   crashPoints,
 ];
+
+/**
+ * The faults of a store. One with a placement may rely on at most one node being down
+ * unless `--nemesis` selects a fault, so the kit crashes its nodes by the placement's own steps, and freezes none.
+ */
+export function faultsFor(hasPlacement: boolean): readonly Fault[] {
+  return faults.filter(({ title }) => title !== undefined || !hasPlacement);
+}

@@ -8,18 +8,17 @@ import { oneOf, optional } from '../../../../model/util/schema.ts';
 import { nodeOf } from '../../../host/machine.ts';
 import type { Link } from '../../history/events.ts';
 import type { Nodes } from '../cluster/nodes.ts';
-import type { Replicated } from '../driver/store.ts';
-import { extra, placesOf, stepsOf, survives, thrice } from '../goals/goals.ts';
-import { settle, stayIdle } from '../goals/placementScenarios.ts';
-import type { ShardStep } from '../goals/shardStep.ts';
+import { asReplicated, asSharded, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { stepsOf, survives } from '../goals/goals.ts';
 import {
   countCopies,
   followersOf,
   heal,
   hold,
   patientWrite,
-  type ReplicatedGoal,
   rolesOf,
+  type StoreGoal,
   stop,
   write,
   writers,
@@ -63,7 +62,7 @@ async function end(nodes: Nodes): Promise<void> {
 }
 
 async function apply(step: FaultStep & Shape, { nodes }: Cluster): Promise<void> {
-  const links = linksOf(step, nodes.driver.nodes);
+  const links = linksOf(step, nodes.members);
   if (links.length === 0) return;
   await end(nodes);
   const proof = await setLinks(nodes, links);
@@ -106,10 +105,10 @@ const reconnect: Action = {
 const cut = (how: Shape['how'], ...nodes: readonly string[]): FaultStep => stepsOf(name, { how })(...nodes);
 
 /** A leader that acknowledges alone shows in the copies of the others, or in their reads once it has crashed. */
-function outvotedLeader(driver: Replicated): readonly ReplicatedGoal[] {
+function outvotedLeader(driver: Store): readonly StoreGoal[] {
   const minority = rolesOf(driver).slice(-Math.max(1, Math.floor((driver.nodes.length - 1) / 2)));
   const outvoted = [writers, cut('apart', ...minority), patientWrite];
-  const hasFailover = driver.fixedLeader === undefined;
+  const hasFailover = replicationOf(driver).fixedLeader === undefined;
   const afterwards = hasFailover ? [hold(driver, 2000), ...(driver.readNode ? [countCopies] : [])] : [];
   const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
   const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
@@ -119,21 +118,22 @@ function outvotedLeader(driver: Replicated): readonly ReplicatedGoal[] {
   ];
 }
 
-function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
-  if (driver.nodes.length === 1) return [];
+function goals(driver: Store): readonly StoreGoal[] {
+  if (driver.nodes.length === 1 || asSharded(driver)?.replicas === 1) return [];
+  const replicated = asReplicated(driver);
   // Idle links carry little, and a system needs time to act on their silence.
   const wait = hold(driver, 2000);
   const spare = Math.max(1, toleratedOutages(driver));
   const first = cut('apart', ...followersOf(driver).slice(0, spare));
   const last = cut('apart', ...followersOf(driver).slice(-spare));
   // Without a fixed leader, a stall counts only if it comes with two different nodes.
-  const inTurn = driver.fixedLeader === undefined ? [first, write, heal, last, write] : [first, write];
-  const followers = survives(name, 'followers are cut off', writers, ...inTurn);
+  const inTurn = replicationOf(driver).fixedLeader === undefined ? [first, write, heal, last, write] : [first, write];
+  const followers = survives(name, replicated ? 'followers are cut off' : 'a node is cut off', writers, ...inTurn);
   const bridged = survives(name, 'one node bridges a partition', writers, cut('bridge', 'leader'), wait, write);
   const oneWay = [writers, cut('incoming', 'leader'), wait, heal, cut('outgoing', 'leader'), wait];
   return [
     { ...followers, properties: ['DU-1', 'WQ-12', 'RD-1'] },
-    ...outvotedLeader(driver),
+    ...(replicated ? outvotedLeader(replicated) : []),
     ...(driver.nodes.length > 2 ? [bridged] : []),
     survives(name, 'a link fails in one direction', ...oneWay),
   ];
@@ -143,22 +143,11 @@ function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
 export const partition: Fault = {
   name,
   title: 'network partitions',
+  state: 'cut off',
   reach: 'minority',
   needs: ['cutLinks'],
   supply,
   actions: [cutLinks, reconnect],
   end,
-  replicatedGoals,
-  shardedGoals(driver) {
-    const all = placesOf(driver);
-    const first = cut('apart', ...all.slice(0, 1));
-    const steps = [first, write, settle, cut('apart', ...all.slice(-1)), write];
-    const again = thrice<ShardStep>(first, write, settle);
-    if (driver.replicas === 1) return [];
-    return [
-      survives(name, 'a node is cut off', ...steps),
-      extra(survives(name, 'a node is cut off three times, idle', stayIdle, write, ...again)),
-      extra(survives(name, 'a node is cut off three times, under load', ...again)),
-    ];
-  },
+  goals,
 };

@@ -4,9 +4,10 @@
  */
 
 import { cutPower } from '../../../host/powerLoss.ts';
-import type { Replicated } from '../driver/store.ts';
-import { placesOf, stepsOf, survives } from '../goals/goals.ts';
-import { followersOf, heal, type ReplicatedGoal, rolesOf, start, write, writers } from '../goals/shorthands.ts';
+import { asReplicated, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { stepsOf, survives } from '../goals/goals.ts';
+import { followersOf, heal, rolesOf, type StoreGoal, start, write, writers } from '../goals/shorthands.ts';
 import { isDynamic, toleratedOutages } from '../state/quorum.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
@@ -32,12 +33,16 @@ const supply: Supply = {
   }),
 };
 
-function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+function goals(driver: Store): readonly StoreGoal[] {
   const all = cut(...rolesOf(driver));
-  const canFailOver = driver.fixedLeader === undefined && !isDynamic(driver) && toleratedOutages(driver) > 0;
+  const canFailOver =
+    replicationOf(driver).fixedLeader === undefined && !isDynamic(driver) && toleratedOutages(driver) > 0;
   // The leader's disk must not hide that the followers do not sync, so they are read before it returns.
   const withoutLeader = [writers, all, start(...followersOf(driver)), write];
+  // Without a quorum to outvote it, the node that has missed writes may be the one whose copy counts afterwards.
+  const inTurn = survives(name, 'one node loses power, and then all', writers, cut('leader'), write, all);
   return [
+    ...(asReplicated(driver) ? [] : [inTurn]),
     survives(name, 'all nodes lose power under load', writers, all, heal, all),
     ...(canFailOver ? [survives(name, 'only the followers return from a power loss', ...withoutLeader)] : []),
   ];
@@ -64,9 +69,5 @@ export const power: Fault = {
       apply,
     },
   ],
-  replicatedGoals,
-  shardedGoals(driver) {
-    const all = placesOf(driver);
-    return [survives(name, 'one node loses power, and then all', cut(...all.slice(-1)), write, cut(...all))];
-  },
+  goals,
 };

@@ -5,10 +5,10 @@
 
 import * as fc from 'fast-check';
 import { flag, optional } from '../../../../model/util/schema.ts';
-import type { Replicated } from '../driver/store.ts';
-import { extra, placesOf, stepsOf, survives } from '../goals/goals.ts';
-import { stayIdle } from '../goals/placementScenarios.ts';
-import { type ReplicatedGoal, rolesOf, write, writers } from '../goals/shorthands.ts';
+import { replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { stepsOf, survives } from '../goals/goals.ts';
+import { rolesOf, type StoreGoal, write, writers } from '../goals/shorthands.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
 const name = 'rolling-restart';
@@ -46,9 +46,9 @@ const action: Action<Pace> = {
 
 const patiently = stepsOf<Pace>(name, { patient: true });
 
-function replicatedGoals(driver: Replicated): readonly ReplicatedGoal[] {
+function goals(driver: Store): readonly StoreGoal[] {
   const roles = rolesOf(driver);
-  const leader = patiently(driver.leader ? 'newLeader' : 'leader');
+  const leader = patiently(replicationOf(driver).leader ? 'newLeader' : 'leader');
   // Both the leader and a follower are shut down three times, since a flaw may need its fault more than once.
   const slowly = [patiently(...roles), leader, leader, patiently(...roles.slice(0, 1))];
   const served = { properties: ['DU-1', 'WQ-12', 'RD-1'], isExtra: true };
@@ -73,9 +73,5 @@ export const rollingRestart: Fault = {
     }),
   },
   actions: [action],
-  replicatedGoals,
-  shardedGoals: (driver) => [
-    survives(name, IN_TURN, stepsOf(name)(...placesOf(driver))),
-    extra(survives(name, 'nodes are shut down for a while, idle', stayIdle, write, patiently(...placesOf(driver)))),
-  ],
+  goals,
 };

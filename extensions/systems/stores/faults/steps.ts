@@ -1,13 +1,12 @@
 /**
- * Turns the list of faults into scenario steps for replicated and sharded stores. It builds the schema of those steps,
- * draws random ones, carries a step out on a cluster, and ends all faults.
+ * Turns the list of faults into scenario steps. It builds the schema of those steps, draws random ones, and carries a
+ * step out on a cluster.
  */
 
 import * as fc from 'fast-check';
 import type { AnyMembers, SchemaOf } from '../../../../model/util/schema.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DrawnScenario } from '../../scenarios/kind.ts';
-import type { Nodes } from '../cluster/nodes.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
@@ -72,9 +71,4 @@ export function besideLoneFaults<S extends Step>(
         { weight: 1, arbitrary: mixed },
         { weight: 2, arbitrary: fc.oneof(...lone).map((step) => ({ steps: [step] })) },
       );
-}
-
-/** Ends these faults. With `crash` among them, that also starts all nodes. */
-export async function endFaults(nodes: Nodes, among = faults): Promise<void> {
-  for (const fault of among.toReversed()) await fault.end?.(nodes);
 }

@@ -1,10 +1,10 @@
 /**
- * Provides helpers with which the faults in this folder declare their goals. A goal is a fixed scenario with a
+ * Provides helpers with which faults declare their goals. A goal is a fixed scenario with a
  * situation that it must bring about, such as "the fault took effect", before its properties may pass.
  */
 
 import type { FixedGoal, Step } from '../../scenarios/check.ts';
-import type { FaultStep } from './faultStep.ts';
+import type { FaultStep } from './step.ts';
 
 /** The situation that the driver or the machine has proven a fault. */
 export function tookEffect(fault: string): string {

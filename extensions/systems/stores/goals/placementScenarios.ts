@@ -3,18 +3,13 @@
  * of an empty one, and fits them to the methods that a driver has.
  */
 
-import type { Check, FixedGoal } from '../../scenarios/check.ts';
 import type { Sharded } from '../driver/sharded.ts';
+import { thrice, wasInForce } from './goals.ts';
 import { situations } from './placementSituations.ts';
-import type { ShardStep } from './shardStep.ts';
+import type { StoreGoal } from './shorthands.ts';
+import type { StoreStep } from './step.ts';
 
-/** A goal of a sharded store. */
-export type ShardGoal = FixedGoal<Sharded, ShardStep>;
-
-/** A check of a sharded store. */
-export type ShardCheck = Check<Sharded, ShardStep>;
-
-type Scenario = ShardGoal['scenarios'][number];
+type Scenario = StoreGoal<Sharded>['scenarios'][number];
 
 const crash = { do: 'crash', node: 1 } as const;
 const lose = { do: 'lose', node: 1 } as const;
@@ -22,7 +17,7 @@ const write = { do: 'write' } as const;
 const start = { do: 'start' } as const;
 const throttle = { do: 'throttle' } as const;
 const watch = { do: 'watch' } as const;
-export const settle = { do: 'settle' } as const;
+const settle = { do: 'settle' } as const;
 export const stayIdle = { do: 'stayIdle' } as const;
 
 export const outage: Scenario = { name: 'a node misses writes', steps: [crash, write] };
@@ -60,7 +55,7 @@ export function joining(driver: Sharded): { readonly scenario: Scenario; readonl
 }
 
 /** The goal that a slow move is watched. */
-export function watchedMove(driver: Sharded, property: string): ShardGoal {
+export function watchedMove(driver: Sharded, property: string): StoreGoal<Sharded> {
   const { scenario, method } = joining(driver);
   return {
     properties: [property],
@@ -68,4 +63,15 @@ export function watchedMove(driver: Sharded, property: string): ShardGoal {
     needs: ['copies', 'throttle', method],
     scenarios: [scenario],
   };
+}
+
+/** Loses a disk three times, idle and under load. Each lost node is replaced at once. */
+export function lostDiskGoals(driver: Sharded): readonly StoreGoal[] {
+  if (driver.replace === undefined || driver.replicas === 1) return [];
+  const goal = { properties: ['DU-1', 'SC-24'], situation: wasInForce('loss'), isExtra: true };
+  const steps = [write, ...thrice<StoreStep>(lose, start, write, settle)];
+  return [
+    { ...goal, scenarios: [{ name: 'a disk is lost three times, idle', steps: [stayIdle, ...steps] }] },
+    { ...goal, scenarios: [{ name: 'a disk is lost three times, under load', steps }] },
+  ];
 }

@@ -1,18 +1,18 @@
 /**
- * Provides the shorthands with which the fixed scenarios of a replicated store are written in code, such as the steps
+ * Provides the shorthands with which the fixed scenarios of a store are written in code, such as the steps
  * `write` and `stop('leader')`. No scenario needs a last step that ends its faults and reads: the kit always does that.
  */
 
 import type { Check, FixedGoal } from '../../scenarios/check.ts';
-import type { Replicated } from '../driver/store.ts';
+import type { Store } from '../driver/store.ts';
 import { stepsOf } from './goals.ts';
-import type { NodeRef, ReplicatedStep } from './step.ts';
+import type { NodeRef, StoreStep } from './step.ts';
 
-/** A goal of a replicated store. */
-export type ReplicatedGoal = FixedGoal<Replicated, ReplicatedStep>;
+/** A goal of any store, or of those with a certain design. */
+export type StoreGoal<Driver extends Store = Store> = FixedGoal<Driver, StoreStep>;
 
-/** A check of a replicated store. */
-export type ReplicatedCheck = Check<Replicated, ReplicatedStep>;
+/** A check of any store, or of those with a certain design. */
+export type StoreCheck<Driver extends Store = Store> = Check<Driver, StoreStep>;
 
 // The schema in `steps.ts` says what each of these steps does.
 export const writers = { do: 'startWriters' } as const;
@@ -28,12 +28,12 @@ export const freeze = stepsOf('freeze');
 export const resume = stepsOf('resume');
 
 /** Lets time pass: `mostMs`, or less on a system that settles quickly. */
-export function hold({ settleMs }: Replicated, mostMs: number): ReplicatedStep {
+export function hold({ settleMs }: Store, mostMs: number): StoreStep {
   return { do: 'wait', ms: Math.ceil(Math.min(mostMs, settleMs / 15)) };
 }
 
 /** A list of one scenario. */
-export function scenario(name: string, ...steps: readonly ReplicatedStep[]): ReplicatedGoal['scenarios'] {
+export function scenario(name: string, ...steps: readonly StoreStep[]): StoreGoal['scenarios'] {
   return [{ name, steps }];
 }
 
@@ -43,6 +43,6 @@ export function rolesOf({ nodes }: { readonly nodes: { readonly length: number }
 }
 
 /** All roles but the leader. */
-export function followersOf(driver: Replicated): readonly NodeRef[] {
+export function followersOf(driver: Store): readonly NodeRef[] {
   return rolesOf(driver).slice(0, -1);
 }

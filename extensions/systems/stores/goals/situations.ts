@@ -1,9 +1,9 @@
 /**
- * Names the situations that a scenario on a replicated store must bring about before a property may pass, such as a
+ * Names the situations that a scenario on a store must bring about before a property may pass, such as a
  * crash of the leader. Each text completes the report's sentence "no run has shown that ...".
  */
 
-/** What the history of a replicated store can show. Each completes "no run has shown that ...". */
+/** What the history of a store can show. Each completes "no run has shown that ...". */
 export const situations = {
   crashedAfterWrite: 'all nodes crashed after an acknowledged write',
   leaderCrashed: 'the leader crashed after an acknowledged write',
@@ -20,6 +20,7 @@ export const situations = {
   counterRose: 'the count of fullCopies() rose',
   compacted: 'the log was discarded while a follower was behind',
   outranLog: 'a follower needed a full copy after the log was discarded',
+  left: 'a node left the cluster after another had joined',
   refilled: 'a node with an empty disk caught up',
 } as const;
 

@@ -1,8 +1,4 @@
-/**
- * Declares the types of the steps in a scenario for a replicated store. `steps.ts` has their schema and their wording.
- */
-
-import type { FaultStep } from './faultStep.ts';
+/** Declares the types of the steps in a scenario for a store. `../steps.ts` has their schema and their wording. */
 
 /**
  * A node by its role when the scenario began (`leader`, `follower1`), by its place in the driver's list (`node1`), or by
@@ -10,15 +6,37 @@ import type { FaultStep } from './faultStep.ts';
  */
 export type NodeRef = string;
 
-/** The steps that are no fault's. */
+/** The roles that are given out at the step, in words. */
+export const movingRoles = new Map([
+  ['newLeader', 'the node that leads next'],
+  ['lastStarted', 'the node that was started last'],
+]);
+
+/** A role in words. */
+export function wordsFor(ref: NodeRef): string {
+  return movingRoles.get(ref) ?? ref;
+}
+
+/** A step that begins or ends a fault. A scenario names nodes by their roles; an action gets their names. */
+export interface FaultStep {
+  readonly do: string;
+  readonly nodes: readonly string[];
+}
+
+/** The steps that any store can take, or one with a quorum. */
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' | 'heal' | 'countCopies' | 'compact' }
+  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'countCopies' | 'compact' }
   | { readonly do: 'wait'; readonly ms: number }
-  | { readonly do: 'replace'; readonly node: NodeRef };
+  | { readonly do: 'replace' | 'removeNode'; readonly node: NodeRef };
+
+/** The steps that steer by the placement. They number the nodes from 1. */
+export type PlacementStep =
+  | { readonly do: 'crash' | 'lose'; readonly node: number }
+  | { readonly do: 'stayIdle' | 'start' | 'throttle' | 'watch' | 'interrupt' | 'settle' };
 
 /** `stepSchema` says what each does. */
-export type ReplicatedStep = OwnStep | FaultStep;
+export type StoreStep = OwnStep | PlacementStep | FaultStep;
 
 /** The longest time that a step `wait` may let pass. */
 export const LONGEST_WAIT_MS = 600_000;

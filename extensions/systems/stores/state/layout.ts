@@ -9,7 +9,8 @@ import { answerOf } from '../../history/answers.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { HistoryEvent } from '../../history/events.ts';
 import { DriverError } from '../../history/run.ts';
-import type { Copy, Replica } from '../driver/sharded.ts';
+import type { Copy, Replica, Sharded } from '../driver/sharded.ts';
+import { Membership } from './membership.ts';
 import { Outages } from './outages.ts';
 import { Placement } from './placement.ts';
 
@@ -20,7 +21,6 @@ const copy = open<Copy>({ shard: words, from: words, to: words, full: flag, star
 export const asAnswer = {
   placement: answerOf('placement', listOf(replica)),
   copies: answerOf('copies', listOf(copy)),
-  addNode: answerOf('addNode', words),
 };
 
 /** The fault of a node that comes back with an empty disk. */
@@ -62,6 +62,7 @@ export class Layout implements View {
   readonly #seen = new Map<string, SeenCopy>();
   readonly #promised: ConstructorParameters<typeof Placement>[0];
   readonly #outages: Outages;
+  readonly #left: ReadonlySet<string>;
 
   constructor(private readonly context: CheckContext) {
     const { replicas, spread = 1, settleMs } = context.header.driver;
@@ -70,16 +71,18 @@ export class Layout implements View {
     this.placement = new Placement(this.#promised, [], [], []);
     this.overlapMs = Number(settleMs) / 60;
     this.#outages = context.view(Outages);
+    this.#left = context.view(Membership).left;
   }
 
   readonly follow: Follower = (event, line, call) => {
     if (event.type === 'scenario') this.#steps = event.steps;
     else if (event.type === 'fault') this.isUnreliable ||= this.#isInStepOfMachines;
-    else if (event.type === 'exited') this.isUnreliable = true;
+    else if (event.type === 'exited' || (event.type === 'call' && event.method === 'removeNode'))
+      this.isUnreliable = true;
     else if (event.type === 'call' && event.method === 'replace') this.empty = { node: event.node ?? '', line };
     else if (isSettled(event)) [this.ended, this.empty, this.isUnreliable] = [[], undefined, false];
     if (event.type !== 'answer' || event.error !== undefined) return;
-    if (call?.method === 'addNode') this.#add(asAnswer.addNode(event.value), line);
+    if (call?.method === 'addNode') this.empty = { node: String(event.value), line };
     else if (call?.method === 'placement') this.#takePlacement(event.value, line);
     else if (call?.method === 'copies') this.#takeCopies(event.value, { line, seenMs: event.atMs }, call.atMs);
   };
@@ -97,11 +100,6 @@ export class Layout implements View {
   /** The kind's own steps name one node, and wait until the system has noticed its loss. The steps of other faults do not. */
   get #isInStepOfMachines(): boolean {
     return 'nodes' in (this.#steps[this.context.step] ?? {});
-  }
-
-  #add(node: string, line: number): void {
-    this.empty = { node, line };
-    this.context.note(node, 'joins with an empty disk');
   }
 
   #takePlacement(value: unknown, line: number): void {
@@ -142,7 +140,12 @@ export class Layout implements View {
   }
 
   #expectNode(method: string, node: string): void {
-    if (!this.nodes.includes(node))
+    if (!this.nodes.includes(node) && !this.#left.has(node))
       throw new DriverError(method, `names ${JSON.stringify(node)}, which is not one of its nodes`);
   }
+}
+
+/** Whether no repair or move is due or under way. */
+export function isBalanced({ notPromised }: Sharded, { isAtRest, placement }: Layout): boolean {
+  return isAtRest && (notPromised?.['LB-10'] !== undefined || !placement.isUneven);
 }

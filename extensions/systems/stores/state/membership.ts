@@ -1,11 +1,16 @@
 /** Tracks, from a history, which nodes a cluster has and which of them leads, for the checkers to look up. */
 
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
+import { DriverError } from '../../history/run.ts';
 
 /** Which nodes a cluster has and which of them leads, as its history shows it. */
 export class Membership implements View {
-  /** Those of the driver, and those that were added since. */
+  /** Those of the driver and those that have joined, without those that have left. The list changes in place. */
   readonly nodes: string[];
+  /** A node has left from the call that removes it, since its server may end at any time after that. */
+  readonly left = new Set<string>();
+  /** Whether any node has joined or left. */
+  hasChanged = false;
   /** Whether any node is a leader, fixed or elected. */
   readonly hasLeader: boolean;
   /** The node that led when the scenario began. Where no node leads, it is the one that scenarios call the leader. */
@@ -24,8 +29,25 @@ export class Membership implements View {
       this.leader = String(event.value);
       if (this.hasLeader) this.context.note(this.leader, 'is the leader');
     }
+    if (event.type === 'call' && event.method === 'removeNode') this.#remove(event.node ?? '');
     if (event.type !== 'answer') return;
     if (call?.method === 'leader') this.named = { node: event.value, line };
-    if (call?.method === 'addNode' && typeof event.value === 'string') this.nodes.push(event.value);
+    if (call?.method === 'addNode' && typeof event.value === 'string') this.#add(event.value);
   };
+
+  #add(node: string): void {
+    if (this.nodes.includes(node)) throw new DriverError('addNode', `names ${node}, which is a member already`);
+    this.nodes.push(node);
+    this.left.delete(node);
+    this.hasChanged = true;
+    this.context.note(node, 'joins with an empty disk');
+  }
+
+  #remove(node: string): void {
+    if (!this.nodes.includes(node)) throw new RangeError(`${node} cannot leave, since it is no member`);
+    this.nodes.splice(this.nodes.indexOf(node), 1);
+    this.left.add(node);
+    this.hasChanged = true;
+    this.context.note(node, 'leaves the cluster');
+  }
 }

@@ -37,13 +37,16 @@ export class Outages implements View {
   cutMs = 0;
   /** The nodes of the cluster. */
   readonly members: readonly string[];
+  readonly #left: ReadonlySet<string>;
 
   constructor(context: CheckContext) {
-    this.members = context.view(Membership).nodes;
+    const { nodes, left } = context.view(Membership);
+    this.members = nodes;
+    this.#left = left;
   }
 
   readonly follow: Follower = (event, line) => {
-    if (event.type === 'exited') this.exited.set(event.node, event.text);
+    if (event.type === 'exited' && !this.#left.has(event.node)) this.exited.set(event.node, event.text);
     else if (event.type === 'waited' && event.for === 'contents' && this.isFaultless) {
       this.disturbed.clear();
       this.cutMs = 0;

@@ -1,32 +1,42 @@
 /**
- * Computes from a replicated store's declared quorum and the faults in force which nodes can have stored a write, and
+ * Computes from a store's declared quorum and the faults in force which nodes can have stored a write, and
  * whether writes and reads must succeed now. Both the steps of a scenario and the checkers rely on these functions.
+ * A store without a quorum promises no write and no read during a fault.
  */
 
 import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
 import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
-import type { Replicated, Store } from '../driver/store.ts';
+import { asReplicated, asSharded, quorumOf, replicationOf } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import type { Outages } from './outages.ts';
 
 /** Whether any node takes writes. */
-export function isLeaderless({ fixedLeader, leader }: Replicated): boolean {
+export function isLeaderless(driver: Store): boolean {
+  const { fixedLeader, leader } = replicationOf(driver);
   return fixedLeader === undefined && leader === undefined;
 }
 
 /** Whether the quorum may be a majority of the last membership, and not of all nodes. */
-export function isDynamic(driver: Replicated): boolean {
-  return driver.dynamicQuorum ?? isLeaderless(driver);
+export function isDynamic(driver: Store): boolean {
+  const replicated = asReplicated(driver);
+  return replicated !== undefined && (replicated.dynamicQuorum ?? isLeaderless(driver));
 }
 
-/** How many nodes may be down while writes must succeed. An election needs a majority, whatever the write quorum is. */
-export function toleratedOutages({ nodes, quorum, fixedLeader }: Replicated, size = nodes.length): number {
-  const voters = fixedLeader === undefined ? referenceWriteRules.quorumSize(size, 'MAJORITY') : 1;
-  return size - Math.max(quorum, voters);
+/**
+ * How many nodes may be down while writes must succeed. An election needs a majority, whatever the write quorum is. A
+ * node that has joined may not count for either, so it never raises the number.
+ */
+export function toleratedOutages(driver: Store, size = driver.nodes.length): number {
+  const { quorum, fixedLeader } = replicationOf(driver);
+  if (quorum === undefined) return 0;
+  const spareAmong = (nodes: number): number =>
+    nodes - Math.max(quorum, fixedLeader === undefined ? referenceWriteRules.quorumSize(nodes, 'MAJORITY') : 1);
+  return Math.min(spareAmong(size), spareAmong(driver.nodes.length));
 }
 
 /** Whether a node may stay behind. That is also so for a design that needs an operator's repair, if the repair does not work. */
-export function isLazy(driver: Pick<Replicated, 'lazyRepair' | 'unavailable'>): boolean {
-  return driver.lazyRepair === true || hasFailed('repair', driver);
+export function isLazy(driver: Store): boolean {
+  return replicationOf(driver).lazyRepair === true || hasFailed('repair', driver);
 }
 
 /** Why no disk may be lost: in a lazy design it may hold the only copies of a write that a quorum of reads needs. */
@@ -37,35 +47,41 @@ export function cannotRefill(driver: Store): string | undefined {
 }
 
 /** Whether the kit learns when all nodes hold all data. Otherwise it can only wait for `settleMs`. */
-export function canSeeRefill(driver: Replicated): boolean {
+export function canSeeRefill(driver: Store): boolean {
   return driver.repair !== undefined || (driver.readNode !== undefined && !isLazy(driver));
 }
 
 /** Whether the design keeps its data and goes on serving when one disk of a cluster at rest is damaged. */
-export function canLoseDisk(driver: Replicated): boolean {
-  return toleratedOutages(driver) > 0 && driver.quorum > 1 && cannotRefill(driver) === undefined;
+export function canLoseDisk(driver: Store): boolean {
+  const copies = asSharded(driver)?.replicas ?? (toleratedOutages(driver) > 0 ? quorumOf(driver) : 1);
+  return copies > 1 && cannotRefill(driver) === undefined;
 }
 
 /** The most nodes that can have stored a write sent at a line. Without a leader, the client may send it to each itself. */
-export function possibleHolders(driver: Replicated, outages: Outages, since?: number): readonly string[] {
+export function possibleHolders(driver: Store, outages: Outages, since?: number): readonly string[] {
   const down = outages.downSince(since);
   const able = outages.members.filter((node) => !down.some((each) => each.node === node));
   if (outages.cuts.length === 0 || isLeaderless(driver)) return able;
-  const entries = able.filter((node) => node === driver.fixedLeader);
+  const entries = able.filter((node) => node === replicationOf(driver).fixedLeader);
   const groups = (entries.length > 0 ? entries : able).map((node) => outages.reachedFrom(node, able, since));
   return groups.sort((one, other) => other.length - one.length)[0] ?? [];
 }
 
 /** Whether a write sent at a line can be on a quorum. */
-export function canReachQuorum(driver: Replicated, outages: Outages, since?: number): boolean {
+export function canReachQuorum(driver: Store, outages: Outages, since?: number): boolean {
   if (outages.isFaultless) return true;
   const acknowledged = possibleHolders(driver, outages, since).length;
-  return referenceWriteRules.loadSucceeds([{ acknowledged, quorum: driver.quorum }]);
+  return referenceWriteRules.loadSucceeds([{ acknowledged, quorum: quorumOf(driver) }]);
 }
 
 /** Whether the last membership may have lost its majority, so that the nodes wait for each other or for an operator. */
-export function mayHaveLostMembership(driver: Replicated, outages: Outages): boolean {
+function mayHaveLostMembership(driver: Store, outages: Outages): boolean {
   return isDynamic(driver) && outages.disturbed.size > toleratedOutages(driver, outages.members.length);
+}
+
+/** Whether a system that does not serve may be waiting for what its driver cannot do. */
+export function mayNeedOperator(driver: Store, outages: Outages): boolean {
+  return replicationOf(driver).restoreQuorum === undefined && mayHaveLostMembership(driver, outages);
 }
 
 function runningIn(outages: Outages): readonly string[] {
@@ -74,19 +90,23 @@ function runningIn(outages: Outages): readonly string[] {
 }
 
 /** The running nodes that may lead, since they talk with enough others. */
-function ableToLead(driver: Replicated, outages: Outages): readonly string[] {
+function ableToLead(driver: Store, outages: Outages): readonly string[] {
   const running = runningIn(outages);
   const size = outages.members.length;
   return running.filter((leader) => {
     const peers = running.filter((node) => !outages.isCut(leader, node) && !outages.isCut(node, leader));
-    return (driver.fixedLeader ?? leader) === leader && size - peers.length <= toleratedOutages(driver, size);
+    return (
+      (replicationOf(driver).fixedLeader ?? leader) === leader && size - peers.length <= toleratedOutages(driver, size)
+    );
   });
 }
 
 /** The running nodes that a partition has left without a quorum. Where the leader is fixed, no client depends on them. */
-export function cutOff(driver: Replicated, outages: Outages): readonly string[] {
+export function cutOff(driver: Store, outages: Outages): readonly string[] {
   const able = ableToLead(driver, outages);
-  return driver.fixedLeader === undefined ? runningIn(outages).filter((node) => !able.includes(node)) : [];
+  return replicationOf(driver).fixedLeader === undefined
+    ? runningIn(outages).filter((node) => !able.includes(node))
+    : [];
 }
 
 /** Whether the majority is connected, and hears nothing of the others. A bridge or a one-way link can keep elections going for ever. */
@@ -100,11 +120,12 @@ function isCleanSplit(majority: readonly string[], outages: Outages): boolean {
 }
 
 /** Whether writes must succeed now. They only may where a node or a link is in doubt, or where elections may not end. */
-export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 'need not' {
+export function outlook(driver: Store, outages: Outages): 'must' | 'may' | 'need not' {
   if (outages.isFaultless) return 'must';
+  if (asReplicated(driver) === undefined) return canReachQuorum(driver, outages) ? 'may' : 'need not';
   const able = ableToLead(driver, outages);
   if (able.length === 0) return 'need not';
-  const canElect = driver.fixedLeader !== undefined || isCleanSplit(able, outages);
+  const canElect = replicationOf(driver).fixedLeader !== undefined || isCleanSplit(able, outages);
   return canElect && !outages.isInDoubt && !mayHaveLostMembership(driver, outages) ? 'must' : 'may';
 }
 
@@ -112,12 +133,12 @@ export function outlook(driver: Replicated, outages: Outages): 'must' | 'may' | 
  * Whether reads must be answered now. Without a leader, a read may need more nodes than a write, as with an erasure
  * code, so it is demanded only while a single node is away.
  */
-export function mustAnswerReads(driver: Replicated, outages: Outages): boolean {
+export function mustAnswerReads(driver: Store, outages: Outages): boolean {
   if (outlook(driver, outages) !== 'must') return false;
   return !isLeaderless(driver) || outages.members.length - ableToLead(driver, outages).length <= 1;
 }
 
 /** How long writes are watched without a quorum. Systems that give up on their replicas commonly do so within ten seconds. */
-export function longestOutageMs({ writeTimeoutMs, settleMs }: Replicated): number {
+export function longestOutageMs({ writeTimeoutMs, settleMs }: Store): number {
   return writeTimeoutMs ?? Math.min(settleMs, 12_000);
 }

@@ -7,10 +7,9 @@ import { SystemTarget } from '../../runner/target.ts';
 import type { Step } from '../../scenarios/check.ts';
 import { offeredBy } from '../../scenarios/faultSelection.ts';
 import type { Action } from '../../stores/faults/fault.ts';
-import { faults } from '../../stores/faults/index.ts';
+import { faults, faultsFor } from '../../stores/faults/index.ts';
 import { randomStep } from '../../stores/faults/steps.ts';
 import { placesOf } from '../../stores/goals/goals.ts';
-import { machineFaults } from '../../stores/shardedSteps.ts';
 import { inFakeTime } from '../fakeTime.ts';
 import { type Design, designs } from './design.ts';
 import { soundStore } from './soundStore.ts';
@@ -22,9 +21,7 @@ const write = { do: 'write' };
 function offers(design: Design, action: Action): boolean {
   const store = soundStore(design);
   void store.close();
-  return offeredBy(store, design.layout === 'sharded' ? machineFaults : faults).some((each) =>
-    each.actions.includes(action),
-  );
+  return offeredBy(store, faultsFor(design.layout === 'sharded')).some((each) => each.actions.includes(action));
 }
 
 /** The second fault begins while the first is in force, on any nodes, with or without load and writes between them. */

@@ -33,7 +33,7 @@ export interface Replica {
 
 /** The nodes of one store, and what they do together. */
 export class Replicas {
-  readonly all: readonly Replica[];
+  readonly all: Replica[] = [];
   readonly quorum: number;
   /** Each id that was sent to any node, with its change. */
   readonly ids = new Map<string, Change>();
@@ -47,7 +47,15 @@ export class Replicas {
   #calls = 0;
 
   constructor(private readonly design: Design) {
-    this.all = [...'abcdef'.slice(0, design.size)].map((name) => ({
+    for (const name of 'abcdef'.slice(0, design.size)) this.add(name);
+    this.quorum = Math.floor(design.size / 2) + 1;
+    this.#needed = design.layout === 'erasure-coded' ? design.size / 2 : 1;
+    this.#leader = this.all[0];
+  }
+
+  /** Adds a running node without data. */
+  add(name: string): void {
+    this.all.push({
       name,
       changes: new Set(),
       isStopped: false,
@@ -55,10 +63,12 @@ export class Replicas {
       isFull: false,
       isDamaged: false,
       upAtMs: 0,
-    }));
-    this.quorum = Math.floor(design.size / 2) + 1;
-    this.#needed = design.layout === 'erasure-coded' ? design.size / 2 : 1;
-    this.#leader = this.all[0];
+    });
+  }
+
+  /** Takes a node out for good. */
+  remove(name: string): void {
+    for (const gone of this.all.splice(this.all.indexOf(this.named(name)), 1)) gone.isStopped = true;
   }
 
   named(name: string): Replica {

@@ -63,8 +63,8 @@ function faultsOf(replicas: Replicas, { repair, recoveryMs }: Design) {
   };
 }
 
-function replicatedStore(design: Design): Replicated {
-  const replicas = new Replicas(design);
+/** Opens a store with a quorum on these nodes. */
+export function replicatedStore(design: Design, replicas = new Replicas(design)): Replicated {
   const contents = async (node?: string): Promise<Iterable<Change>> => {
     if (node === undefined) return replicas.contents(await replicas.sources());
     await pause(design.callMs / 4);

@@ -6,8 +6,10 @@
 
 import type { CheckContext, Follower } from '../../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../../history/events.ts';
-import { outage, type ShardCheck } from '../../goals/placementScenarios.ts';
+import type { Sharded } from '../../driver/sharded.ts';
+import { outage } from '../../goals/placementScenarios.ts';
 import { shown, situations } from '../../goals/placementSituations.ts';
+import type { StoreCheck } from '../../goals/shorthands.ts';
 import { Data } from '../../state/data.ts';
 import type { Write } from '../../state/dataset.ts';
 import { isSettled, Layout, LOSS } from '../../state/layout.ts';
@@ -110,7 +112,7 @@ class CatchUp {
 }
 
 /** Follows each crash until the cluster has settled. */
-export const catchUp: ShardCheck = {
+export const catchUp: StoreCheck<Sharded> = {
   properties: [
     {
       id: 'CL-1',

@@ -9,25 +9,18 @@ import type { Checker, Violation } from '../../../history/checker.ts';
 import type { HistoryEvent, Waited } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
 import type { Sharded } from '../../driver/sharded.ts';
-import { outage, type ShardCheck, type ShardGoal } from '../../goals/placementScenarios.ts';
+import { outage } from '../../goals/placementScenarios.ts';
 import { situations } from '../../goals/placementSituations.ts';
+import type { StoreCheck, StoreGoal } from '../../goals/shorthands.ts';
+import { shortfallIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
 import { type Dataset, nameOf, type Write } from '../../state/dataset.ts';
 import { isSettled, Layout } from '../../state/layout.ts';
 import { keys } from '../../workloads/keys.ts';
 import { linesOf } from '../durability.ts';
+import { servesAgain } from '../service.ts';
 
 const property = 'SC-24';
-
-/** The writes before a line that too few nodes show, or whose key one still has with an older value. */
-export function shortfallIn(set: Dataset, driver: Sharded, layout: Layout, since: number): readonly Write[] {
-  if (driver.readNode === undefined || !layout.placement.isComplete) return [];
-  const copies = layout.holders.map((node) => set.copy(node));
-  const isShort = (write: Write): boolean =>
-    countOf(copies, (copy) => copy.shows(write)) < driver.replicas ||
-    copies.some((copy) => copy.held.has(write.key) && !copy.shows(write));
-  return set.due.filter((write) => set.lastDue(write.key, since) === write && isShort(write));
-}
 
 function shortfallOf(write: Write, set: Dataset, { holders }: Layout): Violation {
   const copies = holders.map((node) => set.copy(node));
@@ -92,35 +85,14 @@ function replicaContents(driver: Sharded): Checker {
   };
 }
 
-/** Judges each wait for `service`, and for a whole `batch` on a store that has taken one before. */
-const service: Checker = (context) => {
-  const data = context.view(Data);
-  let batch = 0;
-  return (event, line) => {
-    if (event.type === 'observed' && event.what === 'batch') batch = line;
-    if (event.type !== 'waited') return;
-    const cause = `${seconds(event.ms)}, although all nodes were started${data.thrownBy('write')}`;
-    const late = { property, kind: 'no write succeeds', message: `no write is acknowledged in ${cause}`, isLate: true };
-    if (event.for === 'batch' && batch > 0 && batch <= event.since)
-      context.suspect({
-        ...late,
-        kind: 'some writes stay refused',
-        message: `some writes are still refused after ${cause}`,
-      });
-    if (data.hasWrittenSince(event.since)) return;
-    if (event.for === 'service overdue') context.suspect(late);
-    else if (event.for === 'service') context.fail({ ...late, kind: 'never serves again', isLate: false });
-  };
-};
-
-function goals(driver: Sharded): readonly ShardGoal[] {
+function goals(driver: Sharded): readonly StoreGoal<Sharded>[] {
   const ofKeys = keys.needs.every((name) => driver[name]) ? [situations.gotDeletion, situations.gotOverwrite] : [];
   const proof = driver.readNode ? [situations.gotWrite, ...ofKeys] : [];
   return [{ properties: [property], situation: situations.caughtUp, proof, scenarios: [outage] }];
 }
 
 /** Once faults are over, the store takes writes, and its replicas have all of them. */
-export const contents: ShardCheck = {
+export const contents: StoreCheck<Sharded> = {
   properties: [
     {
       id: property,
@@ -129,7 +101,7 @@ export const contents: ShardCheck = {
     },
   ],
   checker: (driver) => (context) => {
-    const followers = [service(context), replicaContents(driver)(context)];
+    const followers = [servesAgain(property)(context), replicaContents(driver)(context)];
     return (event, line, call) => {
       for (const follow of followers) follow(event, line, call);
     };

@@ -9,15 +9,9 @@ import { grouped } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
 import type { Checker, Violation } from '../../../history/checker.ts';
 import type { Copy, Sharded } from '../../driver/sharded.ts';
-import {
-  brokenRepair,
-  loss,
-  replacement,
-  type ShardCheck,
-  type ShardGoal,
-  watchedMove,
-} from '../../goals/placementScenarios.ts';
+import { brokenRepair, loss, replacement, watchedMove } from '../../goals/placementScenarios.ts';
 import { shown, situations } from '../../goals/placementSituations.ts';
+import type { StoreCheck, StoreGoal } from '../../goals/shorthands.ts';
 import { Layout, type SeenCopy } from '../../state/layout.ts';
 import { Outages } from '../../state/outages.ts';
 import type { Placement } from '../../state/placement.ts';
@@ -133,16 +127,16 @@ function moveChecker({ replicas }: Sharded): Checker {
   };
 }
 
-function slotGoals(driver: Sharded): readonly ShardGoal[] {
+function slotGoals(driver: Sharded): readonly StoreGoal<Sharded>[] {
   const queued = { properties: ['SL-1'], situation: situations.queue };
   const move = watchedMove(driver, 'SL-1');
-  const ofMoves: ShardGoal = {
+  const ofMoves: StoreGoal<Sharded> = {
     ...move,
     ...queued,
     proof: [situations.queuedMoves],
     needs: ['limits', ...(move.needs ?? [])],
   };
-  const ofRepairs: ShardGoal = {
+  const ofRepairs: StoreGoal<Sharded> = {
     ...queued,
     proof: [situations.queuedRepairs],
     needs: ['limits', 'copies', 'throttle', 'replace'],
@@ -152,7 +146,7 @@ function slotGoals(driver: Sharded): readonly ShardGoal[] {
 }
 
 /** No node has more copies at once than its limit. */
-export const slots: ShardCheck = {
+export const slots: StoreCheck<Sharded> = {
   properties: [
     { id: 'SL-1', title: 'no node sends or receives more copies at once than its limit', subjects: ['slots'] },
   ],
@@ -161,7 +155,7 @@ export const slots: ShardCheck = {
 };
 
 /** A move keeps all replicas of its shard, each on a node of its own. */
-export const moves: ShardCheck = {
+export const moves: StoreCheck<Sharded> = {
   properties: [
     { id: 'LB-8', title: 'a move removes the old replica only when the new one is complete', subjects: ['balancing'] },
     { id: 'LB-14', title: 'no replica moves to a node that has the same shard', subjects: ['balancing'] },

@@ -15,19 +15,13 @@ import {
   joining,
   rebuildsElsewhere,
   refill,
-  type ShardCheck,
-  type ShardGoal,
   watchedMove,
 } from '../../goals/placementScenarios.ts';
 import { shown, situations } from '../../goals/placementSituations.ts';
+import type { StoreCheck, StoreGoal } from '../../goals/shorthands.ts';
 import { Data } from '../../state/data.ts';
-import { isSettled, Layout } from '../../state/layout.ts';
+import { isBalanced, isSettled, Layout } from '../../state/layout.ts';
 import { Outages } from '../../state/outages.ts';
-
-/** Whether no repair or move is due or under way. */
-export function isBalanced({ notPromised }: Sharded, { isAtRest, placement }: Layout): boolean {
-  return isAtRest && (notPromised?.['LB-10'] !== undefined || !placement.isUneven);
-}
 
 const kind = 'replicas stay missing';
 const missing = {
@@ -102,9 +96,9 @@ function checker(driver: Sharded): Checker {
   };
 }
 
-function goals(driver: Sharded): readonly ShardGoal[] {
+function goals(driver: Sharded): readonly StoreGoal<Sharded>[] {
   const { scenario, method } = joining(driver);
-  const rebuilt: ShardGoal = {
+  const rebuilt: StoreGoal<Sharded> = {
     properties: ['SC-11'],
     situation: situations.rebuilt,
     needs: ['replace'],
@@ -129,7 +123,7 @@ function goals(driver: Sharded): readonly ShardGoal[] {
 }
 
 /** Repairs and moves come to their end. Where a shard stays short although all nodes run, it reports SC-24 of `contents.ts`. */
-export const recovery: ShardCheck = {
+export const recovery: StoreCheck<Sharded> = {
   properties: [
     {
       id: 'SC-11',

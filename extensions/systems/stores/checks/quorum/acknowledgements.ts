@@ -1,5 +1,5 @@
 /**
- * Checks in the history of a replicated store that each acknowledged write is on a quorum of nodes (WQ-3), and that no
+ * Checks in the history of a store that each acknowledged write is on a quorum of nodes (WQ-3), and that no
  * write is acknowledged while fewer nodes than the quorum run (WQ-13). The file also has the fixed scenarios that take
  * the quorum away.
  */
@@ -7,27 +7,29 @@
 import { referenceWriteRules } from '../../../../../model/writeQuorum/rules.ts';
 import type { Checker, Violation } from '../../../history/checker.ts';
 import { seconds } from '../../../history/run.ts';
-import type { Replicated } from '../../driver/store.ts';
+import { quorumOf, replicationOf } from '../../driver/design.ts';
+import type { Store } from '../../driver/store.ts';
 import {
   countCopies,
   freeze,
   patientWrite,
-  type ReplicatedCheck,
-  type ReplicatedGoal,
   rolesOf,
+  type StoreCheck,
+  type StoreGoal,
   scenario,
   stop,
   writers,
   write as writeStep,
 } from '../../goals/shorthands.ts';
 import { situations } from '../../goals/situations.ts';
+import { missingCopies } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
 import { nameOf, type Write } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { canReachQuorum, possibleHolders } from '../../state/quorum.ts';
 
-function withoutQuorum(driver: Replicated, outages: Outages, write: Write, line: number): Violation {
-  const { quorum } = driver;
+function withoutQuorum(driver: Store, outages: Outages, write: Write, line: number): Violation {
+  const quorum = quorumOf(driver);
   const nodes = outages.members;
   const down = outages.downSince(write.called);
   const able = possibleHolders(driver, outages, write.called).length;
@@ -39,25 +41,8 @@ function withoutQuorum(driver: Replicated, outages: Outages, write: Write, line:
     : { property: 'WQ-13', kind: 'acknowledged without a quorum', message, lines };
 }
 
-/**
- * Why an acknowledged write is not on a quorum, by the reads since a line. A silent node may have anything, and a
- * follower may hide the latest writes until the next one tells it that they are committed.
- */
-export function missingCopies({ nodes, quorum }: Replicated, { ids }: Data, since: number): string | undefined {
-  const last = ids.due.findLast(({ due, answer }) => due <= since && answer === 'ok');
-  const copies = ids.nodeCopies(since);
-  const suspects = new Set(copies.flatMap((copy) => copy.lacks(last?.called ?? 0)));
-  for (const write of suspects) {
-    const lacking = copies.flatMap((copy) => (copy.shows(write) ? [] : copy.node));
-    const isOnQuorum = referenceWriteRules.loadSucceeds([{ acknowledged: nodes.length - lacking.length, quorum }]);
-    if (write.answer === 'ok' && !isOnQuorum)
-      return `${write.key} was acknowledged with a quorum of ${quorum}, but is not on ${lacking.join(' or ')}`;
-  }
-  return undefined;
-}
-
 /** Judges each acknowledgement by the faults that lasted from its call, and each count of `copies`. */
-function checker(driver: Replicated): Checker {
+function checker(driver: Store): Checker {
   return (context) => {
     const [data, outages] = [context.view(Data), context.view(Outages)];
     return (event, line) => {
@@ -68,7 +53,7 @@ function checker(driver: Replicated): Checker {
         if (!canReachQuorum(driver, outages, written.called))
           context.fail(withoutQuorum(driver, outages, written, line));
       } else if (event.type === 'waited' && event.for === 'copies') {
-        const missing = missingCopies(driver, data, event.since);
+        const missing = missingCopies(outages.members, quorumOf(driver), data, event.since);
         // A node may apply late what it has.
         const message = `${missing} (waited ${seconds(event.ms)})`;
         if (missing) context.suspect({ property: 'WQ-3', kind: 'copies missing', message, isLate: true });
@@ -78,12 +63,12 @@ function checker(driver: Replicated): Checker {
 }
 
 /** The fewest nodes without which there is no quorum. The leader is the last to be among them. */
-function tooManyOf(driver: Replicated): readonly string[] {
-  return rolesOf(driver).slice(0, driver.nodes.length - driver.quorum + 1);
+function tooManyOf(driver: Store): readonly string[] {
+  return rolesOf(driver).slice(0, driver.nodes.length - quorumOf(driver) + 1);
 }
 
 /** A store may acknowledge a few writes ahead of its replicas. The load would use those up before the fault is recorded. */
-function idleOutages(driver: Replicated): readonly ReplicatedGoal[] {
+function idleOutages(driver: Store): readonly StoreGoal[] {
   const tooMany = tooManyOf(driver);
   const situation = situations.unacknowledged;
   const frozen = scenario('too many nodes freeze, idle', writeStep, freeze(...tooMany), writeStep);
@@ -95,7 +80,7 @@ function idleOutages(driver: Replicated): readonly ReplicatedGoal[] {
 }
 
 /** The goals in which writes go on for a long time without a quorum, but without their properties. */
-export function lostQuorum(driver: Replicated): Record<'frozen' | 'crashed', Omit<ReplicatedGoal, 'properties'>> {
+export function lostQuorum(driver: Store): Record<'frozen' | 'crashed', Omit<StoreGoal, 'properties'>> {
   const tooMany = tooManyOf(driver);
   const situation = situations.unacknowledged;
   return {
@@ -109,14 +94,14 @@ export function lostQuorum(driver: Replicated): Record<'frozen' | 'crashed', Omi
 }
 
 /** A fixed leader refills its followers, so their copies are counted while it is down. */
-const leaderCrashes: ReplicatedGoal = {
+const leaderCrashes: StoreGoal = {
   properties: ['DU-1', 'WQ-3'],
   situation: situations.leaderCrashed,
   scenarios: scenario('the leader crashes right after a write', writers, writeStep, stop('leader'), countCopies),
 };
 
 /** An acknowledged write is on a quorum. */
-export const acknowledgements: ReplicatedCheck = {
+export const acknowledgements: StoreCheck = {
   properties: [
     { id: 'WQ-3', subjects: ['quorum'], title: 'an acknowledged write is on a quorum of nodes' },
     { id: 'WQ-13', subjects: ['quorum'], title: 'no write is acknowledged while fewer nodes than the quorum run' },
@@ -128,7 +113,7 @@ export const acknowledgements: ReplicatedCheck = {
       ...idleOutages(driver),
       { ...frozen, properties: ['WQ-3'] },
       { ...crashed, properties: ['WQ-13'] },
-      ...(driver.fixedLeader !== undefined && driver.nodes.length > 1 ? [leaderCrashes] : []),
+      ...(replicationOf(driver).fixedLeader !== undefined && driver.nodes.length > 1 ? [leaderCrashes] : []),
     ];
   },
 };

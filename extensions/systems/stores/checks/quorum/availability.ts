@@ -12,8 +12,8 @@ import {
   followersOf,
   freeze,
   heal,
-  type ReplicatedCheck,
-  type ReplicatedGoal,
+  type StoreCheck,
+  type StoreGoal,
   scenario,
   start,
   stop,
@@ -24,19 +24,7 @@ import { situations } from '../../goals/situations.ts';
 import { Data } from '../../state/data.ts';
 import { Membership } from '../../state/membership.ts';
 import { Outages } from '../../state/outages.ts';
-import {
-  cutOff,
-  isDynamic,
-  isLeaderless,
-  mayHaveLostMembership,
-  outlook,
-  toleratedOutages,
-} from '../../state/quorum.ts';
-
-/** Whether a system that does not serve may be waiting for what its driver cannot do. */
-export function mayNeedOperator(driver: Replicated, outages: Outages): boolean {
-  return driver.restoreQuorum === undefined && mayHaveLostMembership(driver, outages);
-}
+import { cutOff, isDynamic, isLeaderless, mayNeedOperator, outlook, toleratedOutages } from '../../state/quorum.ts';
 
 function adviceFor(driver: Replicated, outages: Outages): string {
   if (mayNeedOperator(driver, outages))
@@ -143,7 +131,7 @@ class Availability {
 }
 
 /** As many followers as the design can spare crash, and then as many others. */
-export function followersCrash(driver: Replicated): ReplicatedGoal['scenarios'] {
+export function followersCrash(driver: Replicated): StoreGoal<Replicated>['scenarios'] {
   const followers = followersOf(driver);
   const first = followers.slice(0, toleratedOutages(driver));
   const last = followers.slice(-toleratedOutages(driver));
@@ -152,7 +140,7 @@ export function followersCrash(driver: Replicated): ReplicatedGoal['scenarios'] 
   return scenario('followers crash in turn', writers, stop(...first), write, back, stop(...last), write);
 }
 
-function goals(driver: Replicated): readonly ReplicatedGoal[] {
+function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const spare = toleratedOutages(driver);
   if (spare === 0) return [];
   const crashes = followersCrash(driver);
@@ -191,7 +179,7 @@ function readExemption(driver: Replicated): Exemption | undefined {
 }
 
 /** The store serves while a quorum runs. */
-export const availability: ReplicatedCheck = {
+export const availability: StoreCheck<Replicated> = {
   properties: [
     { id: 'WQ-12', subjects: ['quorum'], title: 'writes succeed while a quorum of nodes runs' },
     { id: 'RD-1', subjects: ['quorum'], title: 'reads are answered while a quorum of nodes runs' },

@@ -12,9 +12,9 @@ import type { Replicated } from '../../driver/store.ts';
 import { wasInForce } from '../../goals/goals.ts';
 import {
   followersOf,
-  type ReplicatedCheck,
-  type ReplicatedGoal,
   rolesOf,
+  type StoreCheck,
+  type StoreGoal,
   scenario,
   start,
   stop,
@@ -22,12 +22,13 @@ import {
   writers,
 } from '../../goals/shorthands.ts';
 import { situations } from '../../goals/situations.ts';
+import { lostIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
 import { type Copy, type Dataset, nameOf, someOf } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { cannotRefill, isDynamic, isLazy, toleratedOutages } from '../../state/quorum.ts';
 import { keys } from '../../workloads/keys.ts';
-import { linesOf, lostIn } from '../durability.ts';
+import { linesOf } from '../durability.ts';
 import { followersCrash } from './availability.ts';
 
 type Wait = Waited & HistoryEvent;
@@ -99,8 +100,9 @@ class Convergence {
 function checker(driver: Replicated): Checker {
   return (context) => {
     const state = new Convergence(driver, context);
-    return (event, line) => {
+    return (event, line, call) => {
       if (event.type === 'call' && event.method === 'replace') state.replaced.set(event.node, line);
+      if (event.type === 'answer' && call?.method === 'addNode') state.replaced.set(String(event.value), line);
       if (event.type !== 'waited' || !event.for.startsWith('contents') || driver.readNode === undefined) return;
       const violations = state.violations(event);
       context.suspect(...violations.filter(({ isLate }) => isLate));
@@ -116,7 +118,7 @@ function checker(driver: Replicated): Checker {
 }
 
 /** A former leader may keep a write that the others never got. */
-function abandonedWrite(driver: Replicated): ReplicatedGoal {
+function abandonedWrite(driver: Replicated): StoreGoal<Replicated> {
   const followers = followersOf(driver);
   const steps = [writers, stop(...followers), write, stop(...rolesOf(driver)), start(...followers), write];
   return {
@@ -131,7 +133,7 @@ function abandonedWrite(driver: Replicated): ReplicatedGoal {
 }
 
 /** Without `readNode`, only the application's reads tell whether these disks were filled. */
-function lostInTurn(driver: Replicated): readonly ReplicatedGoal[] {
+function lostInTurn(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const [first = 'follower1', second = first] = followersOf(driver);
   const steps = [first, second, first].map((node) => ({ do: 'replace', node }) as const);
   const goal = { properties: ['DU-1', 'SC-11'], situation: wasInForce('crash'), isExtra: true };
@@ -141,23 +143,23 @@ function lostInTurn(driver: Replicated): readonly ReplicatedGoal[] {
   ];
 }
 
-function goals(driver: Replicated): readonly ReplicatedGoal[] {
+function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const survivesOutage = toleratedOutages(driver) > 0;
   const outage = [writers, stop('follower1'), write];
-  const missed: ReplicatedGoal = {
+  const missed: StoreGoal<Replicated> = {
     properties: ['SC-24', 'CL-4'],
     situation: survivesOutage ? situations.writtenInOutage : situations.unacknowledged,
     needs: ['readNode'],
     scenarios: survivesOutage ? followersCrash(driver) : scenario('a follower misses writes', ...outage, write),
   };
-  const compacted: ReplicatedGoal = {
+  const compacted: StoreGoal<Replicated> = {
     properties: ['SC-24'],
     situation: situations.compacted,
     proof: [situations.outranLog],
     needs: ['readNode'],
     scenarios: scenario('the log is discarded during an outage', ...outage, { do: 'compact' }, write),
   };
-  const emptied: ReplicatedGoal = {
+  const emptied: StoreGoal<Replicated> = {
     properties: ['SC-11'],
     situation: situations.refilled,
     needs: ['readNode', 'replace'],
@@ -183,7 +185,7 @@ export function catchUpExemption(driver: Replicated): Exemption | undefined {
 }
 
 /** Once faults are over, every node has every write, and all hold the same. */
-export const convergence: ReplicatedCheck = {
+export const convergence: StoreCheck<Replicated> = {
   properties: [
     { id: 'SC-24', subjects: ['clones'], title: 'once faults are over, every node catches up' },
     { id: 'CL-4', subjects: ['clones'], title: 'once they have caught up, all nodes hold the same' },

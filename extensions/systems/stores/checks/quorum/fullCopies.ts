@@ -4,7 +4,8 @@
  */
 
 import type { Checker } from '../../../history/checker.ts';
-import { type ReplicatedCheck, scenario, stop, write } from '../../goals/shorthands.ts';
+import type { Replicated } from '../../driver/store.ts';
+import { type StoreCheck, scenario, stop, write } from '../../goals/shorthands.ts';
 import { situations } from '../../goals/situations.ts';
 import { Membership } from '../../state/membership.ts';
 import { catchUpExemption } from './convergence.ts';
@@ -45,7 +46,7 @@ const checker: Checker = (context) => {
 };
 
 /** A follower that has kept its disk gets only what it has missed. */
-export const fullCopies: ReplicatedCheck = {
+export const fullCopies: StoreCheck<Replicated> = {
   properties: [{ id: 'CL-1', subjects: ['clones'], title: 'a short outage needs no full copy' }],
   checker: () => checker,
   goals: () => [

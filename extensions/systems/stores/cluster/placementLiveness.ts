@@ -1,19 +1,16 @@
 /**
- * Polls a sharded store until it takes writes, has completed and balanced its replicas, or shows all its data, or until
+ * Polls a sharded store until it has completed and balanced its replicas, or shows all its data, or until
  * a deadline passes. The waits are recorded in the history, where the checkers judge them.
  */
 
-import { shortfallIn } from '../checks/placement/contents.ts';
 import type { Sharded } from '../driver/sharded.ts';
-import type { Copy, Dataset } from '../state/dataset.ts';
+import { shortfallIn } from '../state/copies.ts';
+import type { Copy } from '../state/dataset.ts';
 import { asAnswer, Layout } from '../state/layout.ts';
-import { Waits } from './waits.ts';
+import { Liveness } from './liveness.ts';
 
-/** Enough for a batch to reach the shards of every node. */
-const WRITES_PER_NODE = 6;
-
-/** The waits on one open system. */
-export class Liveness extends Waits<Sharded> {
+/** The waits on one open store that shows its placement. */
+export class PlacementLiveness extends Liveness<Sharded> {
   readonly layout = this.run.view(Layout);
   readonly #lastListing = new Map<string, string>();
   #polls = 0;
@@ -50,38 +47,8 @@ export class Liveness extends Waits<Sharded> {
     return false;
   }
 
-  /** Writes batches for up to `ms`, until all ids of one are acknowledged. Refused ones may be just those of one node. */
-  async batch(ms: number): Promise<boolean> {
-    const [{ client, run }, endMs] = [this, performance.now() + ms];
-    const length = WRITES_PER_NODE * this.layout.nodes.length;
-    const send = (set: Dataset) =>
-      Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
-    const works = async () =>
-      (await Promise.all(client.data.sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
-    for (let pauseMs = ms / 64; ; pauseMs *= 2) {
-      // A client may avoid a dead node only just after a call to it has failed.
-      const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
-      if (isWhole) run.observe('batch', since);
-      if (isWhole || run.isFailing || performance.now() > endMs) return isWhole;
-      await run.sleep(Math.min(pauseMs, endMs - performance.now()));
-    }
-  }
-
-  /** Waits for a write after all faults have ended, and says whether there was one. */
-  async serve(): Promise<boolean> {
-    const [{ run, client }, since, writes] = [this, this.run.line, this.writing()];
-    await this.waitFor('service', async (ms, spentMs) => {
-      if (await writes(ms)) return true;
-      const isOver = this.alive(this.layout.nodes).length === 0;
-      // What a store that takes no write still holds tells a loss from an outage.
-      if (isOver || spentMs > run.settleMs) await client.readAll(this.ownCopies(), ms);
-      return isOver;
-    });
-    return client.data.hasWrittenSince(since);
-  }
-
   /** Without load, reads everything until the application and enough replicas have it. Says whether they do. */
-  async contents(): Promise<boolean> {
+  override async contents(): Promise<boolean> {
     const [{ driver, run, client, layout }, since] = [this, this.run.line];
     const isRead = (copy: Copy): boolean => copy.called > since;
     const verifyValues = this.verifyingValues();
@@ -109,7 +76,7 @@ export class Liveness extends Waits<Sharded> {
     return isWhole();
   }
 
-  protected nodeCopies(): readonly Copy[] {
+  protected override nodeCopies(): readonly Copy[] {
     const holders = this.driver.readNode ? this.layout.holders : [];
     return this.client.data.sets.flatMap((set) => holders.map((node) => set.copy(node)));
   }

@@ -1,18 +1,18 @@
 /**
- * Notes which situations the history of a replicated store shows, such as a crash of the leader after an acknowledged
+ * Notes which situations the history of a store shows, such as a crash of the leader after an acknowledged
  * write. This checker reports no violation: its notes decide whether the properties of other checks were tested enough
  * to pass.
  */
 
-import type { CheckContext, Follower } from '../../../history/checker.ts';
-import type { Replicated } from '../../driver/store.ts';
-import type { ReplicatedCheck } from '../../goals/shorthands.ts';
-import { answeredBeside, FORMER_LEADER, situations } from '../../goals/situations.ts';
-import { Data } from '../../state/data.ts';
-import { type Copy, nameOf, someOf, type Write } from '../../state/dataset.ts';
-import { Membership } from '../../state/membership.ts';
-import { Outages } from '../../state/outages.ts';
-import { canReachQuorum, possibleHolders } from '../../state/quorum.ts';
+import type { CheckContext, Follower } from '../../history/checker.ts';
+import type { Store } from '../driver/store.ts';
+import type { StoreCheck } from '../goals/shorthands.ts';
+import { answeredBeside, FORMER_LEADER, situations } from '../goals/situations.ts';
+import { Data } from '../state/data.ts';
+import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { Membership } from '../state/membership.ts';
+import { Outages } from '../state/outages.ts';
+import { canReachQuorum, possibleHolders } from '../state/quorum.ts';
 
 /** What one scenario has done so far. Each number is a line. */
 function fresh(began: number) {
@@ -37,7 +37,7 @@ class Coverage {
   readonly #membership: Membership;
 
   constructor(
-    private readonly driver: Replicated,
+    private readonly driver: Store,
     private readonly context: CheckContext,
   ) {
     this.#data = context.view(Data);
@@ -61,6 +61,7 @@ class Coverage {
 
   #called(method: string, line: number): void {
     if (method === 'write' && !canReachQuorum(this.driver, this.#outages)) this.#now.hopeless ||= line;
+    if (method === 'removeNode') this.context.saw(situations.left);
     if (method === 'read' && this.#now.askedStale > 0) this.context.saw(situations.staleNode, this.#now.askedStale);
   }
 
@@ -120,7 +121,7 @@ class Coverage {
 }
 
 /** Sees the situations of `situations.ts` that concern writes and reads. */
-export const coverage: ReplicatedCheck = {
+export const coverage: StoreCheck = {
   properties: [],
   checker: (driver) => (context) => new Coverage(driver, context).follow,
 };

@@ -1,41 +1,28 @@
 /**
- * Provides `ShardedCluster`, the operations on one open sharded store from which scenario steps and faults are built.
- * It writes and reads, stops and replaces nodes, slows the copying of shards down, and waits for repairs and moves.
+ * Provides `PlacementCluster`, which steers the operations of a `Cluster` by the store's placement. It takes no last
+ * replica of a shard, slows the copying of shards down, and waits for repairs and moves.
  */
 
 import { DriverError, type Run, Stopped } from '../../history/run.ts';
-import { isBalanced } from '../checks/placement/recovery.ts';
 import type { Sharded } from '../driver/sharded.ts';
-import type { Cluster } from '../faults/fault.ts';
-import { endFaults } from '../faults/steps.ts';
-import { machineFaults } from '../shardedSteps.ts';
-import { type Layout, LOSS } from '../state/layout.ts';
-import { Client } from './client.ts';
-import { isWornOut, Load } from './load.ts';
-import { Nodes } from './nodes.ts';
-import { Liveness } from './shardedWaits.ts';
+import { isBalanced, type Layout, LOSS } from '../state/layout.ts';
+import { Cluster, type EndedFault } from './cluster.ts';
+import { isWornOut } from './load.ts';
+import { PlacementLiveness } from './placementLiveness.ts';
 
 /** How many writes the load makes before a fault or in a step, unless that takes too long. */
 const WRITES_IN_A_STEP = 100;
 
-/** One open sharded store. */
-export class ShardedCluster implements Cluster {
-  readonly nodes: Nodes;
-  readonly client: Client;
-  readonly liveness: Liveness;
-  readonly layout: Layout;
-  readonly load: Load;
+/** One open store that shows where its replicas are. */
+export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
+  readonly layout: Layout = this.liveness.layout;
+  /** Whether faults leave the load off. Otherwise each of them starts it. */
+  staysIdle = false;
   #isThrottled = false;
   #copyingMs = 0;
 
-  constructor(
-    private readonly driver: Sharded,
-    private readonly run: Run,
-  ) {
-    [this.nodes, this.client] = [new Nodes(driver, run), new Client(driver, run)];
-    this.liveness = new Liveness(driver, run, this.client);
-    this.layout = this.liveness.layout;
-    this.load = new Load(this.client, run);
+  constructor(driver: Sharded, run: Run, faults: readonly EndedFault[]) {
+    super(driver, run, faults, PlacementLiveness);
   }
 
   /** The stopped node whose disk is gone. */
@@ -44,24 +31,22 @@ export class ShardedCluster implements Cluster {
   }
 
   /** Whether the next scenario is quicker on a new system. A store may copy far more slowly than it writes. */
-  get isWornOut(): boolean {
-    const { data } = this.client;
-    return (
-      isWornOut(this.client) || (this.#copyingMs > this.run.settleMs / 3 && data.acknowledged > 10 * WRITES_IN_A_STEP)
-    );
+  override get isWornOut(): boolean {
+    const isSlow = this.#copyingMs > this.run.settleMs / 3 && this.client.data.acknowledged > 10 * WRITES_IN_A_STEP;
+    return isWornOut(this.client) || isSlow || this.nodes.membership.hasChanged;
   }
 
   /** Starts the load, and lets it come up to speed. */
-  async startLoad(): Promise<void> {
+  override async startLoad(): Promise<void> {
     if (this.load.isRunning) return;
     this.run.observe('load', true);
     this.load.start(Math.max(this.run.settleMs / 20, 4 * this.liveness.patienceMs));
     await this.load.advance(WRITES_IN_A_STEP, this.run.settleMs / 30);
   }
 
-  async write(): Promise<void> {
+  override async write(): Promise<void> {
     const [{ settleMs }, { nodes }] = [this.run, this];
-    if (nodes.running().length === 0) return;
+    if (!this.hasQuorum) return this.run.isChecked('WQ-13') || this.run.isChecked('WQ-3') ? super.write() : undefined;
     const mayRefuse = this.layout.isUnreliable || nodes.outages.isFaultless;
     const ms = mayRefuse ? settleMs / (nodes.outages.all.length > 1 ? 12 : 3) : settleMs;
     if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, settleMs / 30);
@@ -86,7 +71,7 @@ export class ShardedCluster implements Cluster {
   /** Ends all faults, and starts the nodes that are down. */
   async start(): Promise<void> {
     const { nodes, lost, layout } = this;
-    await endFaults(nodes, machineFaults);
+    await this.endFaults('crash');
     if (!layout.isUnreliable && !nodes.outages.isFaultless) await this.liveness.poll();
     if (lost !== undefined) await nodes.replace(lost);
     await nodes.start(nodes.outages.nodes('stopped')).catch(async (error: unknown) => {
@@ -101,10 +86,10 @@ export class ShardedCluster implements Cluster {
    * Ends all faults and the load, waits for the copies that are due, and reads everything.
    * @throws Stopped if the cluster is not healthy then.
    */
-  async heal(): Promise<void> {
+  override async heal(): Promise<void> {
     if (!this.layout.isUnreliable) await this.throttle(false);
     await this.start();
-    if (!(await this.liveness.serve())) throw new Stopped('no write is acknowledged although all nodes were started');
+    await this.liveness.serve();
     await this.throttle(false);
     if (this.nodes.outages.disturbed.size > 0) await this.nodes.repair();
     const { empty } = this.layout;
@@ -122,40 +107,55 @@ export class ShardedCluster implements Cluster {
     if (await load.stop(run.settleMs / 4)) run.observe('load', false);
     const isComplete = !run.isFailing && (await this.#awaitCopies());
     if (this.lost !== undefined) return isComplete && liveness.contents();
-    // Every shard has to take writes again, and that makes the system notice replicas which a fault has broken.
-    const isServing = isComplete && (await run.waitFor('batch', () => liveness.batch(run.settleMs / 4)));
+    // Writes make the system notice replicas which a fault has broken.
+    const isServing = isComplete && (await this.awaitAllShards());
     // Later writes tell a replica that has lost data from one that lags, but would hide what a read has lacked.
     if (!isComplete && this.client.data.gap === undefined) await liveness.batch(run.settleMs / 12);
     const isStable = !isServing || !layout.isUnreliable || (await this.#awaitCopies());
     return (await liveness.contents()) && isComplete && isStable;
   }
 
-  async quiesce(): Promise<void> {
+  override async quiesce(): Promise<void> {
     if (this.load.isRunning || this.nodes.outages.disturbed.size > 0 || this.layout.empty) await this.heal();
   }
 
-  async settle(): Promise<void> {
-    if (this.nodes.outages.disturbed.size === 0 && this.layout.empty === undefined) return;
-    const wasLoaded = this.load.isRunning;
-    await this.heal();
-    if (wasLoaded) await this.startLoad();
+  override async settle(): Promise<void> {
+    if (this.nodes.outages.disturbed.size > 0 || this.layout.empty !== undefined) await this.comeToRest();
+  }
+
+  /** No design survives the loss of a disk beside any other fault. */
+  override async prepareForFault(): Promise<void> {
+    if (this.lost !== undefined || this.layout.empty !== undefined) await this.settle();
+    if (!this.staysIdle) await this.startLoad();
+  }
+
+  /** After a fault of the machines, a cluster may take no commands, and its placement tells nothing of which node it can spare. */
+  async regainControl(): Promise<void> {
+    if (this.layout.isUnreliable) await this.settle();
+  }
+
+  /** It does not wait for the moves to the new node, so that the next steps can watch and interrupt them. */
+  override async addNode(): Promise<void> {
+    await this.regainControl();
+    await this.startLoad();
+    await this.nodes.add();
   }
 
   /** The node that has returned only gets time to serve, since another crash could leave it with the last replica of a shard. */
-  async failOver(): Promise<void> {
+  override async failOver(): Promise<void> {
     await this.liveness.until(() => this.layout.isAtRest || this.nodes.outages.exited.size > 0, this.run.settleMs / 6);
     await this.write();
   }
 
-  canLose(node: string): boolean {
+  override canLose(node: string): boolean {
     return this.layout.placement.canSpare(node);
   }
 
-  retire(node: string): Promise<void> {
+  override retire(node: string): Promise<void> {
     return this.nodes.stop([node]);
   }
 
-  async replace(node: string): Promise<void> {
+  override async replace(node: string): Promise<void> {
     await this.liveness.until(() => this.canLose(node));
     await this.stop(node, true);
     await this.settle();

@@ -1,0 +1,50 @@
+/** Says what no scenario tries on a store, beside the faults that its driver lacks. Certificates print these lines. */
+
+import { seconds } from '../history/run.ts';
+import { adviceFor } from '../scenarios/advice.ts';
+import { asReplicated, asSharded } from './driver/design.ts';
+import type { Replicated, Store } from './driver/store.ts';
+import { isDynamic, longestOutageMs } from './state/quorum.ts';
+import { workloads } from './workloads/index.ts';
+
+function withQuorum(driver: Replicated): readonly string[] {
+  const hasFailover = driver.fixedLeader === undefined;
+  return [
+    `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
+    `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', or in a bridged or one-way partition' : ''}`,
+    'demanding that writes fail while the disks of a majority are full, since a store may have set space aside',
+    ...(hasFailover
+      ? ['judging a stall beside one frozen or cut-off node that does not come again with another node']
+      : ['whether a follower keeps its copy through a crash or a power loss, since the fixed leader refills it']),
+    ...(driver.compact ? [] : [`catching up after the log was discarded (${adviceFor(['compact'], driver)})`]),
+    ...(driver.dynamicQuorum === undefined && isDynamic(driver)
+      ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']
+      : []),
+  ];
+}
+
+function byDesign(driver: Store): readonly string[] {
+  const replicated = asReplicated(driver);
+  if (replicated) return withQuorum(replicated);
+  const duringFaults = 'demanding writes and reads during a fault';
+  if (asSharded(driver)) return ['frozen nodes, and the loss of two disks at once', duringFaults];
+  if (driver.nodes.length === 1) return [];
+  return [`${duringFaults}, catching up, and the loss of a disk (declare a quorum or a placement)`];
+}
+
+/** Each line has its reason or remedy. */
+export function notTried(driver: Store): readonly string[] {
+  const unused = workloads.flatMap(({ title, needs }) => {
+    const lacking = needs.filter((name) => driver[name] === undefined);
+    return lacking.length === 0 ? [] : `${title} (${adviceFor(lacking, driver)})`;
+  });
+  return [
+    ...byDesign(driver),
+    ...(driver.readNode ? [] : ['looking at the copy of a single node: only what the application reads was judged']),
+    ...unused,
+    driver.readValue
+      ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'
+      : `values, since only ids are stored (${adviceFor(['readValue'], driver)})`,
+    'clock faults, transactions, and changes of membership during a fault',
+  ];
+}

@@ -1,0 +1,53 @@
+/** Tells which acknowledged writes the latest reads lack. Waits end by these answers, and checkers judge by them. */
+
+import { countOf } from '../../../../model/util/lists.ts';
+import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
+import type { Sharded } from '../driver/sharded.ts';
+import type { Data } from './data.ts';
+import type { Dataset, Write } from './dataset.ts';
+import type { Layout } from './layout.ts';
+
+/**
+ * The writes that neither the application nor any node shows in the reads since a line. Where the application gets no
+ * answer, all nodes must have given one.
+ */
+export function lostIn(set: Dataset, since: number, nodes: number): readonly Write[] {
+  const [own, copies] = [set.copy(), set.nodeCopies(since)];
+  const witness = own.called > since ? own : copies.length >= nodes ? copies[0] : undefined;
+  // A node that never had a key seems to show its deletion.
+  const isKept = (write: Write): boolean =>
+    (write.item !== undefined || witness !== own) && copies.some((copy) => copy.shows(write));
+  return (witness?.lacks(since) ?? []).filter((write) => !isKept(write));
+}
+
+/**
+ * Why an acknowledged write is not on a quorum, by the reads since a line. A silent node may have anything, and a
+ * follower may hide the latest writes until the next one tells it that they are committed.
+ */
+export function missingCopies(
+  nodes: readonly string[],
+  quorum: number,
+  { ids }: Data,
+  since: number,
+): string | undefined {
+  const last = ids.due.findLast(({ due, answer }) => due <= since && answer === 'ok');
+  const copies = ids.nodeCopies(since);
+  const suspects = new Set(copies.flatMap((copy) => copy.lacks(last?.called ?? 0)));
+  for (const write of suspects) {
+    const lacking = copies.flatMap((copy) => (copy.shows(write) ? [] : copy.node));
+    const isOnQuorum = referenceWriteRules.loadSucceeds([{ acknowledged: nodes.length - lacking.length, quorum }]);
+    if (write.answer === 'ok' && !isOnQuorum)
+      return `${write.key} was acknowledged with a quorum of ${quorum}, but is not on ${lacking.join(' or ')}`;
+  }
+  return undefined;
+}
+
+/** The writes before a line that too few nodes show, or whose key one still has with an older value. */
+export function shortfallIn(set: Dataset, driver: Sharded, layout: Layout, since: number): readonly Write[] {
+  if (driver.readNode === undefined || !layout.placement.isComplete) return [];
+  const copies = layout.holders.map((node) => set.copy(node));
+  const isShort = (write: Write): boolean =>
+    countOf(copies, (copy) => copy.shows(write)) < driver.replicas ||
+    copies.some((copy) => copy.held.has(write.key) && !copy.shows(write));
+  return set.due.filter((write) => set.lastDue(write.key, since) === write && isShort(write));
+}
