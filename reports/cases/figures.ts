@@ -63,14 +63,14 @@ export function faultLine({ faults }: Totals): string {
 /** What the target says that no case tries, and the faults and outages that the histories lack. */
 export function notTriedIn(
   { notTried = [], faults = [] }: Pick<CaseRecord, 'notTried' | 'faults'>,
-  { totals, goals, bailed }: CaseResult,
+  { totals, goals, findings }: CaseResult,
 ): readonly string[] {
-  if (bailed) return ['all that would have come after the first violation (see --bail)'];
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
   const ms = totals?.longestOutageMs;
   const extras = goals.filter(({ obstacle }) => obstacle === EXTRA_NOT_RUN).length;
+  const cause = findings.some(({ status }) => status === 'violation') ? 'after a violation' : 'first (see --time)';
   return [
-    ...(extras > 0 ? [`${counted(extras, 'extra scenario')}, since the run ended first (see --time)`] : []),
+    ...(extras > 0 ? [`${counted(extras, 'extra scenario')}, since the run ended ${cause}`] : []),
     ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
     ...missedTargets(faults, totals?.hits),
     ...notTried,

@@ -126,7 +126,10 @@ export function limitLists({ record, verdict, properties, unproven, notTried }: 
       ...(notSelected.length > 0 ? [`not selected: ${notSelected.map(({ id }) => id).join(', ')}`] : []),
     ],
     'Not seen': unproven.map(unprovenText),
-    'Not tried': notTried,
+    'Not tried':
+      record.result.bailed && notTried.length > 0
+        ? ['all that comes after the first violation (see --bail)']
+        : notTried,
   });
 }
 
