@@ -3,7 +3,8 @@
  * and on which file systems that can happen.
  */
 
-import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
+import { isMetadata } from './journal.ts';
+import type { Crash, DiskModel, Loss } from './model.ts';
 import { type Operation, PAGE } from './recording.ts';
 
 /** What a finding says of its crash. */
@@ -41,11 +42,27 @@ function isReplacedWithoutData(model: DiskModel, crash: Crash): boolean {
   return false;
 }
 
+/** The index of the first change of the journal that a crash takes although something else was synced after it. */
+function passedOver(model: DiskModel, crash: Crash): number | undefined {
+  const done = model.recording.operations.slice(0, crash.after);
+  const first = done.findIndex((operation, index) => isMetadata(operation) && !model.survives(index, 0, crash));
+  const lostMs = done[first]?.endedMs ?? Number.POSITIVE_INFINITY;
+  return done.some(({ kind, beganMs }) => kind === 'sync' && beganMs >= lostMs) ? first : undefined;
+}
+
+function ruleOf(model: DiskModel, crash: Crash): string {
+  return model.rules === 'linux' && passedOver(model, crash) !== undefined
+    ? 'a name is safe after a sync of its folder, but not after every other sync'
+    : ruleTexts[crash.loss.rule];
+}
+
 /** The file systems on which a loss can happen. */
 export function fileSystemsOf(model: DiskModel, crash: Crash): string {
   const { rule } = crash.loss;
   if (rule === 'nothing') return 'any file system';
   if (model.rules === 'posix') return 'strict POSIX';
+  const change = passedOver(model, crash);
+  if (change !== undefined) return model.journalsWithout(change, crash).join(' and ');
   // ext4 and btrfs write a file's data before they commit such a rename.
   if (isReplacedWithoutData(model, crash)) return 'XFS';
   return rule === 'all names' || rule === 'torn write' ? 'ext4 and XFS' : 'ext4, XFS and btrfs';
@@ -104,7 +121,7 @@ export function explain(model: DiskModel, crash: Crash): Explanation {
   const when = last === undefined ? 'before the first change of a file' : `after ${last.text}`;
   return {
     text: `${what} ${when}${unsafePart(crash.loss, lost, last)}`,
-    rule: `${fileSystemsOf(model, crash)}: ${ruleTexts[crash.loss.rule]}`,
+    rule: `${fileSystemsOf(model, crash)}: ${ruleOf(model, crash)}`,
     operations: operationsAround(model, crash, new Set(lost)),
   };
 }

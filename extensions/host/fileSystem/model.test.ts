@@ -24,6 +24,15 @@ describe('what a crash may leave', () => {
     ['a sync misses a write during it', [...old, 'write f 1 a', 'write f 2 b', 'sync f 1'], ['f=oa', 'f=oab']],
     ['a rename needs a later sync', [...old, 'create t', 'write t 0 n', 'sync t', 'rename t f'], ['f=n', 'f=o t=n']],
     ['a rename may overtake its data', [...old, 'create t', 'write t 0 n', 'rename t f', 'sync .'], ['f=', 'f=n']],
+    [
+      'the sync of an overwrite saves no rename',
+      [...old, 'create t', 'sync t', 'rename t u', 'write f 0 n', 'fdatasync f'],
+      ['f=n t=', 'f=n u='],
+    ],
+    ['that of a later append does', [...old, 'create t', 'rename t u', 'write f 1 n', 'fdatasync f'], ['f=on u=']],
+    ['so does an fsync of the renamed file', [...old, 'rename f g', 'sync g'], ['g=o']],
+    ['its fdatasync does not', [...old, 'rename f g', 'fdatasync g'], ['f=o', 'g=o']],
+    ['nor does the sync of another folder', ['mkdir d', ...old, 'rename f g', 'sync d'], ['f=o', 'g=o']],
     ['an append may be torn, or lack a page', [...old, 'write f 1 ab'], ['f=o', 'f=o0b', 'f=oa', 'f=oab']],
     [
       'an overwrite may outlive a removal',
@@ -69,7 +78,7 @@ test('a finding names the operation, the rule and the file system', () => {
 describe('the enumeration', () => {
   const name = fc.constantFrom('a', 'b', 'c');
   const line = fc.oneof(
-    fc.tuple(fc.constantFrom('create', 'create', 'remove', 'sync'), name),
+    fc.tuple(fc.constantFrom('create', 'create', 'remove', 'sync', 'fdatasync'), name),
     fc.tuple(fc.constant('write'), name, fc.nat(3), fc.constantFrom('x', 'yz', 'uvw')),
     fc.tuple(fc.constantFrom('truncate', 'sync'), name, fc.nat(2)),
     fc.constantFrom(['rename', 'a', 'b'], ['rename', 'c', 'a'], ['sync', '.'], ['sync']),

@@ -1,13 +1,14 @@
 /*
  * Models what a disk may hold after a crash, given a program's recorded file operations. By default the model allows
- * only what ext4, XFS or btrfs do with their default options; `realDisks.long.test.ts` provokes each loss on them.
+ * only what ext4, XFS or btrfs do with their default options; the long tests of this folder provoke each loss on them.
  *
  * What is safe:
  *
  * 1. A sync covers what had ended before the sync began, and counts once it has returned.
  * 2. A file's data is safe after `fsync` or `fdatasync` of that file, or after `sync`. A write with `O_SYNC` or `O_DSYNC`
  *    is safe when it returns. `O_DIRECT` makes nothing safe, since the write may wait in the disk's own cache.
- * 3. Names, truncations and attributes go through a journal, in their order. Any sync commits all earlier ones.
+ * 3. Names, truncations and attributes go through a journal, in their order. A sync commits the journal up to the
+ *    latest change of its own file or folder, and no further; `journal.ts` has the details.
  * 4. A sync that fails marks the file's unsynced pages as clean, so that no later sync writes them.
  *
  * What may become of the rest is a `Loss`:
@@ -24,6 +25,7 @@
  */
 
 import { Draft } from './draft.ts';
+import { commitsOf, isMetadata, type Journal, journals } from './journal.ts';
 import { type Image, type Operation, pagesOf, type Recording } from './recording.ts';
 
 /** Whose promises a program may rely on. */
@@ -48,14 +50,6 @@ export interface Crash {
   readonly loss: Loss;
 }
 
-/** What a change waits for: a sync of this inode, or a commit of the journal. */
-type Queue = number | 'journal';
-
-/** Whether an operation goes through the journal (rule 3). */
-export function isMetadata({ kind }: Operation): boolean {
-  return kind === 'names' || kind === 'resize' || kind === 'attributes';
-}
-
 /** The crashes of one recording. */
 export class DiskModel {
   /** By the index of a change: the index of the sync that makes it safe. */
@@ -64,13 +58,22 @@ export class DiskModel {
   readonly #droppedBy = new Map<number, number>();
   /** By the index of a write: the latest operation up to it that has changed its file's length or blocks. */
   readonly #reshapedBy = new Map<number, number>();
+  /** By the index of a sync: the latest such operation that its writes depend on. */
+  readonly #reshapes = new Map<number, number>();
+  readonly #commits = new Map<Journal, ReadonlyMap<number, number>>();
 
   constructor(
     readonly recording: Recording,
     readonly rules: Rules = 'linux',
   ) {
-    this.#followSyncs();
     this.#followShapes();
+    this.#followSyncs();
+    if (rules === 'linux') this.#followJournals();
+  }
+
+  /** The file systems whose journals need not have committed a change by the time of a crash. */
+  journalsWithout(index: number, { after }: Crash): readonly Journal[] {
+    return journals.filter((journal) => (this.#commits.get(journal)?.get(index) ?? after) >= after);
   }
 
   /** The index of the sync that makes a change safe; infinite if there is none. */
@@ -132,39 +135,46 @@ export class DiskModel {
     return this.imageAfter({ after: this.recording.operations.length, loss: { rule: 'nothing' } });
   }
 
-  /** Rules 1 to 4. Each change waits in one queue, until a sync takes it from there. */
+  /** Rules 1, 2 and 4. Each change outside the journal waits in the queue of one inode, until a sync takes it from there. */
   #followSyncs(): void {
     const { operations } = this.recording;
-    const queues = new Map<Queue, number[]>();
-    const takeBefore = (beganMs: number, queue: Queue): readonly number[] => {
-      const waiting = queues.get(queue) ?? [];
+    const queues = new Map<number, number[]>();
+    const takeBefore = (beganMs: number, inode: number): readonly number[] => {
+      const waiting = queues.get(inode) ?? [];
       const firstLater = waiting.findIndex((index) => (operations[index]?.endedMs ?? 0) > beganMs);
       return waiting.splice(0, firstLater < 0 ? waiting.length : firstLater);
     };
     const coveredBy = ({ inode, ofLastWrite, beganMs }: Operation & { kind: 'sync' }): readonly number[] => {
-      if (inode === undefined) return [...queues.keys()].flatMap((queue) => takeBefore(beganMs, queue));
-      const ofFile = ofLastWrite ? (queues.get(inode)?.splice(-1) ?? []) : takeBefore(beganMs, inode);
-      return ofFile.concat(takeBefore(beganMs, 'journal'));
+      if (inode === undefined) return [...queues.keys()].flatMap((each) => takeBefore(beganMs, each));
+      return ofLastWrite ? (queues.get(inode)?.splice(-1) ?? []) : takeBefore(beganMs, inode);
     };
     for (const [index, operation] of operations.entries()) {
       if (operation.kind === 'sync') {
-        for (const covered of coveredBy(operation)) this.#safeAfter.set(covered, index);
+        const covered = coveredBy(operation);
+        for (const change of covered) this.#safeAfter.set(change, index);
+        this.#reshapes.set(index, this.#reshapedBy.get(covered.at(-1) ?? -1) ?? -1);
       } else if (operation.kind === 'failure') {
         const { inode, beganMs } = operation;
         for (const dropped of inode === undefined ? [] : takeBefore(beganMs, inode))
           this.#droppedBy.set(dropped, index);
-      } else {
-        const queue = this.#queueOf(operation);
-        if (!queues.has(queue)) queues.set(queue, []);
-        queues.get(queue)?.push(index);
+      } else if (operation.kind === 'write' || this.rules === 'posix') {
+        // A rename is atomic, so it is safe with the folder of its new name, which is its last entry.
+        const folder = operation.kind === 'names' ? operation.entries.at(-1)?.folder : undefined;
+        const inode = folder ?? operation.inode;
+        if (!queues.has(inode)) queues.set(inode, []);
+        queues.get(inode)?.push(index);
       }
     }
   }
 
-  #queueOf(change: Operation & { readonly inode: number }): Queue {
-    if (change.kind !== 'write' && this.rules === 'linux') return 'journal';
-    // A rename is atomic, so it is safe with the folder of its new name, which is its last entry.
-    return change.kind === 'names' ? (change.entries.at(-1)?.folder ?? change.inode) : change.inode;
+  /** Rule 3. A change is safe once each file system has committed it. */
+  #followJournals(): void {
+    for (const journal of journals) this.#commits.set(journal, commitsOf(journal, this.recording, this.#reshapes));
+    for (const [index, operation] of this.recording.operations.entries()) {
+      if (!isMetadata(operation)) continue;
+      const syncs = [...this.#commits.values()].map((commits) => commits.get(index) ?? Number.POSITIVE_INFINITY);
+      this.#safeAfter.set(index, Math.max(...syncs));
+    }
   }
 
   /** What rule 8 needs to know. */

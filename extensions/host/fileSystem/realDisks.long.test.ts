@@ -5,8 +5,8 @@
  * The kernel may write any page back, and commit its journal, at any time. The tests provoke the first with
  * `sync_file_range`, and the second by a sync that is not recorded. The journal's own timer is put off.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
@@ -14,7 +14,7 @@ import { quote } from 'shell-quote';
 import { describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { effort, testSeed } from '../../../adapters/testing/effort.ts';
-import { sketchOf } from '../testing/recordings.ts';
+import { canMount, mountingEnv, sketchOf } from '../testing/recordings.ts';
 import { fileSystemsOf } from './explanation.ts';
 import {
   type Crash,
@@ -28,11 +28,8 @@ import {
   straceWords,
 } from './index.ts';
 
-const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
-const works = (script: string): boolean => spawnSync('unshare', ['--mount', 'sh', '-ec', script], { env }).status === 0;
-const canMount = process.getuid?.() === 0 && existsSync('/dev/loop-control') && !(await straceObstacle());
-const has = (kind: string): boolean =>
-  canMount && works(`which xfs_io mkfs.${kind}; grep -qw ${kind} /proc/filesystems`);
+const canTrace = !(await straceObstacle());
+const has = (kind: string): boolean => canTrace && canMount(kind);
 
 /** `put FILE LETTER PAGE...` writes pages one by one, so that the kernel does not join them into a larger unit. */
 const TOOLS = `
@@ -60,7 +57,7 @@ function powerLoss<Case extends { setup: string; run: string }>(
     ${commits ? commit : ''}
     cp --sparse=always images/live images/after; umount --lazy live; sleep 0.1
     mount -o loop${kind === 'xfs' ? ',nouuid' : ''} images/after after; cp -a after kept`;
-  execFileSync('unshare', ['--mount', 'bash', '-ec', script], { cwd: home, env, stdio: 'pipe' });
+  execFileSync('unshare', ['--mount', 'bash', '-ec', script], { cwd: home, env: mountingEnv, stdio: 'pipe' });
   return cases.map((each, nth) => {
     const directory = join(home, `live/${nth}`);
     const before = new Folder(join(home, `before/${nth}`)).read();

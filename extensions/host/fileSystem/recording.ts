@@ -42,8 +42,11 @@ export type Change =
   | { readonly kind: 'write'; readonly inode: number; readonly offset: number; readonly data: Uint8Array }
   | { readonly kind: 'resize'; readonly inode: number; readonly size: number }
   | { readonly kind: 'attributes'; readonly inode: number; readonly mode?: number; readonly modifiedMs?: number }
-  /** Without an inode it syncs the whole file system. A write with `O_SYNC` syncs only itself, the operation before. */
-  | { readonly kind: 'sync'; readonly inode?: number; readonly ofLastWrite?: boolean }
+  /**
+   * Without an inode it syncs the whole file system. A write with `O_SYNC` syncs only itself, the operation before.
+   * `fdatasync` and `msync` sync only the data, and what is needed to read it.
+   */
+  | { readonly kind: 'sync'; readonly inode?: number; readonly ofLastWrite?: boolean; readonly isDataOnly?: boolean }
   /** A call that has failed with `EIO` or `ENOSPC`. The inode is that of a failed sync. */
   | { readonly kind: 'failure'; readonly error: string; readonly inode?: number };
 

@@ -8,7 +8,8 @@
  */
 
 import { countBelow, formOfText } from '../../../model/util/sampling.ts';
-import { type Crash, type DiskModel, isMetadata, type Loss } from './model.ts';
+import { isMetadata } from './journal.ts';
+import type { Crash, DiskModel, Loss } from './model.ts';
 import { type Operation, pagesOf } from './recording.ts';
 
 /** A state, by the last crash that leaves it. By then the program has acknowledged the most. */
@@ -64,6 +65,7 @@ class UnsafeChanges {
   readonly #files = new Map<number, DirtyFile>();
   #latestFiles: readonly number[] = [];
   #metadata: number[] = [];
+  readonly #writes = new Set<number>();
   /** By the index of a sync: the changes that it makes safe. */
   readonly #covered = new Map<number, number[]>();
 
@@ -141,6 +143,7 @@ class UnsafeChanges {
     if (!this.#covered.has(safeAfter)) this.#covered.set(safeAfter, []);
     this.#covered.get(safeAfter)?.push(index);
     if (change.kind === 'write') this.#noteLatest(change);
+    if (change.kind === 'write') this.#writes.add(index);
     else this.#metadata.push(index);
     this.done ^= this.#toggle(index);
     this.#withJournal ^= this.#tagsLostWithJournal(index);
@@ -159,12 +162,14 @@ class UnsafeChanges {
   }
 
   #takeSync(index: number): void {
-    for (const covered of this.#covered.get(index) ?? []) this.#toggle(covered);
+    for (const covered of this.#covered.get(index) ?? []) {
+      this.#toggle(covered);
+      this.#writes.delete(covered);
+    }
     this.#metadata = this.#metadata.filter((change) => this.model.safeAfter(change) > index);
     this.#withJournal = 0n;
-    const later = Array.from({ length: index - (this.#metadata[0] ?? index) }, (_, nth) => index - 1 - nth);
-    for (const change of this.model.rules === 'posix' ? this.#metadata : later)
-      this.#withJournal ^= this.#tagsLostWithJournal(change);
+    if (this.#metadata.length === 0) return;
+    for (const change of [...this.#metadata, ...this.#writes]) this.#withJournal ^= this.#tagsLostWithJournal(change);
   }
 
   /** Adds a change to the unsafe ones or takes it out again, and gives its tags. */

@@ -1,14 +1,25 @@
 /**
- * Builds recordings of file operations for the tests of the crash simulation in `disk/`, either by running a shell
+ * Builds recordings of file operations for the tests of the crash simulation in `fileSystem/`, either by running a shell
  * script under strace or from lines such as `create a` and `sync a`.
  */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { Folder, interpret, readCalls, straceWords, type TraceOptions } from '../fileSystem/index.ts';
 import { type Change, emptyInode, type Image, PAGE, pathsIn, type Recording, ROOT } from '../fileSystem/recording.ts';
+
+/** The variables with which the tools of file systems are found. */
+export const mountingEnv = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
+
+/** Whether a test can make and mount a file system such as `XFS`, in a mount namespace of its own. */
+export function canMount(name: string): boolean {
+  const kind = name.toLowerCase();
+  const probe = `which xfs_io mkfs.${kind}; grep -qw ${kind} /proc/filesystems`;
+  if (process.getuid?.() !== 0 || !existsSync('/dev/loop-control')) return false;
+  return spawnSync('unshare', ['--mount', 'sh', '-ec', probe], { env: mountingEnv }).status === 0;
+}
 
 /** A new folder in which a script has run. */
 export function folderWith(script: string): Folder {
@@ -43,38 +54,39 @@ export function sketchOf(image: Image): Readonly<Record<string, string>> {
 }
 
 /**
- * A recording of a folder without subfolders, from lines such as `create a`, `write a 0 xy` (two pages from page 0),
- * `rename a b`, `remove a`, `truncate a 1`, `sync a`, `sync .`, `sync`, and `fail a` for a sync that fails.
+ * A recording from lines such as `create a`, `mkdir d`, `write a 0 xy` (two pages from page 0), `rename a d/b`,
+ * `remove a`, `truncate a 1`, `sync a`, `fdatasync a`, `sync .`, `sync`, and `fail a` for a sync that fails.
  * `sync a 2` is a sync that began two operations earlier. Lines that do not apply are left out.
  */
 export function recordingOf(...lines: readonly string[]): Recording {
   const before = new Map([[ROOT, emptyInode('folder', 0o700, 0)]]);
   const names = new Map([['.', ROOT]]);
+  const entryOf = (path: string) => ({ folder: names.get(dirname(path)) ?? ROOT, name: basename(path) });
   const changeOf = ([verb, name = '', first = '', letters = '']: readonly string[]): Change | undefined => {
     const inode = names.get(name);
-    if (verb === 'create' && inode === undefined) {
-      names.set(name, before.size);
-      before.set(before.size, emptyInode('file', 0o600, 0));
-      return { kind: 'names', inode: before.size - 1, entries: [{ folder: ROOT, name, inode: before.size - 1 }] };
+    if (verb === 'create' || verb === 'mkdir') {
+      if (inode !== undefined) return undefined;
+      const created = before.size;
+      names.set(name, created);
+      before.set(created, emptyInode(verb === 'mkdir' ? 'folder' : 'file', 0o700, 0));
+      return { kind: 'names', inode: created, entries: [{ ...entryOf(name), inode: created }] };
     }
     if (verb === 'sync' && name === '') return { kind: 'sync' };
-    if (inode === undefined || verb === 'create') return undefined;
+    if (inode === undefined) return undefined;
     if (verb === 'sync') return { kind: 'sync', inode };
+    if (verb === 'fdatasync') return { kind: 'sync', inode, isDataOnly: true };
     if (verb === 'fail') return { kind: 'failure', error: 'EIO', inode };
     if (verb === 'truncate') return { kind: 'resize', inode, size: PAGE * Number(first) };
     if (verb === 'write') {
       const data = Buffer.from([...letters].map((letter) => letter.repeat(PAGE)).join(''));
       return { kind: 'write', inode, offset: PAGE * Number(first), data };
     }
+    if (verb !== 'remove' && verb !== 'rename') return undefined;
     names.delete(name);
-    if (verb === 'remove') return { kind: 'names', inode, entries: [{ folder: ROOT, name }] };
+    if (verb === 'remove') return { kind: 'names', inode, entries: [entryOf(name)] };
     const replaces = names.has(first);
     names.set(first, inode);
-    const entries = [
-      { folder: ROOT, name },
-      { folder: ROOT, name: first, inode },
-    ];
-    return { kind: 'names', inode, entries, replaces };
+    return { kind: 'names', inode, entries: [entryOf(name), { ...entryOf(first), inode }], replaces };
   };
   const operations = lines.flatMap((line, index) => {
     const words = line.split(' ');

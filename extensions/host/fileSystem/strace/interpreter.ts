@@ -200,7 +200,8 @@ class Interpreter {
     const described = this.#described(call);
     if (described !== undefined) {
       this.#syncedFiles.add(described.file);
-      this.#add(call, described.path, described.path, { kind: 'sync', inode: described.inode });
+      const { inode, path } = described;
+      this.#add(call, path, path, { kind: 'sync', inode, isDataOnly: call.name === 'fdatasync' });
     } else if (this.#writtenElsewhere.has(call.place.path)) this.#syncedElsewhere.add(call.place.path);
   }
 
@@ -216,7 +217,7 @@ class Interpreter {
     const mapping = this.#mappings.findLast(({ from, to }) => from <= Number(address) && Number(address) < to);
     if (mapping === undefined || !flags.includes('MS_SYNC')) return;
     this.#syncedFiles.add(mapping.file);
-    this.#add(call, mapping.path, mapping.path, { kind: 'sync', inode: mapping.inode });
+    this.#add(call, mapping.path, mapping.path, { kind: 'sync', inode: mapping.inode, isDataOnly: true });
   }
 
   #name(call: Call, { folder, name, path }: Location, inode: number, shown: string, verb = call.name): void {
