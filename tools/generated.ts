@@ -26,6 +26,7 @@ import { oldBugSchema, reportSchema } from './schemas/report.ts';
 import { scenarioSchema } from './schemas/scenario.ts';
 import { stdioAnswerSchema } from './schemas/stdioAnswer.ts';
 import { stdioRequestSchema } from './schemas/stdioRequest.ts';
+import { storeFileSchema } from './schemas/store.ts';
 import { systemFixtureSchema } from './schemas/systemFixture.ts';
 import { watchSchema } from './schemas/watch.ts';
 
@@ -64,6 +65,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   systemFixtureSchema,
   historySchema,
   backupJobSchema,
+  storeFileSchema,
   composeSchema,
   fixtureSchema,
   lawSchema,

@@ -2,7 +2,7 @@ import { chmodSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Command } from 'commander';
-import { driverNames, driverTest } from '../../extensions/systems/cli/init.ts';
+import { driverNames, driverTest, storeLanguages, storeTest } from '../../extensions/systems/cli/init.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
@@ -22,18 +22,22 @@ export function defineInit(command: Command, context: Context): void {
   withFormat(command)
     .argument(
       '[subject]',
-      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; backup, for a script; or compose`,
+      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; library, for any store of two commands; backup, for a script; or compose`,
       'quorum',
     )
-    .argument('[file]', 'for compose: your compose file, for which the block x-tabletproof is proposed')
+    .argument(
+      '[file]',
+      'for compose: your compose file, for which the block x-tabletproof is proposed; for library: python, javascript or go',
+    )
     .option('--to <dir>', 'folder of the files (default: conformance/SUBJECT)')
     .action(async (name: string, file: string | undefined, { to, format }: InitOptions) => {
       if (name === 'compose') return initCompose(file, to ?? join('conformance', name), context, format);
+      if (name === 'library') return initLibrary(file ?? 'python', to ?? join('conformance', name), context, format);
       if (file !== undefined) throw new UsageError(`only \`init compose\` takes a file, and \`init ${name}\` does not`);
       if (name === 'backup') return initBackup(to ?? join('conformance', name), context, format);
       const subject = subjectNames.find((each) => each === name);
       if (subject === undefined && !drivers.includes(name))
-        throw unknownName('subject', name, [...subjectNames, ...drivers, 'backup', 'compose']);
+        throw unknownName('subject', name, [...subjectNames, ...drivers, 'library', 'backup', 'compose']);
       const folder = to ?? join('conformance', name);
       const adapter = join(folder, `${name}.ts`);
       const path = relative('.', adapter).replaceAll(sep, '/');
@@ -48,6 +52,21 @@ export function defineInit(command: Command, context: Context): void {
       ];
       print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
     });
+}
+
+/** A store file with a small store in one language, and a test. */
+function initLibrary(language: string, folder: string, context: Context, format: InitOptions['format']): void {
+  if (!storeLanguages.some((each) => each === language)) throw unknownName('language', language, storeLanguages);
+  const example = examples(`systems/library/${language}`);
+  const path = relative('.', join(folder, 'store.yaml')).replaceAll(sep, '/');
+  const names = readdirSync(example).filter((name) => name.startsWith('store.'));
+  const sources = names.map((name) => [name, readFileSync(join(example, name), 'utf8')] as const);
+  const files = writeNew(folder, [...sources, ['store.test.ts', storeTest(path)]]);
+  const next = [
+    `it needs Linux and strace; check it with: npx tabletproof certify --target system:${path}`,
+    `a comment in ${files[0]} names a line that makes it fail; then put your own library there`,
+  ];
+  print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
 }
 
 /** Job files with the scripts that they name: one for a bucket, and in subfolders one for a folder and for each database. */

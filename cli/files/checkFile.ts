@@ -9,6 +9,7 @@ import { containersFile } from '../../extensions/cluster/containers/file.ts';
 import { acceptedFile } from '../../extensions/compare/files/accepted.ts';
 import { readRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import { readRecording } from '../../extensions/operators/pasted/recording.ts';
+import { isStoreFile } from '../../extensions/systems/commands/names.ts';
 import { fixtureScheme } from '../../fixtures/caseFixture.ts';
 import { deviationsFile } from '../../fixtures/deviations/read.ts';
 import { faultsFile } from '../../fixtures/faultHooks.ts';
@@ -101,6 +102,8 @@ async function checkYaml(path: string, text: string, options: ReadOptions): Prom
   const top = topOfYaml(text);
   if (['keep', 'backup', 'list', 'restore'].filter((key) => top.has(key)).length > 1)
     return checkedAs((await import('../../extensions/systems/backups/job/file.ts')).jobFile, text, 'backup job');
+  if (isStoreFile(top))
+    return checkedAs((await import('../../extensions/systems/commands/file.ts')).storeFile, text, 'store');
   if (path !== '-' && !top.has('kind') && (top.has('services') || top.has('x-tabletproof')))
     return (await import('../../extensions/systems/cli/checkCompose.ts')).checkCompose(path, text);
   if (top.get('kind') === 'tabletproof-accepted') return checkedAs(acceptedFile, text, 'accepted changes');

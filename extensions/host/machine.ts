@@ -29,7 +29,9 @@ export interface Member {
   /** When its programs ran. Files from other times are the driver's. */
   readonly periods: { readonly fromMs: number; toMs: number }[];
   server?: ChildProcess;
-  /** The server as it was last started. */
+  /** The latest program of a node that has no server. */
+  command?: ChildProcess;
+  /** The server as it was last started, or else that program. */
   program?: Program;
   /** The folder before the server's first start, unless a tool had already filled it. */
   firstImage?: Image | undefined;
@@ -52,10 +54,11 @@ export class Machine implements Host {
   readonly network: Network | undefined;
   readonly recentWrites = new RecentWrites();
   readonly #members = new Map<string, Member>();
+  #isAsked = false;
 
   constructor(
     private readonly equipment: readonly Equipment[],
-    readonly ask: (nemesis: Nemesis) => void = () => {},
+    private readonly onAsk: (nemesis: Nemesis) => void = () => {},
   ) {
     this.network = equipment.includes('network') ? new Network((name) => this.#processesOf(name)) : undefined;
   }
@@ -63,6 +66,21 @@ export class Machine implements Host {
   /** The names under which servers were started. */
   get servers(): readonly string[] {
     return [...this.#members].flatMap(([name, { server }]) => (server ? name : []));
+  }
+
+  /** Whether the driver asks for faults although it starts no server. Its nodes are then folders in which commands run. */
+  get isServerless(): boolean {
+    return this.#isAsked && this.servers.length === 0;
+  }
+
+  /** Whether the programs of a node run under its own name. */
+  runs(node: string): boolean {
+    return this.isServerless || this.servers.includes(node);
+  }
+
+  ask(nemesis: Nemesis): void {
+    this.#isAsked = true;
+    this.onAsk(nemesis);
   }
 
   leave(means: string): void {
@@ -81,7 +99,8 @@ export class Machine implements Host {
     const { isServer } = program;
     if (remoteControls.includes(basename(program.name))) this.leave(basename(program.name));
     const member = this.member(name);
-    if (isServer && member.server === undefined) member.firstImage = imageIfSmall(member.folder);
+    const isFirst = isServer ? member.server === undefined : member.program === undefined;
+    if (isFirst) member.firstImage = imageIfSmall(member.folder);
     // Drivers do not sync the files that they prepare. A later sync would save what a crashed server has not.
     if (isServer && member.isNew) member.disk?.sync();
     const period = { fromMs: Date.now() + 1, toMs: Number.POSITIVE_INFINITY };
@@ -92,6 +111,7 @@ export class Machine implements Host {
       wrapper: this.wrapperFor?.(name, program),
     });
     if (isServer) Object.assign(member, { server: child, program, isNew: false });
+    else if (member.server === undefined) Object.assign(member, { command: child, program });
     return child.on('exit', () => {
       period.toMs = Date.now() + 1;
     });
@@ -121,7 +141,7 @@ export class Machine implements Host {
   }
 
   #processesOf(name: string): readonly number[] {
-    const { server } = this.member(name);
+    const { command, server = command } = this.member(name);
     return server?.pid && isRunning(server) ? treeOf(server.pid).map(({ id }) => id) : [];
   }
 

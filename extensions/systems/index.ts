@@ -7,6 +7,7 @@
 export type { Backups, Snapshot, StoreFaults, StoreRequest } from './backups/driver.ts';
 export { backupJob } from './backups/job/open.ts';
 export * from './clients/index.ts';
+export { commandStore } from './commands/open.ts';
 export { composeSystem } from './compose/index.ts';
 export * from './drivers/index.ts';
 export { stdioSystem } from './drivers/stdio/open.ts';

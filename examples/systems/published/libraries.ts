@@ -1,6 +1,9 @@
 // Libraries with settings that lose data at a power loss, each beside a safe one.
 import { fileURLToPath } from 'node:url';
-import { library, served } from '../library.ts';
+import { commandStore } from 'tabletproof/systems';
+
+const file = fileURLToPath(new URL('libraries.yaml', import.meta.url));
+const library = (...settings: string[]) => commandStore(file, { env: { LIBRARY: settings.join(' ') } })();
 
 /** SQLite's default does not sync the removal of the journal, so the last commit may be rolled back. */
 export const sqliteFull = () => library('sqlite', 'delete', 'full');
@@ -17,7 +20,7 @@ export const leveldbSync = () => library('leveldb', 'sync');
 export const lmdbNoSync = () => library('lmdb', 'nosync');
 export const lmdb = () => library('lmdb', 'sync');
 
-/** It writes through mmap, so the kit cannot judge it. */
+/** It writes through mmap. */
 export const lmdbWriteMap = () => library('lmdb', 'writemap');
 
 /** gzip removes the original before it has synced the archive. */
@@ -25,5 +28,6 @@ export const gzip = () => library('gzip');
 export const gzipSynchronous = () => library('gzip', '--synchronous');
 
 /** write-file-atomic does not sync the folder after its rename. Needs: npm install --save-dev write-file-atomic */
-export const writeFileAtomic = () => served('node', fileURLToPath(new URL('writeFileAtomic.cjs', import.meta.url)));
+export const writeFileAtomic = () =>
+  commandStore(file, { write: 'node writeFileAtomic.cjs', read: 'cat "$DATA/ids" || :', valueBytes: 16 })();
 export const atomicwrites = () => library('atomicwrites');

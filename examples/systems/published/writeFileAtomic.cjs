@@ -1,15 +1,12 @@
-// A server for ../library.ts that replaces one file with all ids at each write.
+// A writer for libraries.ts that replaces one file with all lines at each write.
 const { existsSync, readFileSync } = require('node:fs');
-const { createServer } = require('node:http');
+const { createInterface } = require('node:readline');
 const writeFileAtomic = require('write-file-atomic');
 
-let ids = existsSync('ids') ? readFileSync('ids', 'utf8') : '';
-
-createServer((request, response) => {
-  if (request.method === 'PUT') {
-    const next = `${ids}${request.url.slice(1)}\n`;
-    writeFileAtomic.sync('ids', next);
-    ids = next;
-  }
-  response.end(request.method === 'PUT' ? '' : ids);
-}).listen(Number(process.argv[2]), '127.0.0.1');
+const file = `${process.env.DATA}/ids`;
+let lines = existsSync(file) ? readFileSync(file, 'utf8') : '';
+createInterface({ input: process.stdin }).on('line', (line) => {
+  lines += `${line}\n`;
+  writeFileAtomic.sync(file, lines);
+  console.log(line.split(' ')[0]);
+});

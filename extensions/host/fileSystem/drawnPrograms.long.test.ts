@@ -74,7 +74,9 @@ function lettersOf(model: DiskModel, inode: number, journalEnd: number): readonl
 /** Whether the names are those of a journal that has all safe changes, and no page is older than its last safe write. */
 function allows(model: DiskModel, kept: Sketch): boolean {
   const { operations } = model.recording;
-  const lastSafe = operations.findLastIndex((each, index) => isMetadata(each) && Number.isFinite(model.safeAfter(index)));
+  const lastSafe = operations.findLastIndex(
+    (each, index) => isMetadata(each) && Number.isFinite(model.safeAfter(index)),
+  );
   const journalEnds = Array.from({ length: operations.length - lastSafe }, (_, nth) => lastSafe + 1 + nth);
   return journalEnds.some((journalEnd) => {
     const image = imageBefore(model, journalEnd);
@@ -107,7 +109,10 @@ describe.each(['ext4', 'XFS'])('%s', (name) => {
       const first = operations[from];
       if (first === undefined || !fileSystemsOf(model, crash).includes(name)) return [];
       // An overwrite and `fsync` commit nothing only within one tick of the clock, which no test can be sure to hit.
-      const written = operations.slice(from).flatMap(({ kind, inode }) => (kind === 'write' ? inode : []));
+      const written = operations
+        .slice(from)
+        .filter(({ kind }) => kind === 'write')
+        .map(({ inode }) => inode);
       const syncs = operations.slice(from).filter((each) => each.kind === 'sync' && !each.isDataOnly);
       if (syncs.some(({ inode }) => written.includes(inode))) return [];
       // The nth line ends at the time n. The kernel happens to write everything back just before the first lost name.

@@ -3,12 +3,13 @@
  * node in a scratch folder. It keeps their logs, and removes all processes and folders however the kit ends.
  */
 
-import type { ChildProcess, SpawnOptions } from 'node:child_process';
+import type { ChildProcess, ChildProcessByStdio, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, closeSync, existsSync, lchownSync, mkdirSync, mkdtempSync, openSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard, locate } from './guard.ts';
@@ -46,6 +47,9 @@ export interface RunOptions extends ProgramOptions {
   /** The node in whose folder it runs, and with which it is stopped and frozen. */
   readonly node?: string;
 }
+
+/** A program whose input and output the caller has. */
+export type PipedProcess = ChildProcessByStdio<Writable, Readable, null>;
 
 const NOBODY = 65_534;
 const DAEMONIZED = 'went into the background and was killed (servers must not daemonize)';
@@ -95,7 +99,7 @@ export class Processes implements Resource {
     if (this.#servers.has(node)) throw new Error(`${node} is already running`);
     const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
     try {
-      const child = this.#spawn(node, program, args, log, options);
+      const child = this.#spawn(node, program, args, ['ignore', log, log], options);
       this.#noteLaunch(node, child);
       this.#stopSignals.set(node, options.stopSignal);
       child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
@@ -106,9 +110,28 @@ export class Processes implements Resource {
     }
   }
 
+  /**
+   * Launches one of the programs of a node that has no server, with pipes for its input and output. Its errors go to
+   * the node's log. Any exit code but 0 counts as the end of a server.
+   */
+  launch(node: string, program: string, args: readonly string[] = [], options: ProgramOptions = {}): PipedProcess {
+    const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
+    try {
+      const child = this.#spawn(node, program, args, ['pipe', 'pipe', log], options);
+      if (!isPiped(child)) throw new Error(`${program} could not be started`);
+      this.#noteLaunch(node, child);
+      return child.prependListener('exit', () => {
+        if (child.exitCode !== 0) this.#noteEnd(node, child, endOf(child));
+        else if (this.#servers.get(node) === child) this.#servers.delete(node);
+      });
+    } finally {
+      closeSync(log);
+    }
+  }
+
   /** Runs a command, and gives its standard output. Rejects with its last lines unless the exit code is 0. */
   async run(program: string, args: readonly string[] = [], options: RunOptions = {}): Promise<string> {
-    const child = this.#spawn(options.node ?? 'commands', program, args, 'pipe', options);
+    const child = this.#spawn(options.node ?? 'commands', program, args, ['ignore', 'pipe', 'pipe'], options);
     const streams = [child.stdout, child.stderr].map((stream) => (stream === null ? '' : text(stream)));
     const [[output = '', errors = '']] = await Promise.all([Promise.all(streams), once(child, 'exit')]);
     if (child.exitCode !== 0) throw new Error(`${program} ${endOf(child)}${lastLines(errors || output)}`);
@@ -189,7 +212,7 @@ export class Processes implements Resource {
     node: string,
     program: string,
     args: readonly string[],
-    output: 'pipe' | number,
+    streams: readonly ['ignore' | 'pipe', 'pipe' | number, 'pipe' | number],
     options: ProgramOptions,
   ): ChildProcess {
     const cwd = this.folder(node);
@@ -199,13 +222,13 @@ export class Processes implements Resource {
     const user = options.unprivileged && process.getuid?.() === 0 ? this.#giveToNobody(cwd) : {};
     const spawn = ({ group: gid = user.gid, wrapper = [] }: Launching = {}): ChildProcess => {
       const [first = program, ...rest] = [...wrapper, locate(program, env.PATH), ...args];
-      return this.#guard.spawn(first, rest, ['ignore', output, output], { cwd, env, ...user, gid });
+      return this.#guard.spawn(first, rest, streams, { cwd, env, ...user, gid });
     };
     const launched = {
       name: program,
       args,
       env: options.env ?? {},
-      isServer: output !== 'pipe',
+      isServer: streams[1] !== 'pipe',
       isUnprivileged: options.unprivileged === true,
     };
     const child = this.#host?.launch(node, launched, spawn) ?? spawn();
@@ -244,6 +267,8 @@ export class Processes implements Resource {
     this.#crashes.set(node, `${node} ${cause}${lastLines(tailOf(`${folder}.log`))}`);
   }
 }
+
+const isPiped = (child: ChildProcess): child is PipedProcess => Boolean(child.stdin && child.stdout);
 
 const idsOf = (children: readonly ChildProcess[]): readonly number[] => children.flatMap(({ pid }) => pid ?? []);
 

@@ -1,13 +1,17 @@
 /**
  * Loads what a target `system:...` names, and gives the function that opens a new system. The name may be that of a
- * driver module, a compose file, the YAML file of a backup job, or a program after `stdio:`.
+ * driver module, a compose file, the YAML file of a store's commands or of a backup job, or a program after `stdio:`.
  */
 
+import { existsSync } from 'node:fs';
+import { topOfYaml } from '../../../adapters/documents/yaml.ts';
 import { UsageError } from '../../../cli/errors.ts';
 import { argvOf } from '../../../cli/targets/commandLine.ts';
 import { loadModule } from '../../../cli/targets/loadModule.ts';
 import { withoutOurs } from '../../../cli/targets/stdio.ts';
+import { readTextFile } from '../../../fixtures/fileForm.ts';
 import { noteSecrets, redact } from '../../host/processes/secrets.ts';
+import { isStoreFile } from '../commands/names.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
 import { stdioSystem } from '../drivers/stdio/open.ts';
 
@@ -23,6 +27,8 @@ function loadProgram(command: string): LoadedDriver {
 }
 
 async function loadYaml(name: string): Promise<LoadedDriver> {
+  if (existsSync(name) && isStoreFile(topOfYaml(readTextFile(name))))
+    return { open: (await import('../commands/open.ts')).commandStore(name), source: name };
   if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
   const { loadCompose } = await import('../compose/open.ts');
   return { open: await loadCompose(name), source: namedFiles(name)[0] ?? name };

@@ -53,7 +53,7 @@ export function withNamedFaults(driver: unknown, names: readonly string[]): unkn
 function crashPointsObstacle(nodes: readonly string[], machine: Machine): string | undefined {
   const { outside, servers } = machine;
   if (outside !== undefined) return `the driver uses ${outside}, and only servers under Processes can be recorded`;
-  if (!nodes.every((node) => servers.includes(node))) return 'start each node under its own name with Processes';
+  if (!nodes.every((node) => machine.runs(node))) return 'start each node under its own name with Processes';
   const stray = servers.find((server) => !nodes.includes(nodeOf(server, nodes)) && machine.dataOf(server).length > 0);
   return stray && `the server ${stray} keeps data, but belongs to no node; name it after one, as in ${nodes[0]}-more`;
 }
@@ -65,7 +65,7 @@ export function driverObstacle(fault: string, driver: Members, machine: Machine)
   if (fault === CRASH_POINTS) return crashPointsObstacle(nodes, machine);
   const advice = `add ${supplies.get(fault)?.method} to the driver`;
   if (outside !== undefined) return `${advice}, since it uses ${outside}`;
-  if (!nodes.every((node) => servers.includes(node)))
+  if (!nodes.every((node) => machine.runs(node)))
     return `${advice}, or start each node under its own name with Processes`;
   const stray = servers.find((server) => !nodes.includes(nodeOf(server, nodes)) && !server.startsWith('client'));
   if (supplies.get(fault)?.equipment !== 'network' || stray === undefined) return undefined;

@@ -80,7 +80,7 @@ class CrashPointService implements CrashPointCalls {
   }
 
   save(): string | undefined {
-    const names = this.machine.servers.filter(
+    const names = (this.machine.isServerless ? this.nodes : this.machine.servers).filter(
       (name) => this.nodes.includes(nodeOf(name, this.nodes)) || this.machine.dataOf(name).length > 0,
     );
     const stray = names.find((name) => isRunning(this.machine.member(name).server));

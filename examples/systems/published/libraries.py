@@ -1,18 +1,10 @@
-"""Serves a storage library as a store of ids, for ../library.ts.
+"""The commands of libraries.yaml for several storage libraries. usage: libraries.py write|read LIBRARY [SETTING...]
 
-usage: libraries.py LIBRARY [SETTING...] PORT
-
-PUT /ID is answered once the library has returned, and GET / lists the ids. Each id has a value of more than one page.
-A value that is wrong ends the server, as does a library that cannot open its files.
+Each function opens a library, and gives a function that stores a value and one that lists all.
 """
 import os
-import socket
 import subprocess
 import sys
-
-
-def value_of(key):
-    return (key + b' ') * 600
 
 
 def sqlite(journal_mode, synchronous):
@@ -71,42 +63,25 @@ def gzip(*options):
 def atomicwrites():
     """One file with all ids is replaced at each write."""
     from atomicwrites import atomic_write  # Debian: python3-atomicwrites
-    keys = open('ids', 'rb').read().split() if os.path.exists('ids') else []
+    lines = open('ids', 'rb').read().splitlines() if os.path.exists('ids') else []
 
-    def put(key, _value):
+    def put(key, value):
         with atomic_write('ids', mode='wb', overwrite=True) as file:
-            file.write(b' '.join([*keys, key]))
-        keys.append(key)
+            file.write(b'\n'.join([*lines, key + b' ' + value]))
+        lines.append(key + b' ' + value)
 
-    return put, lambda: [(key, value_of(key)) for key in keys]
+    return put, lambda: map(bytes.split, lines)
 
 
-def answer(method, key, put, items):
-    if method == b'PUT':
+os.chdir(os.environ['DATA'])
+command, name, *settings = sys.argv[1:]
+put, items = {each.__name__: each for each in (sqlite, leveldb, lmdb, gzip, atomicwrites)}[name](*settings)
+if command == 'read':
+    sys.stdout.buffer.writelines(key + b' ' + value + b'\n' for key, value in items())
+else:
+    for key, value in map(bytes.split, sys.stdin.buffer):
         try:
-            put(key, value_of(key))
-            return b'200 OK', b''
+            put(key, value)
+            print(key.decode(), flush=True)
         except Exception as error:
-            return b'500 Error', str(error).encode()
-    pairs = list(items())
-    for key, value in pairs:
-        if value != value_of(key):
-            sys.exit(f'the value of {key} is wrong')
-    return b'200 OK', b'\n'.join(key for key, _ in pairs)
-
-
-def serve(name, *settings, port):
-    put, items = {each.__name__: each for each in (sqlite, leveldb, lmdb, gzip, atomicwrites)}[name](*settings)
-    listener = socket.create_server(('127.0.0.1', port))
-    while True:
-        with listener.accept()[0] as client:
-            try:
-                client.settimeout(0.2)
-                method, path = client.recv(4096).split()[:2]
-                status, body = answer(method, path[1:], put, items)
-                client.sendall(b'HTTP/1.1 %b\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%b' % (status, len(body), body))
-            except (ValueError, ConnectionError, TimeoutError):
-                pass  # The client has sent nothing, or has gone.
-
-
-serve(*sys.argv[1:-1], port=int(sys.argv[-1]))
+            print(key.decode(), 'failed', repr(error), flush=True)

@@ -1,0 +1,176 @@
+/**
+ * A client that is two shell commands of the user: one stores ids, and one prints them all. It knows nothing of where
+ * the commands run, so it serves a library on this machine and a command-line client in a container alike.
+ */
+
+import { between, described, flag, optional, text } from '../../../model/util/schema.ts';
+import { clip } from '../../../reports/text.ts';
+import { seconds, within } from '../history/run.ts';
+import type { Answer, Store } from '../stores/driver/store.ts';
+import { CommandError, LineWriter, quotedLine, type Running } from './lineWriter.ts';
+
+/** The commands, as a user's file gives them. */
+export interface Commands {
+  readonly write: string;
+  readonly read: string;
+  readonly valueBytes?: number;
+  readonly overwrites?: boolean;
+}
+
+/** The schema of a shell command. */
+export const shellCommand = text(20_000, 1);
+
+/** The schemas of the members of {@link Commands}. */
+export const commandsMembers = {
+  write: described(
+    'Reads an id from each line, and prints it once it is safe. With $ID in it, it runs once for each id, and acknowledges by its exit code.',
+    shellCommand,
+  ),
+  read: described('Prints all ids, one a line.', shellCommand),
+  valueBytes: optional(
+    'Gives each id a value of this length. It follows the id after a space, or is in $VALUE, and `read` prints both.',
+    between(16, 100_000),
+  ),
+  overwrites: optional('Some ids come again: with a new value, or with none to be deleted. Needs valueBytes.', flag),
+};
+
+/** Starts a shell command with further variables. */
+export type Launch = (command: string, variables: Readonly<Record<string, string>>) => Running;
+
+/** The values by their ids. Without values, they are empty. */
+export type Listing = ReadonlyMap<string, string>;
+
+/** What a driver needs of the commands, each of which it may wrap. */
+export interface CommandCalls {
+  /** @param value is absent where there are no values, and in a deletion. */
+  send(id: string, value?: string): Promise<Answer>;
+  list(): Promise<Listing>;
+}
+
+const LONGEST_OUTPUT = 500e6;
+/** A garbled line may be as long as a value, and would swell the history. */
+const LONGEST_ID = 100;
+
+const isKey = (id: string): boolean => /^k\d+$/.test(id);
+
+/** Whether `write` runs once for each id. */
+export const runsForEachId = ({ write }: Commands): boolean => /\$(ID\b|\{ID\})/.test(write);
+
+/** Runs the commands. A mistake in them, which shows at their first use, fails all later calls. */
+export class CommandClient implements CommandCalls {
+  #writer: LineWriter | undefined;
+  #mistake: CommandError | undefined;
+  readonly #hasWorked = { write: false, end: false, read: false };
+
+  /** @param patienceMs how long a command may take to start or to end. */
+  constructor(
+    private readonly commands: Commands,
+    private readonly launch: Launch,
+    private readonly patienceMs: number,
+  ) {}
+
+  async send(id: string, value?: string): Promise<Answer> {
+    this.#expectNoMistake();
+    if (runsForEachId(this.commands)) {
+      await this.run(this.commands.write, { ID: id, VALUE: value ?? '' });
+      return 'ok';
+    }
+    if (this.#writer?.isClosed !== false) this.#writer = this.#newWriter();
+    const answer = await this.#writer.send(id, value === undefined ? id : `${id} ${value}`);
+    this.#expectNoMistake();
+    this.#hasWorked.write ||= answer === 'ok';
+    return answer;
+  }
+
+  /** Closes the input of the writer, if one runs, and waits until it has ended. The next write starts another. */
+  async endWriter(): Promise<void> {
+    const ended = this.#writer?.close();
+    if (ended === undefined) return;
+    if (!this.#hasWorked.end && (await within(this.patienceMs, () => ended)).is === 'pending')
+      this.refuse('write', `did not end within ${seconds(this.patienceMs)} after its input was closed`);
+    await ended;
+    this.#hasWorked.end = true;
+  }
+
+  async list(): Promise<Listing> {
+    this.#expectNoMistake();
+    const hasValues = this.commands.valueBytes !== undefined;
+    const lines = (await this.run(this.commands.read)).split('\n').flatMap((line) => line.trim() || []);
+    // Command-line clients put a tab or a bar between columns.
+    const form = hasValues ? /^([wk]\d+)[ \t|]+(.+)$/ : /^(w\d+)$/;
+    const stray = this.#hasWorked.read ? undefined : lines.find((line) => !form.test(line));
+    if (stray !== undefined) {
+      const expected = hasValues ? 'an id, a space and its value' : 'one id';
+      this.refuse('read', `printed ${quotedLine(stray)}, but each line must be ${expected}`);
+    }
+    this.#hasWorked.read = true;
+    return new Map(
+      lines.map((line) => {
+        const [, id = clip(line, LONGEST_ID), value = ''] = form.exec(line) ?? [];
+        return [id, value];
+      }),
+    );
+  }
+
+  /** Runs a command to its end, and gives its output. Rejects if it fails. */
+  async run(command: string, variables: Readonly<Record<string, string>> = {}): Promise<string> {
+    const { input, output, ended } = this.launch(command, variables);
+    input.on('error', () => {}).end();
+    let printed = '';
+    for await (const chunk of output.setEncoding('latin1')) {
+      printed += chunk;
+      if (printed.length > LONGEST_OUTPUT) throw new Error(`it printed more than ${LONGEST_OUTPUT / 1e6} MB`);
+    }
+    const failure = await ended;
+    if (failure !== undefined) throw new Error(`the command ${failure}`);
+    return printed;
+  }
+
+  /** @throws CommandError now, and at each later call. */
+  refuse(command: string, problem: string): never {
+    this.#mistake ??= new CommandError(command, problem);
+    throw this.#mistake;
+  }
+
+  #newWriter(): LineWriter {
+    const complain = (problem: string): void => {
+      this.#mistake ??= new CommandError('write', problem);
+    };
+    const running = this.launch(this.commands.write, {});
+    return new LineWriter(running, this.#hasWorked.write ? undefined : { ms: this.patienceMs, complain });
+  }
+
+  #expectNoMistake(): void {
+    if (this.#mistake) throw this.#mistake;
+  }
+}
+
+/** The members of a driver that write and read through commands. */
+export type CommandOperations = Pick<
+  Store,
+  'write' | 'read' | 'readValue' | 'valueBytes' | 'putKey' | 'deleteKey' | 'readKeys'
+>;
+
+/** Gives a driver its methods. Until the next write, values come from the latest listing, which has cost a whole run of `read`. */
+export function operationsOf({ valueBytes, overwrites }: Commands, calls: CommandCalls): CommandOperations {
+  let latest: Listing = new Map();
+  async function list(): Promise<Listing> {
+    latest = new Map();
+    latest = await calls.list();
+    return latest;
+  }
+  function send(id: string, value?: string): Promise<Answer> {
+    latest = new Map();
+    return calls.send(id, value);
+  }
+  return {
+    write: send,
+    read: async () => [...(await list()).keys()].filter((id) => !(overwrites && isKey(id))),
+    ...(valueBytes !== undefined && { valueBytes, readValue: async (id) => latest.get(id) ?? (await list()).get(id) }),
+    ...(overwrites && {
+      putKey: send,
+      deleteKey: send,
+      readKeys: async () => Object.fromEntries([...(await list())].filter(([id]) => isKey(id))),
+    }),
+  };
+}

@@ -1,0 +1,108 @@
+/**
+ * Talks to a user's command that stays running, reads a write from each line of its input, and prints the id of each
+ * write once that is safe. Until it has acknowledged one, anything else that it does counts as a mistake in the command.
+ */
+
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { clip } from '../../../reports/text.ts';
+import { redact } from '../../host/processes/secrets.ts';
+import { DriverError, seconds } from '../history/run.ts';
+import type { Answer } from '../stores/driver/store.ts';
+
+/** A command that has been started. */
+export interface Running {
+  readonly input: Writable;
+  readonly output: Readable;
+  /** Resolves once all output has come: with how the command has failed, or with nothing after an exit code of 0. */
+  readonly ended: Promise<string | undefined>;
+}
+
+/** A command does not keep to the protocol, which is no finding about the store. */
+export class CommandError extends DriverError {
+  constructor(command: string, problem: string) {
+    super(command, problem);
+    this.message = redact(`the command \`${command}\` ${problem}`);
+  }
+}
+
+/** A line of output, as a message quotes it. */
+export const quotedLine = (line: string): string => JSON.stringify(clip(redact(line), 80));
+
+/** One run of the command. */
+export class LineWriter {
+  /** Whether the command has acknowledged a write. */
+  hasAnswered = false;
+  /** Whether it takes no further line. */
+  isClosed = false;
+  /** Resolves once the command has ended, and all its writes are answered. */
+  readonly ended: Promise<void>;
+  readonly #waiting = new Map<string, (answer: Answer) => void>();
+  #timer: NodeJS.Timeout | undefined;
+  #hasWaitedInVain = false;
+
+  /** @param trial is given for a command that has never worked: how long it may take, and whom to tell of a mistake. */
+  constructor(
+    private readonly running: Running,
+    private readonly trial?: { readonly ms: number; complain(problem: string): void },
+  ) {
+    // A command that has ended tells why through `ended`.
+    running.input.on('error', () => {});
+    createInterface({ input: running.output }).on('line', (line) => this.#take(line.trim()));
+    this.ended = running.ended.then((failure) => this.#end(failure));
+    if (trial) this.#timer = setTimeout(() => this.#giveUp(trial.ms), trial.ms).unref();
+  }
+
+  /** Sends a line that begins with the id. The answer is `unknown` unless the command prints that id alone. */
+  send(id: string, line: string): Promise<Answer> {
+    return new Promise((resolve) => {
+      this.#waiting.set(id, resolve);
+      this.running.input.write(`${line}\n`);
+    });
+  }
+
+  /** Ends the input, upon which the command should finish its writes and end. */
+  close(): Promise<void> {
+    this.isClosed = true;
+    this.running.input.end();
+    return this.ended;
+  }
+
+  /** Libraries print warnings when they recover, so other lines are ignored once the command is known to work. */
+  #take(line: string): void {
+    const [, id = '', failed] = /^(\S+)( failed\b.*)?$/.exec(line) ?? [];
+    const resolve = this.#waiting.get(id);
+    const [expected] = this.#waiting.keys();
+    if (this.#hasWaitedInVain && resolve)
+      this.#complain(
+        `printed ${id} only after its input was closed, so it buffers its output or its input; flush after each id, as with print(id, flush=True), or raise settleSeconds if it is that slow to start`,
+      );
+    else if (resolve === undefined && line !== '')
+      this.#complain(`printed ${quotedLine(line)} in place of the id ${expected}; send other output to standard error`);
+    else if (failed !== undefined) this.#complain(`printed ${quotedLine(line)} before any fault`);
+    if (resolve === undefined) return;
+    this.#waiting.delete(id);
+    this.hasAnswered ||= failed === undefined;
+    resolve(failed === undefined ? 'ok' : 'unknown');
+  }
+
+  /** What the command prints once its input ends tells whether it buffers. */
+  #giveUp(ms: number): void {
+    if (this.hasAnswered) return;
+    this.#hasWaitedInVain = true;
+    void this.close();
+    this.#timer = setTimeout(() => this.#complain(`printed no id within ${seconds(ms)}`), ms / 4).unref();
+  }
+
+  #end(failure: string | undefined): void {
+    clearTimeout(this.#timer);
+    this.isClosed = true;
+    const advice = 'it must print each id that it reads once that is safe, or else use $ID';
+    this.#complain(failure ?? `ended without printing an id; ${advice}`);
+    for (const resolve of this.#waiting.values()) resolve('unknown');
+  }
+
+  #complain(problem: string): void {
+    if (!this.hasAnswered) this.trial?.complain(problem);
+  }
+}

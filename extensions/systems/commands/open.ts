@@ -1,0 +1,169 @@
+/**
+ * Turns a store file into the driver of a store with one node. That node has no server: it is the folder `$DATA`, and
+ * whichever command runs on it. A command that fails counts as a server that has ended, until the node is started again.
+ */
+
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { messageOf } from '../../../fixtures/errors.ts';
+import { readAs } from '../../../fixtures/fileForm.ts';
+import { endOf, lastLines } from '../../host/processes/output.ts';
+import { Processes } from '../../host/processes/processes.ts';
+import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
+import { CommandError, type Running } from '../clients/lineWriter.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
+import type { Answer, Replicated } from '../stores/driver/store.ts';
+import { type StoreFile, storeFile } from './file.ts';
+import { Turns } from './turns.ts';
+
+const NODE = 'store';
+const USUAL_SETTLE_SECONDS = 15;
+/** A read ends the writer cleanly, which could hide a flaw from the next kill. So it lets a busy writer go on for this long. */
+const WRITER_MS = 1000;
+
+/** The node, and the commands that run on it. */
+class CommandNode implements CommandCalls {
+  readonly settleMs: number;
+  readonly #client: CommandClient;
+  readonly #turns = new Turns();
+  /** Stands for the time since the latest start. Work that has waited since an earlier one is dropped. */
+  #life: { end?: string } = {};
+  /** A read that has not begun. It serves all who ask until then. */
+  #nextListing: Promise<Listing> | undefined;
+  #hasSeenData = false;
+
+  /** @param folder where the commands run. */
+  constructor(
+    private readonly file: StoreFile,
+    private readonly folder: string,
+    private readonly processes: Processes,
+  ) {
+    this.settleMs = 1000 * (file.settleSeconds ?? USUAL_SETTLE_SECONDS);
+    this.#client = new CommandClient(file, (command, variables) => this.#launch(command, variables), this.settleMs);
+    processes.folder(NODE);
+  }
+
+  /** It runs under another name than the node, so that the node's first start finds what it has made. */
+  async setUp(command: string): Promise<void> {
+    await this.processes.run('sh', this.#shellWords(command), { env: this.#variables }).catch((error: unknown) => {
+      throw new CommandError('setup', messageOf(error).replace(/^sh /, ''));
+    });
+  }
+
+  send(id: string, value?: string): Promise<Answer> {
+    const work = this.#whileUp(() => this.#client.send(id, value));
+    return runsForEachId(this.file) ? this.#turns.alone(work) : this.#turns.beside(work);
+  }
+
+  list(): Promise<Listing> {
+    const read = this.#withoutWriter(async () => {
+      this.#nextListing = undefined;
+      this.#expectData();
+      return this.#client.list();
+    });
+    const listing = this.#nextListing ?? this.#turns.lull(WRITER_MS).then(() => this.#turns.alone(read));
+    this.#nextListing = listing;
+    return listing.finally(() => {
+      if (this.#nextListing === listing) this.#nextListing = undefined;
+    });
+  }
+
+  run(command: string): Promise<unknown> {
+    return this.#turns.alone(this.#withoutWriter(() => this.#client.run(command)));
+  }
+
+  async start(): Promise<void> {
+    this.#life = {};
+  }
+
+  async stop(): Promise<void> {
+    this.#life.end ??= 'the store is stopped';
+    this.#nextListing = undefined;
+    await this.processes.stop(NODE);
+  }
+
+  async shutDown(): Promise<string> {
+    await this.#turns.alone(async () => {
+      this.#life.end ??= 'the store is shut down';
+      await this.#client.endWriter();
+    });
+    return 'the writer has ended after its input was closed';
+  }
+
+  #whileUp<Result>(work: () => Promise<Result>): () => Promise<Result> {
+    const life = this.#life;
+    return () => (life.end === undefined ? work() : Promise.reject(new Error(life.end)));
+  }
+
+  #withoutWriter<Result>(work: () => Promise<Result>): () => Promise<Result> {
+    const guarded = this.#whileUp(work);
+    return this.#whileUp(() => this.#client.endWriter().then(guarded));
+  }
+
+  /** Data that lies elsewhere would outlive its system, and the next one would be accused of inventing it. */
+  #expectData(): void {
+    this.#hasSeenData ||= readdirSync(this.processes.folder(NODE)).length > 0;
+    if (!this.#hasSeenData) this.#client.refuse('write', 'has left no file in $DATA, where all data must lie');
+  }
+
+  #launch(command: string, variables: Readonly<Record<string, string>>): Running {
+    const life = this.#life;
+    const env = { ...this.#variables, ...variables };
+    const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env });
+    const ended = once(child, 'close').then(() => {
+      if (child.exitCode === 0) return undefined;
+      const failure = `${endOf(child)}${life.end === undefined ? lastLines(this.processes.log(NODE)) : ''}`;
+      life.end ??= `a command ${failure}`;
+      return failure;
+    });
+    return { input: child.stdin, output: child.stdout, ended };
+  }
+
+  #shellWords(command: string): readonly string[] {
+    return ['-c', `cd "$1" && shift || exit\n${command}`, 'sh', this.folder];
+  }
+
+  /** Interpreters find their packages, and compilers their caches, in the user's home. Nothing but data belongs in `$DATA`. */
+  get #variables(): Readonly<Record<string, string | undefined>> {
+    const own = Object.entries(this.file.env ?? {}).map(([name, value]) => [name, String(value)]);
+    const { HOME } = process.env;
+    return { HOME, TMPDIR: this.processes.root, ...Object.fromEntries(own), DATA: this.processes.folder(NODE) };
+  }
+}
+
+/**
+ * The store that a YAML file describes by its commands, in the place of a driver's default export.
+ *
+ * @param changes take the place of the file's keys, so that one file serves several settings.
+ * @throws MissingInputError if there is no such file.
+ * @throws DataError with the place of what is wrong in it.
+ */
+export function commandStore(path: string, changes: Partial<StoreFile> = {}): OpenSystem<Replicated> {
+  const file = { ...readAs(storeFile, path), ...changes };
+  const folder = dirname(resolve(path));
+  const { setup, compact, strictPosix, serverVersion, notPromised } = file;
+  // A setup may build a program in the folder, which all open systems share.
+  const setups = new Turns();
+  return async () => {
+    const processes = new Processes({ nemesis: 'crash-points' });
+    const node = new CommandNode(file, folder, processes);
+    if (setup !== undefined) await setups.alone(() => node.setUp(setup));
+    return {
+      nodes: [NODE],
+      quorum: 1,
+      fixedLeader: NODE,
+      settleMs: node.settleMs,
+      jobs: 2,
+      ...operationsOf(file, node),
+      ...(compact !== undefined && { compact: () => node.run(compact) }),
+      ...(strictPosix !== undefined && { strictPosix }),
+      ...(serverVersion !== undefined && { serverVersion }),
+      ...(notPromised !== undefined && { notPromised }),
+      start: () => node.start(),
+      stop: () => node.stop(),
+      stopGracefully: () => node.shutDown(),
+      close: () => node.stop().then(processes.close),
+    };
+  };
+}
