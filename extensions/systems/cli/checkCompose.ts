@@ -6,10 +6,11 @@
 import { parseAnyYaml, topOfYaml } from '../../../adapters/documents/yaml.ts';
 import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
 import { isObject } from '../../../model/util/json.ts';
+import { missingFiles } from '../compose/copy/notes.ts';
 import { storageFor } from '../compose/copy/storage.ts';
 import { checkBlockForm } from '../compose/file/block.ts';
 import { clusterIn } from '../compose/file/cluster.ts';
-import { readComposeFiles } from '../compose/file/read.ts';
+import { placed, readComposeFiles } from '../compose/file/read.ts';
 
 /**
  * A second file, which has only the block, is checked against the schema alone.
@@ -28,6 +29,7 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
  * @throws DataError
  */
 export async function checkComposeFiles(target: string): Promise<CheckedFile> {
-  storageFor(clusterIn(await readComposeFiles(target)), new Map());
-  return { kind: 'compose file' };
+  const cluster = clusterIn(await readComposeFiles(target));
+  storageFor(cluster, new Map());
+  return { kind: 'compose file', warnings: placed(cluster.files, missingFiles(cluster)) };
 }

@@ -50,3 +50,6 @@ export interface Client {
   /** Drops all connections. */
   close(): Promise<void>;
 }
+
+/** The rejection of `leads` for a server that answers, but is not yet a member of any cluster. */
+export class NoRole extends Error {}

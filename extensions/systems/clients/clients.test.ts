@@ -6,6 +6,7 @@ import { closeAfterTest } from '../../../adapters/testing/cleanup.ts';
 import { Refusal } from './answers.ts';
 import { Connections } from './connections.ts';
 import { isEtcdRefusal } from './etcd.ts';
+import { isMongodbRefusal, primaryTest } from './mongodb.ts';
 import { isMysqlRefusal } from './mysql.ts';
 import { isPostgresRefusal } from './postgres.ts';
 import { type RedisOptions, redisClient } from './redis.ts';
@@ -22,6 +23,9 @@ test.each([
   ['a standby of PostgreSQL', isPostgresRefusal({ severity: 'ERROR', code: '25006' }), true],
   ['a full disk under the log of PostgreSQL', isPostgresRefusal({ severity: 'PANIC', code: '53100' }), false],
   ['a shutdown of PostgreSQL', isPostgresRefusal({ severity: 'FATAL', code: '57P01' }), false],
+  ['a secondary of MongoDB', isMongodbRefusal({ name: 'MongoServerError', code: 10_107 }), true],
+  ['a primary of MongoDB that steps down', isMongodbRefusal({ name: 'MongoWriteConcernError', code: 10_107 }), false],
+  ['a lost connection to MongoDB', isMongodbRefusal({ name: 'MongoNetworkError' }), false],
   ['a busy etcd', isEtcdRefusal(new Error('8 RESOURCE_EXHAUSTED: etcdserver: too many requests')), true],
   ['a full etcd', isEtcdRefusal(new Error('etcdserver: mvcc: database space exceeded')), false],
   ['a new leader of etcd', isEtcdRefusal(new Error('14 UNAVAILABLE: etcdserver: leader changed')), false],
@@ -56,6 +60,11 @@ test('calls follow the leader past a node that never answers, and are refused wi
   };
   expect(await routeTo('b')).toBe('b');
   await expect(routeTo('')).rejects.toBeInstanceOf(Refusal);
+});
+
+test('a primary of MongoDB is distrusted once a later election was seen', async () => {
+  const leads = primaryTest(async (node) => ({ ismaster: true, electionId: node === 'old' ? '7f01' : '7f02' }));
+  expect([await leads('old'), await leads('new'), await leads('old')]).toEqual([true, true, false]);
 });
 
 describe('redis', () => {
@@ -110,21 +119,48 @@ describe('s3', { tags: 'long' }, () => {
   });
 });
 
-test('the value of a key is fetched anew after a write, even if the listing is stale', async () => {
-  const keys = new KeyObjects();
-  const stored = new Map(['k1', 'k2', 'k3', 'k4'].map((key) => [key, 'old']));
-  const listed = [...stored.keys()].map((name) => ({ name, etag: 'old' }));
-  const fetched: string[] = [];
-  const fetch = async (key: string) => {
-    fetched.push(key);
-    const value = stored.get(key);
-    return value === undefined ? undefined : { bytes: Buffer.from(value), etag: value };
-  };
-  await keys.valuesOf(listed, fetch);
-  fetched.length = 0;
-  await keys.changing('k4', async () => stored.delete('k4'));
-  expect(await keys.valuesOf(listed, fetch)).toEqual({ k1: 'old', k2: 'old', k3: 'old' });
-  expect(fetched).toEqual(['k1', 'k2', 'k4']);
-  await keys.changing('k5', async () => stored.set('k5', 'new'));
-  expect(await keys.valuesOf(listed, fetch)).toHaveProperty('k5', 'new');
+describe('the keys of s3', () => {
+  /** A store whose listing stays as it was after these keys were written. */
+  async function withStaleListing(...names: readonly string[]) {
+    const [keys, stored] = [new KeyObjects(), new Map<string, string>()];
+    const fetched: string[] = [];
+    const write = (key: string, value?: string) =>
+      keys.changing(key, value, async () => {
+        if (value === undefined) stored.delete(key);
+        else stored.set(key, value);
+        return 'ok';
+      });
+    const fetch = async (key: string) => {
+      fetched.push(key);
+      const value = stored.get(key);
+      return value === undefined ? undefined : { bytes: Buffer.from(value), etag: value };
+    };
+    for (const name of names) await write(name, 'old');
+    const listed = names.map((name) => ({ name, etag: 'old' }));
+    const read = (meanwhile = async (): Promise<unknown> => undefined) =>
+      keys.valuesOf(() => meanwhile().then(() => listed), fetch);
+    return { stored, fetched, write, read };
+  }
+
+  test('a value is fetched anew after a write, even if the listing is stale', async () => {
+    const { fetched, write, read } = await withStaleListing('k1', 'k2', 'k3', 'k4');
+    await read();
+    fetched.length = 0;
+    await write('k4', 'new');
+    await write('k5', 'new');
+    expect(await read()).toEqual({ k1: 'old', k2: 'old', k3: 'old', k4: 'new', k5: 'new' });
+    expect(fetched).toEqual(['k1', 'k2', 'k4', 'k5']);
+  });
+
+  test('a deleted key that is still listed shows, unless the listing raced with the deletion', async () => {
+    const { write, read } = await withStaleListing('k1');
+    expect(await read(() => write('k1'))).toEqual({});
+    expect(await read()).toEqual({ k1: 'old' });
+  });
+
+  test('a listed key that is gone without a deletion is missing', async () => {
+    const { stored, read } = await withStaleListing('k1');
+    stored.clear();
+    expect(await read()).toEqual({});
+  });
 });

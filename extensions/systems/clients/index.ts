@@ -1,7 +1,8 @@
-/** Exports the built-in clients for etcd, MySQL, PostgreSQL, Redis and S3, which drivers use to write and read. */
+/** Exports the built-in clients for etcd, MongoDB, MySQL, PostgreSQL, Redis and S3, which drivers use to write and read. */
 
 export type { Address, Client, ClientOptions, Operations } from './client.ts';
 export { type EtcdClient, etcdClient } from './etcd.ts';
+export { type MongodbOptions, mongodbClient } from './mongodb.ts';
 export { mysqlClient } from './mysql.ts';
 export { postgresClient } from './postgres.ts';
 export { type RedisClient, type RedisOptions, redisClient } from './redis.ts';

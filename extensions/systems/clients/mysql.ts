@@ -25,6 +25,8 @@ const refusals: ReadonlySet<unknown> = new Set([
   1792, // ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION
   1836, // ER_READ_ONLY_MODE
 ]);
+/** Without a limit of its own, a query gets the server's `sql_select_limit`. */
+const ALL_ROWS = 'LIMIT 1000000000';
 const ER_PARSE_ERROR = 1064;
 const ER_UNKNOWN_SYSTEM_VARIABLE = 1193;
 
@@ -41,6 +43,17 @@ function running(connections: Connections<Connection>): RunSql {
         .catch(refusingIf(isMysqlRefusal));
       return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
     });
+}
+
+/** A server may start each session without autocommit. An application then commits by itself, and so must the client. */
+async function committingEach(connection: Connection): Promise<Connection> {
+  try {
+    await connection.query('SET autocommit = 1');
+    return connection;
+  } catch (error) {
+    connection.destroy();
+    throw error;
+  }
 }
 
 /** A Galera node otherwise waits for the others before a read, or refuses it while it is cut off. */
@@ -65,10 +78,10 @@ function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'wr
       `CREATE TABLE IF NOT EXISTS ${keys} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(64))`,
     ],
     insertId: `INSERT INTO ${ids} VALUES (?)`,
-    selectIds: `SELECT id FROM ${ids}`,
+    selectIds: `SELECT id FROM ${ids} ${ALL_ROWS}`,
     putKey: `REPLACE INTO ${keys} VALUES (?, ?)`,
     deleteKey: `DELETE FROM ${keys} WHERE k = ?`,
-    selectKeys: `SELECT k, v FROM ${keys}`,
+    selectKeys: `SELECT k, v FROM ${keys} ${ALL_ROWS}`,
     selectVersion: 'SELECT VERSION() AS version',
   };
 }
@@ -81,7 +94,8 @@ async function isPrimary(run: RunSql, node: string): Promise<boolean> {
   const sources = await run(node, 'SHOW REPLICA STATUS').catch((error: unknown) =>
     memberOf(error, 'errno') === ER_PARSE_ERROR ? run(node, 'SHOW SLAVE STATUS') : Promise.reject(error),
   );
-  return sources.rows.length === 0;
+  // Each member of a group has such channels, also its primary.
+  return sources.rows.every(({ Channel_Name }) => String(Channel_Name).startsWith('group_replication_'));
 }
 
 /** A client that logs in as `root` and creates the database `tabletproof`, unless the options name others. */
@@ -96,7 +110,7 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
       // Filters such as binlog_do_db drop a CREATE TABLE unless its database is the current one.
       const login = { user, password, ...(database !== undefined && { database }) };
       const connection = await createConnection({ ...place, ...login, connectTimeout: CONNECT_MS });
-      return connection.on('error', onLost).on('end', onLost);
+      return committingEach(connection.on('error', onLost).on('end', onLost));
     },
     drop: (connection) => connection.destroy(),
   };
@@ -149,6 +163,7 @@ export const mysql: Protocol = {
   recognition: {
     servers: /mysql|mariadb|percona|galera|tikv/,
     starts: /\b(mysqld|mariadbd|galera_new_cluster|tikv)/,
+    replicates: /CHANGE\s+(MASTER|REPLICATION\s+SOURCE)|createCluster/i,
     portFrom: ['--port', 'MYSQL_TCP_PORT', 'MYSQL_PORT_NUMBER', 'MARIADB_PORT_NUMBER'],
     dataFrom: ['--datadir', '--data-dir'],
     dataFolders: /^\/var\/lib\/mysql$/,

@@ -111,6 +111,7 @@ export const postgres: Protocol = {
   recognition: {
     servers: /postgres|patroni|spilo|timescale|postgis|pgvector/,
     starts: /(^|exec |gosu \w+ |-c ["']?|[;&|\n][ \t]*|bin\/)postgres\b|pg_ctl|pg_autoctl|patroni\b|pg_basebackup/,
+    replicates: /pg_basebackup|primary_conninfo/,
     portFrom: ['PGPORT', 'POSTGRESQL_PORT_NUMBER'],
     dataFrom: ['PGDATA', 'PATRONI_POSTGRESQL_DATA_DIR', /^[ \t]+data_dir:[ \t]*["']?(\/[^\s"'$]+)["']?\s/m],
     dataFolders: /^\/(var\/lib\/postgresql(\/\d+)?(\/data|\/docker|\/main)?|home\/postgres\/(pg)?data)$/,

@@ -19,7 +19,7 @@ export interface ServiceView {
   readonly name: string;
   /** Its image, or else the one on which its Dockerfile builds. */
   readonly image: string;
-  /** The words of its entry point and its command. */
+  /** The words of its entry point and its command. Here and in `variables`, its Dockerfile counts too. */
   readonly words: readonly string[];
   readonly variables: Readonly<Record<string, string | null>>;
   /** Its commands, and the scripts and settings that it mounts or is built with. */
@@ -42,6 +42,8 @@ export interface Recognition {
   readonly servers: RegExp;
   /** Matches a script that starts such a server. One that runs another program of the image makes no node. */
   readonly starts?: RegExp;
+  /** Matches a script or a setting that makes one server follow another. */
+  readonly replicates?: RegExp;
   readonly portFrom?: Sources;
   readonly dataFrom?: Sources;
   /** Matches the folders in which its images keep their data. */

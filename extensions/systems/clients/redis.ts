@@ -164,11 +164,13 @@ type Settings = Pick<RedisOptions, 'wait' | 'sentinels' | 'sentinelPassword'>;
 /** A line of a configuration file, also where a script prints it. */
 const directive = (name: string) => new RegExp(String.raw`(?:^|["']|\\n)[ \t]*${name}[ \t]+["']?([^\s"'\\]+)`, 'm');
 
-const isSentinel = (service: ServiceView): boolean =>
-  service.words.some((word) => /^--sentinel$|(redis|valkey)-sentinel$/.test(word)) ||
-  (service.isLabelled(/sentinel/) &&
-    service.isLabelled(/redis|valkey|keydb|^sentinel/) &&
-    !service.mentions(/^--(replica|slave)of$/));
+function isSentinel(service: ServiceView): boolean {
+  if (service.words.some((word) => /^--sentinel$|(redis|valkey)-sentinel$/.test(word))) return true;
+  // The name alone may also be that of an application, or of a server in a project about Sentinel.
+  return /sentinel/.test(service.image)
+    ? !service.mentions(/^--(replica|slave)of$/)
+    : service.isLabelled(/sentinel/) && service.says(/sentinel[ \t]+monitor/i);
+}
 
 function isSharded(node: ServiceView): boolean {
   const isEnabled = node.setting(['--cluster-enabled', directive('cluster-enabled')])?.value === 'yes';
@@ -193,6 +195,7 @@ export const redis: Protocol<Settings> = {
   recognition: {
     servers: /redis|valkey|keydb/,
     starts: /(redis|redis-stack|valkey|keydb)-server/,
+    replicates: /replicaof|slaveof/i,
     portFrom: ['--port', 'REDIS_PORT_NUMBER', 'VALKEY_PORT_NUMBER', directive('port')],
     dataFrom: ['--dir'],
     dataFolders: /^\/var\/lib\/(redis|valkey)$/,

@@ -149,10 +149,15 @@ export async function s3Client(options: S3Options): Promise<Client> {
     write: (id: string, value = id) => change((gateway) => gateway.put(IDS + id, value)),
     read: async () => (await routes.read((server) => on(server).list(IDS))).map(({ name }) => name),
     readValue: async (id) => (await routes.read((server) => on(server).get(IDS + id)))?.bytes,
-    putKey: (key, value) => keys.changing(key, () => change((gateway) => gateway.put(KEYS + key, value))),
-    deleteKey: (key) => keys.changing(key, () => change((gateway) => gateway.delete(KEYS + key))),
+    putKey: (key, value) => keys.changing(key, value, () => change((gateway) => gateway.put(KEYS + key, value))),
+    deleteKey: (key) => keys.changing(key, undefined, () => change((gateway) => gateway.delete(KEYS + key))),
     readKeys: () =>
-      routes.read(async (server) => keys.valuesOf(await on(server).list(KEYS), (key) => on(server).get(KEYS + key))),
+      routes.read((server) =>
+        keys.valuesOf(
+          () => on(server).list(KEYS),
+          (key) => on(server).get(KEYS + key),
+        ),
+      ),
   };
   return adopted<Client>(options, {
     async prepare(waitMs) {

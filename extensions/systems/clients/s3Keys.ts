@@ -3,6 +3,8 @@
  * object is fetched again if it was written or its ETag has changed, and a few others are in turn.
  */
 
+import type { Answer } from '../stores/driver/store.ts';
+
 /** How many objects are fetched at once. */
 const FETCHES = 8;
 /** How many unchanged objects each read fetches again, in turn. */
@@ -30,33 +32,47 @@ interface Known {
 
 /**
  * Reads each key by GET, as an application does. The listing only tells which need not be fetched again: those that
- * were not written since, and are listed as they were found.
+ * were not written since, and are listed as they were found. An application also sees the listing, so a key that is
+ * still listed after its deletion was acknowledged counts as present.
  */
 export class KeyObjects {
   /** The key that was fetched longest ago comes first. */
   readonly #known = new Map<string, Known>();
   /** For each key that was ever written, how often a write has begun or ended. */
   readonly #changes = new Map<string, number>();
+  /** The value of each key's last acknowledged PUT. */
+  readonly #stored = new Map<string, string>();
+  /** The keys whose last write was an acknowledged deletion, with what they held. Each deletion is an object of its own. */
+  readonly #deleted = new Map<string, { readonly value: string }>();
 
-  /** Runs a write of a key. */
-  async changing<Reply>(key: string, write: () => Promise<Reply>): Promise<Reply> {
+  /** Runs a write of a key: a deletion if there is no value. */
+  async changing(key: string, value: string | undefined, write: () => Promise<Answer>): Promise<Answer> {
     this.#forget(key);
+    this.#deleted.delete(key);
     try {
-      return await write();
+      const answer = await write();
+      const former = this.#stored.get(key);
+      if (answer === 'ok' && value !== undefined) this.#stored.set(key, value);
+      else if (answer === 'ok' && former !== undefined) this.#deleted.set(key, { value: former });
+      return answer;
     } finally {
       this.#forget(key);
     }
   }
 
   /** The values of all keys that are listed or were written. */
-  async valuesOf(listed: readonly Listed[], fetch: Fetch): Promise<Readonly<Record<string, string>>> {
+  async valuesOf(list: () => Promise<readonly Listed[]>, fetch: Fetch): Promise<Readonly<Record<string, string>>> {
     for (const key of [...this.#known.keys()].slice(0, RECHECKS)) this.#known.delete(key);
-    const etags = new Map(listed.map(({ name, etag }) => [name, etag ?? 'none']));
+    const deleted = new Map(this.#deleted);
+    const etags = new Map((await list()).map(({ name, etag }) => [name, etag ?? 'none']));
     const waiting = new Set([...etags.keys(), ...this.#changes.keys()]).values();
     const values = new Map<string, string>();
     const fetchInTurn = async (): Promise<void> => {
       for (const key of waiting) {
-        const value = await this.#valueOf(key, etags.get(key), fetch);
+        // Only a deletion that ended before the listing began, and that no write has followed, must show in it.
+        const isStale = etags.has(key) && deleted.get(key) === this.#deleted.get(key);
+        const value =
+          (await this.#valueOf(key, etags.get(key), fetch)) ?? (isStale ? deleted.get(key)?.value : undefined);
         if (value !== undefined) values.set(key, value);
       }
     };

@@ -6,6 +6,7 @@
 import { messageOf } from '../../../fixtures/errors.ts';
 import { diskVolumeName } from './copy/rewrite.ts';
 import { Disks } from './disks.ts';
+import { persistently } from './engine/attempts.ts';
 import type { Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
 import { Shell } from './engine/shell.ts';
@@ -38,7 +39,7 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
       Labels: { ...lease.labels },
       HostConfig: { NetworkMode: 'none', ...settings },
     });
-    await container.start();
+    await persistently(() => container.start());
     return container;
   }
   async function tryDisk(): Promise<void> {
@@ -53,7 +54,7 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
   const [firewall, loopDevices, pause] = await Promise.all([
     obstacleTo('nftables in a container with NET_ADMIN', tryFirewall),
     obstacleTo('ext4 on loop devices in a container with SYS_ADMIN', tryDisk),
-    obstacleTo('pause of a container', async () => (await start({})).pause()),
+    obstacleTo('pause of a container', () => persistently(async () => (await start({})).pause())),
   ]);
   await lease.release();
   return { firewall, loopDevices, pause };

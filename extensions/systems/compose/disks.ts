@@ -6,6 +6,7 @@
 import { accessScript, diskVolumeName } from './copy/rewrite.ts';
 import type { Disk } from './copy/storage.ts';
 import { damageIn } from './damage.ts';
+import { persistently } from './engine/attempts.ts';
 import type { Docker } from './engine/connection.ts';
 import type { Lease } from './engine/engine.ts';
 import { DISKS_LABEL } from './engine/removal.ts';
@@ -70,14 +71,15 @@ async function startKeeper({ docker, lease, toolImage, onLoopDevices }: DiskOpti
     Tmpfs: { '/images': '' },
   };
   const withVolumes = { Binds: disks.map((disk) => `${diskVolumeName(lease.name, disk.volume)}:${pathOf(disk)}`) };
-  const keeper = await docker.createContainer({
+  const options = {
     name: `${lease.name}-disks`,
     Image: toolImage,
     Cmd: ['sleep', 'infinity'],
     Labels: { ...lease.labels, [DISKS_LABEL]: '' },
     HostConfig: { NetworkMode: 'none', ...(onLoopDevices ? withLoopDevices : withVolumes) },
-  });
-  await keeper.start();
+  };
+  const keeper = await persistently(() => docker.createContainer(options));
+  await persistently(() => keeper.start());
   return Shell.open(keeper);
 }
 
@@ -99,7 +101,9 @@ export class Disks {
   static async create(options: DiskOptions, disks: readonly Disk[]): Promise<Disks> {
     const { docker, lease, onLoopDevices, gigabytes } = options;
     const createVolume = ({ volume }: Disk, DriverOpts = {}) =>
-      docker.createVolume({ Name: diskVolumeName(lease.name, volume), Labels: { ...lease.labels }, DriverOpts });
+      persistently(() =>
+        docker.createVolume({ Name: diskVolumeName(lease.name, volume), Labels: { ...lease.labels }, DriverOpts }),
+      );
     if (!onLoopDevices) await Promise.all(disks.map((disk) => createVolume(disk)));
     const created = new Disks(options, disks, await startKeeper(options, disks));
     created.#createdAt = await created.shell.run('date +%s');

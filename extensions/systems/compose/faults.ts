@@ -6,6 +6,7 @@
 
 import type { Proof } from '../../host/powerLoss.ts';
 import type { MachineFaults, Store } from '../stores/driver/store.ts';
+import { memoryFoldersOf } from './copy/dataFolders.ts';
 import { cutLinks } from './firewall.ts';
 import type { Blueprint, Stack } from './stack.ts';
 
@@ -15,10 +16,10 @@ export type Faults = MachineFaults & Pick<Store, 'start' | 'stop' | 'freeze' | '
 /** Why each fault cannot be had, if it cannot. */
 function reasonsAgainst({ cluster, storage, obstacles }: Blueprint): Readonly<Record<string, string | undefined>> {
   const bare = cluster.nodes.filter((node) => !storage.disks.some((disk) => disk.node === node));
-  const noFolder =
-    bare.length === 0
-      ? undefined
-      : `no volume holds the data of ${bare.join(', ')}; name the folder under data in x-tabletproof`;
+  const why = bare.every((node) => memoryFoldersOf(cluster, node).length > 0)
+    ? `${bare.join(', ')} mount memory and no disk, and a crash empties that memory`
+    : `no volume holds the data of ${bare.join(', ')}; name the folder under data in x-tabletproof`;
+  const noFolder = bare.length === 0 ? undefined : why;
   const noDisks = noFolder ?? obstacles.loopDevices;
   return {
     freeze: obstacles.pause,
@@ -26,7 +27,7 @@ function reasonsAgainst({ cluster, storage, obstacles }: Blueprint): Readonly<Re
     power: noDisks,
     'disk-full': noDisks,
     corruption: noFolder,
-    'crash-points': 'it needs a driver whose servers run outside containers',
+    'crash-points': 'servers in containers cannot be recorded',
   };
 }
 

@@ -9,7 +9,8 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
-import { normalized } from './copy/dataFolders.ts';
+import { type ImageVolumes, isWithin, normalized, unmountedDataOf } from './copy/dataFolders.ts';
+import { persistently } from './engine/attempts.ts';
 import { accepting } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
 import type { Cluster } from './file/cluster.ts';
@@ -24,13 +25,13 @@ function announce(text: string): void {
 /** The images of a cluster's services. */
 export interface Images {
   readonly names: ReadonlyMap<string, string>;
-  /** The folders that each declares by `VOLUME`. */
-  readonly volumes: ReadonlyMap<string, readonly string[]>;
+  readonly volumes: ImageVolumes;
 }
 
 const dockerfile = fileURLToPath(new URL('./tools.Dockerfile', import.meta.url));
 
-const inspect = (engine: Engine, image: string) => engine.docker.getImage(image).inspect().catch(accepting(404));
+const inspect = (engine: Engine, image: string) =>
+  persistently(() => engine.docker.getImage(image).inspect()).catch(accepting(404));
 
 function failing(what: string): (error: unknown) => never {
   return (error) => {
@@ -108,7 +109,10 @@ export async function imagesOf(engine: Engine, cluster: Cluster): Promise<Images
       await pull(engine, cluster, name, service);
     }
     names.set(name, image);
-    volumes.set(name, Object.keys((await inspect(engine, image))?.Config.Volumes ?? {}).map(normalized));
+    const { Volumes, WorkingDir = '' } = (await inspect(engine, image))?.Config ?? {};
+    const declared = Object.keys(Volumes ?? {}).map(normalized);
+    const unmounted = cluster.nodes.includes(name) ? unmountedDataOf(cluster, name, WorkingDir) : [];
+    volumes.set(name, [...declared, ...unmounted.filter((path) => !declared.some((each) => isWithin(path, each)))]);
   }
   return { names, volumes };
 }

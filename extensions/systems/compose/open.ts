@@ -11,6 +11,7 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
 import { openClient } from './clients.ts';
+import { notesOn } from './copy/notes.ts';
 import { hasFixedSubnets } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
@@ -28,12 +29,12 @@ const SMALL_CLUSTER = { services: 5, jobs: 3 };
 /** How long one attempt to create the tables may be repeated by the client itself. */
 const PREPARE_MS = 1000;
 
+const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
+
 async function blueprintOf(target: string): Promise<Blueprint> {
   const cluster = clusterIn(await readComposeFiles(target));
   expectOrdinaryMounts(cluster);
-  await cluster.protocol.library
-    ?.load()
-    .catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
+  await cluster.protocol.library?.load().catch(asTargetError);
   const engine = await Engine.open();
   const images = await imagesOf(engine, cluster);
   const storage = storageFor(cluster, images.volumes);
@@ -56,6 +57,20 @@ function declarationsOf(cluster: Cluster) {
     ...(monotonicReads !== undefined && { monotonicReads }),
     ...(dynamicQuorum !== undefined && { dynamicQuorum }),
     ...(lazyRepair !== undefined && { lazyRepair }),
+  };
+}
+
+/** Why the driver may lack each optional member. Reports would otherwise advise adding it, which a compose file cannot. */
+function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
+  const client = `the client ${block.client}`;
+  return {
+    readNode: block.ownCopies === false ? 'ownCopies is false' : `${client} cannot read the copy of a single node`,
+    readValue: `${client} stores values only under keys`,
+    replace: 'notPromised names SC-11',
+    repair: 'list the commands under repair in x-tabletproof',
+    restoreQuorum: 'a compose file cannot say how an operator restores the quorum',
+    compact: 'a compose file cannot say how the log is discarded',
+    fullCopies: 'a compose file cannot say how full copies are counted',
   };
 }
 
@@ -101,8 +116,9 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
     ...faults,
     ...(assumedLeader !== undefined && watchingForFailover(stack, opened.client, assumedLeader, faults)),
     ...operatorOf(stack, opened),
+    unavailable: { ...lackingMembers(cluster), ...faults.unavailable },
     quorum,
-    notes: [...cluster.notes, ...storage.notes, ...notes],
+    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes],
     close: () => opened.client.close().then(() => stack.close()),
   };
 }
@@ -115,5 +131,5 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
  */
 export async function loadCompose(target: string): Promise<OpenSystem<Replicated>> {
   const blueprint = await blueprintOf(target);
-  return () => openCopy(blueprint);
+  return () => openCopy(blueprint).catch(asTargetError);
 }

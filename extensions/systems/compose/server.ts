@@ -5,6 +5,7 @@
  */
 
 import { isObject } from '../../../model/util/json.ts';
+import { persistently } from './engine/attempts.ts';
 import { accepting, type Container } from './engine/connection.ts';
 
 const RESTART_PAUSE_MS = 1000;
@@ -13,21 +14,24 @@ const NOT_MODIFIED = 304;
 
 /** What a server needs to know of its cluster. */
 export interface Supervision {
-  /** Whether the compose file has it restarted after this exit code. */
-  isRestarted(exitCode: number): boolean;
+  /** Whether the compose file has it restarted after this exit code, and after so many restarts. */
+  isRestarted(exitCode: number, restarts: number): boolean;
   /** Rejects if it must not be started. */
   beforeStart(): Promise<void>;
+  /** Runs its lifecycle hooks of one kind. A hook that fails must not reject. */
+  runHooks(kind: 'post_start' | 'pre_stop'): Promise<void>;
 }
 
 export class Server {
   /** The exit code, while it has ended by itself and nobody will start it again. */
   exitCode: number | undefined;
-  /** How often it has ended by itself and was started again. */
+  /** How often it has ended by itself and was started again, since the kit last started it. */
   restarts = 0;
   /** Gives the exit code of the present run. */
   #run: Promise<number | undefined> = Promise.resolve(undefined);
   #isWanted = true;
   #isFrozen = false;
+  #wasShutDown = false;
   #last: Promise<unknown> = Promise.resolve();
 
   private constructor(
@@ -37,7 +41,7 @@ export class Server {
 
   /** Takes over a container that Compose has started. */
   static async of(container: Container, supervision: Supervision): Promise<Server> {
-    if (supervision.isRestarted(1)) await container.update({ RestartPolicy: { Name: 'no' } });
+    if (supervision.isRestarted(1, 0)) await persistently(() => container.update({ RestartPolicy: { Name: 'no' } }));
     const server = new Server(container, supervision);
     server.#watch();
     return server;
@@ -48,16 +52,23 @@ export class Server {
     return this.#isWanted && !this.#isFrozen && this.exitCode === undefined;
   }
 
+  /** Only Compose runs `post_start`, so the hook is left out where the engine's restart policy would end a crash. */
   start(): Promise<void> {
     this.#isWanted = true;
-    return this.#inTurn(() => this.#launch());
+    return this.#inTurn(async () => {
+      const isByCompose = this.#wasShutDown || !this.supervision.isRestarted(KILLED, 0);
+      this.#wasShutDown = false;
+      this.restarts = 0;
+      await this.#launch();
+      if (isByCompose) await this.supervision.runHooks('post_start');
+    });
   }
 
   /** Kills it, also if it is frozen, and waits until it has ended. */
   kill(): Promise<void> {
     this.abandon();
     return this.#inTurn(async () => {
-      await this.#unlessEnded(this.container.kill());
+      await persistently(() => this.#unlessEnded(this.container.kill()));
       await this.#run;
     });
   }
@@ -66,23 +77,26 @@ export class Server {
   shutDown(): Promise<boolean> {
     this.abandon();
     return this.#inTurn(async () => {
-      await this.container.stop().catch(accepting(NOT_MODIFIED));
+      this.#wasShutDown = true;
+      await this.supervision.runHooks('pre_stop');
+      await persistently(() => this.container.stop()).catch(accepting(NOT_MODIFIED));
       return (await this.#run) !== KILLED;
     });
   }
 
   freeze(on: boolean): Promise<void> {
     this.#isFrozen = on;
-    return this.#inTurn(async () => {
+    const change = async () => {
       const { Running, Paused } = (await this.container.inspect()).State;
       if (Running && Paused !== on) await this.#unlessEnded(on ? this.container.pause() : this.container.unpause());
-    });
+    };
+    return this.#inTurn(() => persistently(change));
   }
 
   /** Removes it with its anonymous volumes. */
   async remove(): Promise<void> {
     await this.kill();
-    await this.container.remove({ v: true });
+    await persistently(() => this.container.remove({ v: true })).catch(accepting(404));
   }
 
   /** From now on its end is expected, and it is not started again. */
@@ -108,18 +122,18 @@ export class Server {
 
   async #launch(): Promise<void> {
     await this.supervision.beforeStart();
-    await this.container.start().catch(accepting(NOT_MODIFIED));
+    await persistently(() => this.container.start()).catch(accepting(NOT_MODIFIED));
     this.exitCode = undefined;
     this.#watch();
   }
 
   #watch(): void {
     const codeIn = (answer: unknown) => (isObject(answer) ? Number(answer.StatusCode) : undefined);
-    const run = this.container.wait().then(codeIn, () => undefined);
+    const run = persistently(() => this.container.wait()).then(codeIn, () => undefined);
     this.#run = run;
     void run.then((exitCode) => {
       if (exitCode === undefined || !this.#isWanted || this.#run !== run) return;
-      if (this.supervision.isRestarted(exitCode)) this.#restartSoon(run, exitCode);
+      if (this.supervision.isRestarted(exitCode, this.restarts)) this.#restartSoon(run, exitCode);
       else this.exitCode = exitCode;
     });
   }

@@ -3,15 +3,18 @@
  * node, reads their logs and removes them. It knows no database protocol.
  */
 
-import { buffer } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
 import type { Launch } from '../clients/protocol.ts';
+import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
+import { GATE, gatePorts } from './copy/gate.ts';
+import { missingFiles } from './copy/notes.ts';
 import {
-  GATE,
-  gatePorts,
+  diskVolumeName,
+  FILES,
   heldServices,
   holderOf,
   isRestarted,
@@ -21,8 +24,10 @@ import {
 } from './copy/rewrite.ts';
 import type { Storage } from './copy/storage.ts';
 import { Disks } from './disks.ts';
+import { persistently } from './engine/attempts.ts';
 import { accepting, type Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
+import { execute, textOf } from './engine/exec.ts';
 import { COPY_LABEL } from './engine/removal.ts';
 import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
@@ -35,6 +40,10 @@ import { Server } from './server.ts';
 const SERVICE_LABEL = 'com.docker.compose.service';
 const USUAL_DISK_GIGABYTES = 4;
 const TAIL_LINES = 300;
+/** What a second `docker compose up` may get past: a slow first start, or an error within the engine. */
+const MAY_PASS = /is unhealthy|error during connect|context deadline|timed? ?out|resource busy|try again/i;
+const UP_PAUSES_MS = [2000, 5000, 10_000, 20_000];
+const HOOK_MS = 20_000;
 
 /** All that the copies of a cluster have in common. */
 export interface Blueprint {
@@ -46,18 +55,12 @@ export interface Blueprint {
   readonly obstacles: Obstacles;
 }
 
-/** The text of what the engine has framed by streams, without passwords. */
-async function printed(frames: Buffer): Promise<string> {
-  const { outputText } = await import('../../host/containers/runtime.ts');
-  return withoutPasswords(outputText(frames));
-}
-
 export class Stack implements Resource {
   /** By the names of the client's endpoints, their ports on 127.0.0.1. */
   readonly ports: Record<string, number> = {};
   readonly holders: Holder[] = [];
   readonly #lease: Lease;
-  readonly #file: Rewritten;
+  #file: Rewritten = { services: {} };
   readonly #servers = new Map<string, Server>();
   /** The node of each address and name in the networks. */
   readonly #nodesByHost = new Map<string, string>();
@@ -68,11 +71,7 @@ export class Stack implements Resource {
   #closed: Promise<void> | undefined;
 
   constructor(readonly blueprint: Blueprint) {
-    const { cluster, storage, engine, images, toolImage, obstacles } = blueprint;
-    this.#lease = engine.lease();
-    const { name, labels } = this.#lease;
-    const hasFirewall = obstacles.firewall === undefined;
-    this.#file = rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall });
+    this.#lease = blueprint.engine.lease();
   }
 
   get isClosed(): boolean {
@@ -86,11 +85,15 @@ export class Stack implements Resource {
 
   /** Starts all services as `docker compose up` does, with their dependencies and health checks. */
   async start(): Promise<void> {
-    const { cluster, storage, engine, toolImage, obstacles } = this.blueprint;
+    const { cluster, storage, engine, images, toolImage, obstacles } = this.blueprint;
     const gigabytes = cluster.block.diskGigabytes ?? USUAL_DISK_GIGABYTES;
     const onLoopDevices = obstacles.loopDevices === undefined;
     const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes };
     this.#disks = await this.#make(() => Disks.create(options, storage.disks));
+    const { name, labels } = this.#lease;
+    const filesFolder = storage.files.length === 0 ? '' : await this.#make(() => this.#createFilesVolume());
+    const hasFirewall = obstacles.firewall === undefined;
+    this.#file = rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });
     await this.#up(this.#file);
     await Promise.all([
       this.#findPorts(),
@@ -129,28 +132,31 @@ export class Stack implements Resource {
       services.length === 0
         ? []
         : (await this.#list()).filter(({ service, isRunning }) => isRunning && services.includes(service));
-    await Promise.all(running.map(({ container }) => container.stop({ t: 0 }).catch(accepting(304))));
+    await Promise.all(
+      running.map(({ container }) => persistently(() => container.stop({ t: 0 })).catch(accepting(304))),
+    );
     const result = await work();
-    await Promise.all(running.map(({ container }) => container.start()));
+    await Promise.all(running.map(({ container }) => persistently(() => container.start()).catch(accepting(304))));
     return result;
   }
 
   /** @throws Error with the end of its output if the command fails. */
   async run({ service, run }: Command): Promise<void> {
-    const Cmd = typeof run === 'string' ? ['sh', '-ec', run] : [...run];
-    const exec = await (await this.#containerOf(service)).exec({ Cmd, AttachStdout: true, AttachStderr: true });
-    const output = await printed(await buffer(await exec.start({})));
-    const { ExitCode } = await exec.inspect();
-    if (ExitCode !== 0)
-      throw new Error(`a command in ${service} ended with exit code ${ExitCode}: ${output.trim().slice(-400)}`);
+    const command = typeof run === 'string' ? ['sh', '-ec', run] : run;
+    const { exitCode, output } = await execute(await this.#containerOf(service), { command });
+    if (exitCode === 0) return;
+    const said = withoutPasswords(output).trim().slice(-400);
+    throw new Error(`a command in ${service} ended with exit code ${exitCode}: ${said}`);
   }
 
   /** The end of the log of each of the user's services. */
   async logs(): Promise<readonly ProgramLog[]> {
     const own = (await this.#list()).filter(({ service }) => service in this.blueprint.cluster.project.services);
     const logs = own.map(async ({ service, container }) => {
-      const frames = await container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES });
-      return { name: service, text: await printed(frames) };
+      const frames = await persistently(() =>
+        container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES }),
+      );
+      return { name: service, text: withoutPasswords(await textOf(frames)) };
     });
     return (await Promise.all(logs)).sort((one, other) => one.name.localeCompare(other.name));
   }
@@ -178,16 +184,38 @@ export class Stack implements Resource {
   async #up(file: Rewritten, ...selection: readonly string[]): Promise<void> {
     const { engine, cluster } = this.blueprint;
     const handover = { name: this.#lease.name, file, folder: cluster.files.folder, signal: this.#closing.signal };
-    await this.#make(() => engine.compose(handover, 'up', '--detach', ...selection)).catch((error: unknown) => {
-      const said = withoutPasswords(messageOf(error)).replaceAll(`${this.#lease.name}-`, '');
-      const advice = /Pool overlaps/i.test(said) ? '. The file fixes a subnet that is in use; stop what has it' : '';
-      throw new Error(`Compose could not start the cluster: ${said}${advice}`);
-    });
+    for (const pauseMs of [...UP_PAUSES_MS, undefined]) {
+      try {
+        return await this.#make(() => engine.compose(handover, 'up', '--detach', ...selection));
+      } catch (error) {
+        if (pauseMs === undefined || !MAY_PASS.test(messageOf(error))) throw this.#explained(error);
+        await sleep(pauseMs, undefined, { signal: this.#closing.signal });
+      }
+    }
+  }
+
+  #explained(error: unknown): Error {
+    const said = withoutPasswords(messageOf(error)).replaceAll(`${this.#lease.name}-`, '');
+    const [missing] = missingFiles(this.blueprint.cluster);
+    // The engine's own words would name a volume of the kit's.
+    if (missing !== undefined && /mount/.test(said)) return new Error(missing.found);
+    const advice = /Pool overlaps/i.test(said) ? '. The file fixes a subnet that is in use; stop what has it' : '';
+    return new Error(`Compose could not start the cluster: ${said}${advice}`);
+  }
+
+  /** Gives its folder in the engine. */
+  async #createFilesVolume(): Promise<string> {
+    const { docker } = this.blueprint.engine;
+    const Name = diskVolumeName(this.#lease.name, FILES);
+    await persistently(() => docker.createVolume({ Name, Labels: { ...this.#lease.labels } }));
+    return (await persistently(() => docker.getVolume(Name).inspect())).Mountpoint;
   }
 
   async #list() {
     const { docker } = this.blueprint.engine;
-    const all = await docker.listContainers({ all: true, filters: { label: [`${COPY_LABEL}=${this.#lease.name}`] } });
+    const all = await persistently(() =>
+      docker.listContainers({ all: true, filters: { label: [`${COPY_LABEL}=${this.#lease.name}`] } }),
+    );
     return all.map(({ Id, Labels, State }) => ({
       service: Labels[SERVICE_LABEL] ?? '',
       container: docker.getContainer(Id),
@@ -203,15 +231,20 @@ export class Stack implements Resource {
 
   async #takeOver(node: string): Promise<void> {
     const service = this.blueprint.cluster.project.services[node] ?? {};
-    const server = await Server.of(await this.#containerOf(node), {
-      isRestarted: (exitCode) => isRestarted(service, exitCode),
+    const container = await this.#containerOf(node);
+    const server = await Server.of(container, {
+      isRestarted: (exitCode, restarts) => isRestarted(service, exitCode, restarts),
+      async runHooks(kind) {
+        for (const hook of service[kind] ?? []) await within(HOOK_MS, () => execute(container, hook));
+      },
       beforeStart: () => this.disks.expectPresent(),
     });
     this.#servers.set(node, server);
   }
 
   async #findPorts(): Promise<void> {
-    const { Ports } = (await (await this.#containerOf(GATE)).inspect()).NetworkSettings;
+    const gate = await this.#containerOf(GATE);
+    const { Ports } = (await persistently(() => gate.inspect())).NetworkSettings;
     for (const [{ name }, port] of gatePorts(this.blueprint.cluster))
       this.ports[name] = Number(Ports[`${port}/tcp`]?.[0]?.HostPort);
   }
@@ -219,7 +252,7 @@ export class Stack implements Resource {
   async #findNetwork(service: string): Promise<void> {
     const { cluster } = this.blueprint;
     const container = await this.#containerOf(holderOf(service));
-    const networks = Object.values((await container.inspect()).NetworkSettings.Networks);
+    const networks = Object.values((await persistently(() => container.inspect())).NetworkSettings.Networks);
     const node = cluster.block.sides?.[service] ?? service;
     const hardwareAddresses = networks.map(({ MacAddress }) => MacAddress);
     this.holders.push({ node, hardwareAddresses, shell: await Shell.open(container) });

@@ -1,7 +1,7 @@
 /** Waits until a new copy of a cluster serves: runs its setup, learns who leads, and creates the tables. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
-import type { Client } from '../clients/client.ts';
+import { type Client, NoRole } from '../clients/client.ts';
 import type { Command } from './file/block.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import type { Stack } from './stack.ts';
@@ -14,14 +14,14 @@ const MOST_RESTARTS = 30;
 const PAUSE_MS = 200;
 
 const REFUSED_LOGIN =
-  /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature/i;
+  /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature|requires authentication/i;
 
 /** An error that waiting will hardly cure. */
 class Lasting extends Error {}
 
 function classified(error: unknown): unknown {
   const message = messageOf(error);
-  if (/Redis Cluster/.test(message)) return new Lasting(message);
+  if (/Redis Cluster|is an arbiter/.test(message)) return new Lasting(message);
   if (error instanceof Lasting || !REFUSED_LOGIN.test(message)) return error;
   return new Lasting(`${message}. Check user, password and database in x-tabletproof`);
 }
@@ -59,9 +59,10 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
 /** Runs commands in order. Each waits until its service answers, if that is a node, and is repeated if it fails. */
 export async function runSetup(stack: Stack, client: Client, commands: readonly Command[]): Promise<void> {
   const { nodeEndpoints } = stack.blueprint.cluster;
-  // The command may be the one that creates the account.
+  // The command may be the one that creates the account, or gives the node its role.
+  const isAnswer = (error: unknown) => error instanceof NoRole || classified(error) instanceof Lasting;
   const answers = (node: string) =>
-    client.leads(node).catch((error: unknown) => classified(error) instanceof Lasting || Promise.reject(error));
+    client.leads(node).catch((error: unknown) => isAnswer(error) || Promise.reject(error));
   for (const command of commands) {
     const { service } = command;
     if (nodeEndpoints.some(({ name }) => name === service))
@@ -76,7 +77,8 @@ export async function runSetup(stack: Stack, client: Client, commands: readonly 
  * the tables were created may never get them.
  */
 export function soleLeader(stack: Stack, client: Client, declared: string | undefined): Promise<string> {
-  const nodes = stack.blueprint.cluster.nodeEndpoints.map(({ name }) => name);
+  const { protocol, nodeEndpoints } = stack.blueprint.cluster;
+  const nodes = nodeEndpoints.map(({ name }) => name);
   const ask = (node: string) =>
     client.leads(node).catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`)));
   return patiently(stack, 'the nodes do not form a cluster', async () => {
@@ -85,7 +87,8 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
     const [leader] = leaders;
     if (leader === undefined) throw new Error('no node takes writes');
     if (leaders.length > 1) {
-      const advice = 'Start replication under setup in x-tabletproof, or say `leader: any` if every node takes writes';
+      const orAny = protocol.leadership === 'primary' ? ', or say `leader: any` if every node takes writes' : '';
+      const advice = `Start replication under setup in x-tabletproof${orAny}`;
       throw new Lasting(`${leaders.join(' and ')} take writes and follow no other node. ${advice}`);
     }
     if (declared !== undefined && leader !== declared)

@@ -3,6 +3,7 @@
  * and closes it with all its processes.
  */
 
+import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Scope } from '../../host/processes/scope.ts';
@@ -99,8 +100,11 @@ export class Instance {
     const outcome = await watching(isOver, () => over.abort(), wait);
     try {
       if (outcome.is !== 'answered') {
-        const problems = [problemOf(outcome, performance.now() - beganMs), ...(await startupHints(scope))];
-        throw new DriverError('open', problems.join('; '));
+        const failure = new DriverError('open', problemOf(outcome, performance.now() - beganMs));
+        // The kit's own drivers word their errors for users who have written no driver.
+        const own = outcome.is === 'rejected' && outcome.error instanceof TargetError ? outcome.error : failure;
+        failure.message = scope.redact([own.message, ...(await startupHints(scope))].join('; '));
+        throw failure;
       }
       const { driver, kind } = validated(outcome.value);
       const aliases = aliasesFor(driver);

@@ -9,7 +9,7 @@ import type { Scope } from '../../host/processes/scope.ts';
 import { within } from '../history/run.ts';
 
 const READ_MS = 10_000;
-const most = { lines: 200, characters: 50_000, quoted: 160 };
+const most = { lines: 200, characters: 50_000, searched: 40, quoted: 300, servers: 2 };
 
 /** The end of each log that is not empty. Logs that cannot be read must not cost a finding, so they are left out. */
 export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
@@ -20,9 +20,43 @@ export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
   });
 }
 
-/** Why a new system may not have come up: the programs that have ended, or else the last line of each. */
+/** How servers mark an error: by a level, by MongoDB's severity, or by Redis's `#` with a word for a failure. */
+const ERROR =
+  /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b(error|fatal|panic):|\[(emerg|ALERT)\]|"(s|level)":\s*"(E|F|error|fatal|panic)"|\d # .*([Ee]rror|[Ff]ail|[Cc]an't|[Uu]nable|[Bb]ad )|Permission denied|No space left/;
+/** What only follows from another error, or from a crash that the kit has caused. */
+const AFTERMATH =
+  /Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins/;
+/** The times and process ids with which lines begin. */
+const STAMP = /^(\d+:[A-Z] \d+ \w+ \d+ |[\d-]{10}[ T]+)[\d:.,]+(Z|[+-][\d:]+| [A-Z]{3,4}(?= \[))?( \[\d+\]| \d+)? */;
+
+const quoted = (line: string): string => clip(line.replace(STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
+
+/** The last error near the end of a log. A line that only announces one, as Redis prints it, comes with those after it. */
+function lastErrorIn(text: string): string | undefined {
+  const lines = text.split('\n').slice(-most.searched);
+  const nth = lines.findLastIndex((line) => ERROR.test(line) && !AFTERMATH.test(line));
+  const isHeading = lines[nth]?.startsWith('***') === true;
+  return nth < 0 ? undefined : quoted(lines.slice(nth, nth + (isHeading ? 4 : 1)).join(' '));
+}
+
+/** The last error of each server that a finding names, since that often says why it does not recover. */
+export function errorsOfNamed(message: string, logs: readonly ProgramLog[] = []): readonly string[] {
+  const words = new Set(message.split(/[\s,;:()]+|'s\b/));
+  const errors = logs.flatMap(({ name, text }) => {
+    const error = words.has(name) ? lastErrorIn(text) : undefined;
+    return error === undefined || message.includes(error) ? [] : `the last error in the log of ${name} is: ${error}`;
+  });
+  return errors.slice(0, most.servers);
+}
+
+/** Why a new system may not have come up: the programs that have ended, or else all, each with its last error or line. */
 export async function startupHints(scope: Scope): Promise<readonly string[]> {
-  if (scope.crashes().length > 0) return scope.crashes();
-  const lastLine = (text: string): string => clip(text.slice(text.lastIndexOf('\n') + 1), most.quoted);
-  return (await logTails(scope)).map(({ name, text }) => `${name} printed last: ${lastLine(text)}`);
+  const ended = scope.exits();
+  const said = (await logTails(scope)).flatMap(({ name, text }) => {
+    const [error, last] = [lastErrorIn(text), quoted(text.slice(text.lastIndexOf('\n') + 1))];
+    const exit = ended.find(({ node }) => node === name);
+    if (ended.length > 0 && (exit === undefined || exit.text.includes(error ?? last))) return [];
+    return error === undefined ? `${name} printed last: ${last}` : `${name} printed: ${error}`;
+  });
+  return [...scope.crashes(), ...said];
 }

@@ -12,6 +12,7 @@ import type { Account } from '../history/journal.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import type { AnyKind, EarlierScenario, SystemScenario } from '../scenarios/kind.ts';
 import type { Played } from './instance.ts';
+import { errorsOfNamed } from './logs.ts';
 import type { Plan } from './plan.ts';
 
 /** How many chances a scenario gets to fail again, or to show its situation. */
@@ -41,10 +42,15 @@ export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
 }
 
 /** Only a scenario that has passed to its end shows situations. */
-export function checkedRun({ goals }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+export function checkedRun({ goals, offered }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
   const { events, steps, crashes, logs, account, played = [], before = [] } = run;
+  // A server's last error may say why it does not recover, but hardly why it has lost a write.
+  const withCauses = (message: string, lost: unknown): string => {
+    const told = [message, ...crashes].join('; ');
+    return [told, ...(lost === undefined && 'nodes' in offered ? errorsOfNamed(told, logs) : [])].join('; ');
+  };
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
-    ...{ ...violation, message: [message, ...(violation.steps ? [] : crashes)].join('; '), mustRecur: isLate },
+    ...{ ...violation, message: violation.steps ? message : withCauses(message, violation.lost), mustRecur: isLate },
     ...{
       events,
       logs,

@@ -7,7 +7,10 @@ import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup
 import type { Cluster } from '../file/cluster.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { clusterOf } from '../testing/projects.ts';
-import { GATE, holderOf, rewrite } from './rewrite.ts';
+import { unmountedDataOf } from './dataFolders.ts';
+import { GATE } from './gate.ts';
+import { missingFiles, notesOn } from './notes.ts';
+import { holderOf, isRestarted, rewrite } from './rewrite.ts';
 import { storageFor } from './storage.ts';
 
 const bind = (source: string, target: string, read_only = false): Mount => ({
@@ -19,7 +22,14 @@ const bind = (source: string, target: string, read_only = false): Mount => ({
 const volume = (source: string, target: string): Mount => ({ type: 'volume', source, target });
 
 function rewritten(cluster: Cluster) {
-  const copy = { name: 'copy', labels: { own: '1' }, images: new Map(), toolImage: 'tools', hasFirewall: true };
+  const copy = {
+    name: 'copy',
+    labels: { own: '1' },
+    images: new Map(),
+    toolImage: 'tools',
+    hasFirewall: true,
+    filesFolder: '/copies',
+  };
   return rewrite(cluster, storageFor(cluster, new Map()), copy);
 }
 
@@ -40,16 +50,19 @@ test('no container can write to a path of the host, or to a volume with a name o
     volume('archive', '/archive'),
   ];
   const file = rewritten(clusterOf({ a: { volumes }, b: { volumes: volumes.slice(1) } }));
-  const binds = Object.values(file.services).flatMap(
-    (service) => service.volumes?.filter(({ type }) => type === 'bind') ?? [],
-  );
-  expect(binds.map(({ target }) => target).sort()).toEqual(['/from/volume1', '/scripts', '/scripts']);
+  const mounts = Object.values(file.services).flatMap(({ volumes = [] }) => volumes);
+  const binds = mounts.filter(({ type, source }) => type === 'bind' && source !== '/copies/0');
+  expect(binds.map(({ target }) => target).sort()).toEqual(['/from/file0', '/from/volume1', '/scripts', '/scripts']);
   expect(binds.every(({ read_only }) => read_only)).toBe(true);
   expect(file.volumes).toEqual({
     disk1: { external: true, name: 'copy-disk1' },
+    files: { external: true, name: 'copy-files' },
     ...Object.fromEntries(['volume1', 'volume2', 'volume3'].map((name) => [name, { labels: { own: '1' } }])),
   });
-  expect(file.configs).toMatchObject({ 'tabletproof-file0': { content: 'precious' } });
+  expect(mounts.filter(({ target }) => target === '/etc/my.cnf')).toMatchObject([
+    { source: '/copies/0' },
+    { source: '/copies/0' },
+  ]);
 });
 
 test('a socket is refused, also behind a link or within a folder that is read-only', async () => {
@@ -67,6 +80,12 @@ test('a socket is refused, also behind a link or within a folder that is read-on
 test.each<[string, Service, object, readonly string[]]>([
   ['its own volume', { volumes: [volume('own', '/srv'), volume('common', '/archive')] }, {}, ['/srv']],
   ['the folder of an option', { command: ['--datadir=/x/db'], volumes: [bind('/nowhere', '/x')] }, {}, ['/x']],
+  [
+    'a folder for its log that starts empty',
+    { volumes: [volume('own', '/srv'), bind('/nowhere', '/wal')] },
+    {},
+    ['/srv', '/wal'],
+  ],
   ["the image's volume", {}, {}, ['/image']],
   ['what the block says', { volumes: [volume('own', '/srv')] }, { data: { a: '/elsewhere/' } }, ['/elsewhere']],
   ['never a tmpfs', { tmpfs: ['/image:size=1g'] }, { data: '/image' }, []],
@@ -79,9 +98,64 @@ test.each<[string, Service, object, readonly string[]]>([
   expect(disks.filter(({ node }) => node === 'a').map(({ folder }) => folder)).toEqual(expected);
 });
 
-test('nodes that share a data folder get a disk each, and a helper gets the disk of its node', () => {
+test.each([
+  ['a volume', volume('one', '/data'), volume('one', '/data')],
+  ['a folder', bind('/nowhere', '/data'), bind('/nowhere', '/data')],
+  ['two volumes with one name', volume('one', '/data'), volume('other', '/data')],
+])('nodes that keep their data in %s are refused, unless each has a folder in it', (_, ofA, ofB) => {
+  const volumes = { one: { name: 'same' }, other: { name: 'same' } };
+  const storageWith = (command: readonly string[]) =>
+    storageFor(clusterOf({ a: { volumes: [ofA] }, b: { volumes: [ofB], command } }, {}, { volumes }), new Map());
+  expect(() => storageWith([])).toThrow(/compose.yaml:\d+:\d+: a, b mount the same files at \/data/);
+  expect(storageWith(['--datadir=/data/b']).disks).toHaveLength(2);
+});
+
+test('a volume in memory stays in memory, and one of another driver is named', () => {
+  const driver_opts = { type: 'tmpfs', device: 'tmpfs', o: 'size=1m' };
+  const services = { a: { volumes: [volume('memory', '/data')] }, b: { volumes: [volume('remote', '/data')] } };
+  const volumes = { memory: { driver_opts }, remote: { driver_opts: { type: 'nfs', device: ':/export' } } };
+  const cluster = clusterOf(services, { data: '/data' }, { volumes });
+  const storage = storageFor(cluster, new Map());
+  expect(storage.disks).toMatchObject([{ node: 'b' }]);
+  expect(rewritten(cluster).volumes).toMatchObject({ volume1: { driver_opts } });
+  expect(notesOn(cluster, storage)).toContain('The volume remote was a local one, and not of nfs.');
+});
+
+test("a volume that stands for the host's memory is refused", () => {
+  const volumes = { fast: { driver_opts: { type: 'none', o: 'bind', device: '/dev/shm/db' } } };
+  const cluster = clusterOf({ a: { volumes: [volume('fast', '/data')] } }, {}, { volumes });
+  expect(() => storageFor(cluster, new Map())).toThrow("lies in the host's memory, at /dev/shm/db");
+});
+
+test('data that lies beside the volume gets a disk, and the verdict says that no volume holds it', () => {
+  const a = { command: ['etcd', '--name', 'm1'], volumes: [volume('own', '/store')] };
+  const cluster = clusterOf({ a }, { client: 'etcd', nodes: ['a'] });
+  const storage = storageFor(cluster, new Map([['a', unmountedDataOf(cluster, 'a', '/var/lib/etcd')]]));
+  expect(notesOn(cluster, storage).join(' ')).toContain('mounts no volume at /var/lib/etcd/m1.etcd of a');
+  expect(unmountedDataOf(cluster, 'a', '/store')).toEqual([]);
+});
+
+test('a mounted file that does not exist is named, and a missing folder is not', () => {
+  const front = { volumes: [bind('/absent/nginx.conf', '/etc/nginx/nginx.conf', true), bind('/absent/d', '/conf.d')] };
+  expect(missingFiles(clusterOf({ front }))).toMatchObject([{ found: expect.stringContaining('absent/nginx.conf') }]);
+});
+
+test('a restart policy gives up when the file says so', () => {
+  expect([1, 2].map((restarts) => isRestarted({ restart: 'on-failure:2' }, 1, restarts))).toEqual([true, false]);
+  expect(rewritten(clusterOf({ app: { restart: 'on-failure:2' } })).services.app?.restart).toBe('on-failure:2');
+});
+
+test.each([
+  [['10.77.0.11', '10.77.0.12'], { subnet: '10.77.0.0/24', gateway: '10.77.0.1' }],
+  [['10.77.0.1', '10.77.2.1'], { subnet: '10.77.0.0/22', gateway: '10.77.0.2' }],
+])('an external network with the addresses %j gets a subnet', (addresses, subnet) => {
+  const [a = {}, b = {}] = addresses.map((ipv4_address) => ({ networks: { lab: { ipv4_address } } }));
+  const { networks } = rewritten(clusterOf({ a, b }, {}, { networks: { lab: {} } }));
+  expect(networks).toMatchObject({ lab: { ipam: { config: [subnet] } } });
+});
+
+test('a helper gets the disk of its node', () => {
   const shared = { volumes: [bind('/nowhere', '/data')] };
-  expect(storageFor(clusterOf({ a: shared, b: shared }), new Map()).disks).toHaveLength(2);
   const { disks } = storageFor(clusterOf({ a: shared, init: { volumes: [bind('/nowhere', '/a')] } }), new Map());
   expect(disks).toMatchObject([{ node: 'a', sharers: ['init'] }]);
 });

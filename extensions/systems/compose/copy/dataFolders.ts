@@ -1,25 +1,32 @@
 /** Decides which folders in a node's container hold its data, and so get a disk that can lose power. */
 import { readdirSync } from 'node:fs';
+import { posix } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Block } from '../file/block.ts';
 import type { Cluster } from '../file/cluster.ts';
 import { holdsData } from '../file/conventions.ts';
 import { statOf } from '../file/hostPaths.ts';
-import type { Mount } from '../file/project.ts';
+import type { Mount, Project } from '../file/project.ts';
 import { viewOf } from '../file/view.ts';
+import { boundFolder, memoryOptions } from './volumes.ts';
 
-/** The folders that each service's image declares by `VOLUME`. */
+/** The folders that each service's image declares by `VOLUME`, or in which its server keeps its data unasked. */
 export type ImageVolumes = ReadonlyMap<string, readonly string[]>;
 
 /** Mounts with the same key show the same files. An anonymous volume has none. */
-export function sourceKey({ type, source, volume }: Mount): string | undefined {
-  return source === undefined ? undefined : `${type}:${source}:${volume?.subpath ?? ''}`;
+export function sourceKey(project: Project, mount: Mount): string | undefined {
+  const { type, source, volume } = mount;
+  if (source === undefined) return undefined;
+  // Two volumes of a file may stand for one of the engine, or for one folder.
+  const place = type === 'volume' ? (boundFolder(project, mount) ?? project.volumes?.[source]?.name ?? source) : source;
+  return `${type}:${place}:${volume?.subpath ?? ''}`;
 }
 
 /** A path in a container without a slash at its end. */
 export const normalized = (path: string): string => path.replace(/(?<=.)\/+$/, '');
 
-const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
+/** Whether a path is this folder, or lies below it. */
+export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
 
 function declaredFor({ data }: Block, node: string): readonly string[] {
   const given = isObject(data) ? data[node] : data;
@@ -53,32 +60,52 @@ export function isForData(
   );
 }
 
+/** The folders of a node that lie in memory. */
+export function memoryFoldersOf({ project }: Cluster, node: string): readonly string[] {
+  const { volumes = [], tmpfs = [] } = project.services[node] ?? {};
+  const mounts = volumes.filter((mount) => mount.type === 'tmpfs' || memoryOptions(project, mount) !== undefined);
+  return [...mounts.map(({ target }) => target), ...tmpfs.map((each) => each.replace(/:.*/, ''))].map(normalized);
+}
+
+/** The folder that a node's settings give its server for the data, or else the one that it takes unasked. */
+export function serverFolderOf({ project, protocol: { recognition } }: Cluster, node: string): string | undefined {
+  const view = viewOf(project, node);
+  return view.setting(recognition.dataFrom)?.value ?? recognition.presetData?.(view);
+}
+
+/** Where a node's server keeps its data below the working folder of its container, unless a mount holds that. */
+export function unmountedDataOf(cluster: Cluster, node: string, workingFolder: string): readonly string[] {
+  const { volumes = [], working_dir } = cluster.project.services[node] ?? {};
+  const given = serverFolderOf(cluster, node) ?? '/';
+  const folder = posix.resolve('/', typeof working_dir === 'string' ? working_dir : workingFolder, given);
+  const covered = [...volumes.map(({ target }) => normalized(target)), ...memoryFoldersOf(cluster, node)];
+  return given.startsWith('/') || folder === '/' || covered.some((each) => isWithin(folder, each)) ? [] : [folder];
+}
+
 /** The data folders of a node: those of the block, or else its volumes and the mounts at usual places. */
 export function dataFoldersOf(cluster: Cluster, node: string, images: ImageVolumes): readonly string[] {
   const { project, nodes, block } = cluster;
-  const { volumes: mounts = [], tmpfs = [] } = project.services[node] ?? {};
+  const { volumes: mounts = [] } = project.services[node] ?? {};
   const ofOtherNodes = nodes
     .flatMap((other) => (other === node ? [] : (project.services[other]?.volumes ?? [])))
-    .map(sourceKey);
-  const isOwn = (mount: Mount) => sourceKey(mount) === undefined || !ofOtherNodes.includes(sourceKey(mount));
+    .flatMap((mount) => sourceKey(project, mount) ?? []);
+  const isOwn = (mount: Mount) => !ofOtherNodes.includes(sourceKey(project, mount) ?? '');
   const isData = (folder: string) => isForData(cluster, node, images, folder);
   const targetsOf = (some: readonly Mount[]) => some.map(({ target }) => normalized(target));
 
-  const folders = mounts.filter(isWritableFolder);
+  // A disk in place of memory would keep what the real cluster loses.
+  const inMemory = memoryFoldersOf(cluster, node);
+  const folders = mounts.filter((mount) => isWritableFolder(mount) && !inMemory.includes(normalized(mount.target)));
+  // Any folder that starts empty may get data, such as a write-ahead log, which must not outlive a power loss unsynced.
+  const startsEmpty = ({ type, source = '', target }: Mount) =>
+    type === 'volume' || (isEmptyOrMissing(source) && !/conf|initdb|^\/etc\/|\.\w+$/.test(target));
   const mounted = targetsOf(
-    folders.filter((mount) => isData(normalized(mount.target)) || (mount.type === 'volume' && isOwn(mount))),
+    folders.filter((mount) => isData(normalized(mount.target)) || (startsEmpty(mount) && isOwn(mount))),
   );
-  const inMemory = [
-    ...targetsOf(mounts.filter(({ type }) => type === 'tmpfs')),
-    ...tmpfs.map((each) => each.replace(/:.*/, '')),
-  ];
-  // A disk in place of a tmpfs would keep what the real cluster loses.
   const declared = declaredFor(block, node).filter((folder) => !inMemory.some((each) => isWithin(folder, each)));
   if (declared.length > 0)
     return [...new Set([...declared, ...mounted.filter((path) => declared.some((folder) => isWithin(path, folder)))])];
 
   const covered = [...targetsOf(mounts), ...inMemory];
-  const found = [...mounted, ...(images.get(node) ?? []).filter((path) => isData(path) && !covered.includes(path))];
-  if (found.length > 0) return found;
-  return targetsOf(folders.filter((mount) => isOwn(mount) && isEmptyOrMissing(mount.source ?? '')));
+  return [...mounted, ...(images.get(node) ?? []).filter((path) => isData(path) && !covered.includes(path))];
 }

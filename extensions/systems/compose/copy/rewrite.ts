@@ -3,18 +3,27 @@
  * in it has a name that something of the user's could have. It adds three sorts of service:
  *
  * - A holder owns the network of each node. The node's address, names and firewall thus outlive a crash, as a machine's do.
- * - The gate relays ports on 127.0.0.1 to the services, since Docker publishes no port of a closed network.
- * - The copier fills the volumes that replace folders of the host, before any other service starts.
+ * - The gate relays ports on 127.0.0.1 to the services.
+ * - The copier fills the volumes that replace folders and files of the host, before any other service starts.
  */
-import type { Cluster, Endpoint } from '../file/cluster.ts';
-import { type Attachment, mapValues, type Network, type Service, type Settings, without } from '../file/project.ts';
-import { ipv4Subnets, withAllAddresses } from './addresses.ts';
-import type { Access, Storage, Volume } from './storage.ts';
+import type { Cluster } from '../file/cluster.ts';
+import {
+  type Attachment,
+  type Mount,
+  mapValues,
+  type Network,
+  type Service,
+  type Settings,
+  without,
+} from '../file/project.ts';
+import { ipv4Subnets, networksOf, withAllAddresses } from './addresses.ts';
+import { GATE, gate, namesByNetwork } from './gate.ts';
+import type { Access, Storage } from './storage.ts';
 
-export const GATE = 'tabletproof-gate';
 const COPIER = 'tabletproof-copier';
 const OUTER_NETWORK = 'tabletproof-outer';
-const FIRST_GATE_PORT = 10_000;
+/** The volume with the copies of single files. */
+export const FILES = 'files';
 
 /** What differs between two copies of a cluster, or depends on the engine. */
 export interface Copy {
@@ -26,6 +35,8 @@ export interface Copy {
   /** The kit's own image. */
   readonly toolImage: string;
   readonly hasFirewall: boolean;
+  /** Where the engine keeps the volume `FILES`. */
+  readonly filesFolder: string;
 }
 
 /** A compose file, ready for JSON. */
@@ -50,15 +61,17 @@ export function heldServices({ nodes, block }: Cluster): readonly string[] {
   return [...nodes, ...Object.keys(block.sides ?? {})];
 }
 
-/** Each endpoint of the client, with the port of the gate that leads to it. */
-export function gatePorts({ nodeEndpoints, entry, locators }: Cluster): readonly (readonly [Endpoint, number])[] {
-  return [...nodeEndpoints, ...entry, ...locators].map((endpoint, nth) => [endpoint, FIRST_GATE_PORT + nth]);
+/** After how many restarts the file has its engine give up on a service, if it ever does. */
+function mostRestarts({ restart = '', deploy }: Service): number | undefined {
+  return deploy?.restart_policy?.max_attempts || Number(restart.split(':')[1]) || undefined;
 }
 
-/** Whether the file has its engine start a service again that has ended with this exit code. */
-export function isRestarted({ restart, deploy }: Service, exitCode: number): boolean {
+/** Whether the file has its engine start a service again that has ended with this exit code, after so many restarts. */
+export function isRestarted(service: Service, exitCode: number, restarts = 0): boolean {
+  const { restart, deploy } = service;
   const policy = deploy?.restart_policy ? (deploy.restart_policy.condition ?? 'any') : (restart ?? 'no');
-  return policy.startsWith('on-failure') ? exitCode !== 0 : !['no', 'none'].includes(policy);
+  if (!policy.startsWith('on-failure')) return !['no', 'none'].includes(policy);
+  return exitCode !== 0 && restarts < (mostRestarts(service) ?? Number.POSITIVE_INFINITY);
 }
 
 /** All names by which other services may reach a service. */
@@ -77,7 +90,7 @@ export function namesOf({ project }: Cluster, name: string): readonly string[] {
 
 /** Whether the file fixes addresses, so that only one copy of it can run at a time. */
 export function hasFixedSubnets({ project }: Cluster): boolean {
-  return Object.values(project.networks ?? {}).some((network) => ipv4Subnets(network).length > 0);
+  return Object.values(networksOf(project)).some((network) => ipv4Subnets(network).length > 0);
 }
 
 /** Without an address on the bridge, the host itself is out of reach too. */
@@ -92,8 +105,8 @@ function networkingOf(cluster: Cluster, name: string, { network_mode: mode, netw
     const owner = mode.slice('service:'.length);
     return { network_mode: `service:${heldServices(cluster).includes(owner) ? holderOf(owner) : owner}` };
   }
-  const attach = (joined: Attachment | null): Attachment => ({
-    aliases: namesOf(cluster, name),
+  const attach = (joined: Attachment | null, network: string): Attachment => ({
+    aliases: [...namesOf(cluster, name), namesByNetwork(cluster, name).get(network) ?? []].flat(),
     ...(joined?.ipv4_address !== undefined && { ipv4_address: joined.ipv4_address }),
   });
   // Docker would pass unknown names on to the host's resolver. This address is the container itself.
@@ -108,28 +121,25 @@ const commonSettings = ({ labels }: Copy): Service => ({
 
 const permissionsOf = ({ mode }: Access): string => (mode & 0o7777).toString(8).padStart(4, '0');
 
+/**
+ * The copy of a file is mounted as the original is, so that services share it, and none can rename another file over it.
+ * Compose must not look for it, since the copier makes it only after the containers were created.
+ */
+function copiedFile({ source, ...mount }: Mount, { filesFolder }: Copy): Mount & Settings {
+  return { ...mount, type: 'bind', source: `${filesFolder}/${source}`, bind: { create_host_path: true } };
+}
+
 function confined(cluster: Cluster, storage: Storage, copy: Copy, name: string, service: Service): Service {
-  const copiedFiles = storage.files.flatMap(({ service: owner, target, access }, nth) => {
-    const grant = {
-      source: `tabletproof-file${nth}`,
-      target,
-      uid: `${access.uid}`,
-      gid: `${access.gid}`,
-      mode: access.mode & 0o777,
-    };
-    return owner === name ? [grant] : [];
-  });
-  const hasCopier = storage.volumes.some(({ replaces }) => replaces !== undefined);
+  const hasCopier = storage.files.length > 0 || storage.volumes.some(({ replaces }) => replaces !== undefined);
   return {
     ...without(service, [...droppedKeys, 'networks', 'network_mode']),
     ...commonSettings(copy),
     ...networkingOf(cluster, name, service),
     image: copy.images.get(name) ?? '',
     // With `always`, a container that was left behind would come back with the engine.
-    restart: isRestarted(service, 1) ? 'on-failure' : 'no',
+    restart: isRestarted(service, 1) ? ['on-failure', mostRestarts(service) ?? []].flat().join(':') : 'no',
     deploy: { resources: service.deploy?.resources ?? {} },
-    volumes: storage.mountsOf(name),
-    configs: [...(service.configs ?? []), ...copiedFiles],
+    volumes: storage.mountsOf(name).map((mount) => (mount.type === 'file' ? copiedFile(mount, copy) : mount)),
     depends_on: {
       ...service.depends_on,
       ...(hasCopier && { [COPIER]: { condition: 'service_completed_successfully' } }),
@@ -155,31 +165,13 @@ function withHolder(name: string, service: Service, copy: Copy): Record<string, 
   };
 }
 
-function gate(cluster: Cluster, copy: Copy, networks: readonly string[]): Service {
-  const relays = gatePorts(cluster).map(
-    ([{ service, port }, own]) =>
-      `socat -b65536 TCP4-LISTEN:${own},fork,reuseaddr,nodelay,backlog=256 TCP4:${service}:${port},nodelay &`,
-  );
-  return {
-    ...commonSettings(copy),
-    image: copy.toolImage,
-    command: ['sh', '-c', `${relays.join(' ')} wait`],
-    user: 'nobody',
-    cap_drop: ['ALL'],
-    sysctls: { 'net.ipv4.ip_forward': '0' },
-    dns: ['127.0.0.1'],
-    networks: Object.fromEntries([OUTER_NETWORK, ...networks].map((network) => [network, null])),
-    ports: gatePorts(cluster).map(([, target]) => ({ target, host_ip: '127.0.0.1' })),
-  };
-}
-
 /** Gives a folder the owner and permissions of the one that it replaces. One that replaces none is open to any user. */
 export function accessScript(folder: string, access: Access | undefined): string {
   if (access === undefined) return `chmod 777 ${folder}`;
   return `chown ${access.uid}:${access.gid} ${folder}; chmod ${permissionsOf(access)} ${folder}`;
 }
 
-function copier(volumes: readonly Volume[], copy: Copy): Record<string, Service> {
+function copier({ volumes, files }: Storage, copy: Copy): Record<string, Service> {
   const replacing = volumes.flatMap(({ volume, replaces }) => (replaces ? [{ volume, ...replaces }] : []));
   const copied = replacing.filter(({ isCopied }) => isCopied);
   const steps = replacing.map(({ volume, access, isCopied }) =>
@@ -188,21 +180,28 @@ function copier(volumes: readonly Volume[], copy: Copy): Record<string, Service>
   const service: Service = {
     ...commonSettings(copy),
     image: copy.toolImage,
-    command: ['sh', '-ec', steps.join('; ')],
+    command: [
+      'sh',
+      '-ec',
+      [...steps, ...files.map((_, nth) => `cp -a /from/file${nth} /to/${FILES}/${nth}`)].join('; '),
+    ],
     network_mode: 'none',
     volumes: [
       ...replacing.map(({ volume }) => ({ type: 'volume', source: volume, target: `/to/${volume}` })),
       ...copied.map(({ volume, path }) => ({ type: 'bind', source: path, target: `/from/${volume}`, read_only: true })),
+      ...(files.length === 0 ? [] : [{ type: 'volume', source: FILES, target: `/to/${FILES}` }]),
+      ...files.map((path, nth) => ({ type: 'bind', source: path, target: `/from/file${nth}`, read_only: true })),
     ],
   };
-  return replacing.length === 0 ? {} : { [COPIER]: service };
+  return replacing.length + files.length === 0 ? {} : { [COPIER]: service };
 }
 
-/** The compose file of one copy of a cluster. The volumes of its disks must exist already. */
+/** The compose file of one copy of a cluster. The volumes of its disks and files must exist already. */
 export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritten {
   const { project } = cluster;
   const { labels } = copy;
-  const services: Record<string, Service> = copier(storage.volumes, copy);
+  const networks = networksOf(project);
+  const services: Record<string, Service> = copier(storage, copy);
   for (const [name, given] of Object.entries(project.services)) {
     const service = confined(cluster, storage, copy, name, given);
     Object.assign(
@@ -211,25 +210,24 @@ export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritt
     );
   }
   const joined = [...new Set(Object.values(services).flatMap(({ networks = {} }) => Object.keys(networks)))];
+  const relay = { ...commonSettings(copy), image: copy.toolImage, ...gate(cluster, [OUTER_NETWORK, ...joined]) };
+  const existing = [...storage.disks.map(({ volume }) => volume), ...(storage.files.length > 0 ? [FILES] : [])];
   const outer = {
     driver_opts: { 'com.docker.network.bridge.enable_ip_masquerade': 'false' },
     enable_ipv6: false,
     labels,
   };
   return {
-    services: withAllAddresses({ ...services, [GATE]: gate(cluster, copy, joined) }, project.networks ?? {}),
+    services: withAllAddresses({ ...services, [GATE]: relay }, networks),
     networks: {
-      ...Object.fromEntries(joined.map((name) => [name, closedNetwork(project.networks?.[name] ?? {}, copy)])),
+      ...Object.fromEntries(joined.map((name) => [name, closedNetwork(networks[name] ?? {}, copy)])),
       [OUTER_NETWORK]: outer,
     },
     volumes: Object.fromEntries([
-      ...storage.disks.map(({ volume }) => [volume, { external: true, name: diskVolumeName(copy.name, volume) }]),
-      ...storage.volumes.map(({ volume }) => [volume, { labels }]),
+      ...existing.map((volume) => [volume, { external: true, name: diskVolumeName(copy.name, volume) }]),
+      ...storage.volumes.map(({ volume, memory }) => [volume, { labels, ...(memory && { driver_opts: memory }) }]),
     ]),
-    configs: {
-      ...project.configs,
-      ...Object.fromEntries(storage.files.map(({ content }, nth) => [`tabletproof-file${nth}`, { content }])),
-    },
+    configs: project.configs ?? {},
     secrets: project.secrets ?? {},
   };
 }

@@ -3,22 +3,31 @@
  * container can write to anything that existed before:
  *
  * - A data folder of a node gets an empty disk.
+ * - A volume in memory becomes a new one in memory.
  * - Any other volume, and a data folder of another service, becomes a new, empty volume.
- * - Any other writable folder or text file of the host is copied.
+ * - Any other writable folder or file of the host is copied.
  * - The rest is mounted read-only, unless it leads to a socket or a device.
  */
 
 import type { Stats } from 'node:fs';
-import { relative } from 'node:path';
+import { posix } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import type { Cluster } from '../file/cluster.ts';
 import { isSystemPath, specialKind, statOf, survey } from '../file/hostPaths.ts';
-import { smallText } from '../file/mounted.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { errorOf } from '../file/read.ts';
 import { refusal } from '../file/safety.ts';
-import { dataFoldersOf, type ImageVolumes, isForData, normalized, sourceKey } from './dataFolders.ts';
+import {
+  dataFoldersOf,
+  type ImageVolumes,
+  isForData,
+  isWithin,
+  normalized,
+  serverFolderOf,
+  sourceKey,
+} from './dataFolders.ts';
+import { boundFolder, memoryOptions } from './volumes.ts';
 
 const LARGEST_COPY_MB = 256;
 
@@ -42,14 +51,8 @@ export interface Volume {
   readonly volume: string;
   /** The host's folder that it replaces, and whether it starts with a copy of that. */
   readonly replaces?: { readonly path: string; readonly access: Access | undefined; readonly isCopied: boolean };
-}
-
-/** A file of the host, of which a container gets a copy. */
-export interface CopiedFile {
-  readonly service: string;
-  readonly target: string;
-  readonly content: string;
-  readonly access: Access;
+  /** The options with which it lies in memory. */
+  readonly memory?: Readonly<Record<string, string>>;
 }
 
 /** A path of the host that no container may have. Its message follows the path in a sentence. */
@@ -72,7 +75,8 @@ function pathFlaw(service: string, key: string, path: string, error: unknown): F
 /** The mounts of a cluster's copy. */
 export class Storage {
   readonly disks: Disk[] = [];
-  readonly files: CopiedFile[] = [];
+  /** The files of the host that are copied. A mount of the type `file` has the index of one as its source. */
+  readonly files: string[] = [];
   readonly flaws: Flaw[] = [];
   readonly #mounts = new Map<string, readonly Mount[]>();
   readonly #volumes = new Map<string, Volume>();
@@ -84,6 +88,7 @@ export class Storage {
     private readonly images: ImageVolumes,
   ) {
     for (const node of cluster.nodes) this.#guarded(node, '', () => this.#addDisks(node));
+    for (const disks of this.#disksBySource.values()) this.#expectApart(disks);
     for (const [name, service] of Object.entries(cluster.project.services)) {
       this.#mounts.set(name, this.#mountsFor(name, service));
       this.#checkGrantedFiles(name, service);
@@ -94,24 +99,6 @@ export class Storage {
     return [...this.#volumes.values()];
   }
 
-  /** What the user should know of where the data lies. */
-  get notes(): readonly string[] {
-    const { nodes, files } = this.cluster;
-    const foldersOf = (node: string) =>
-      this.disks.flatMap((disk) => (disk.node === node ? disk.folder : [])).join(', ');
-    const places = [...new Set(nodes.map(foldersOf))].filter((folders) => folders !== '');
-    const described = places.map(
-      (folders) => `${folders} of ${nodes.filter((node) => foldersOf(node) === folders).join(', ')}`,
-    );
-    const copied = this.volumes.flatMap(({ replaces }) =>
-      replaces?.isCopied ? relative(files.folder, replaces.path) || '.' : [],
-    );
-    return [
-      ...(places.length > 0 ? [`New, empty disks held ${described.join('; ')}.`] : []),
-      ...(copied.length > 0 ? [`The containers got copies of the folders ${copied.join(', ')}.`] : []),
-    ];
-  }
-
   mountsOf(service: string): readonly Mount[] {
     return this.#mounts.get(service) ?? [];
   }
@@ -120,12 +107,33 @@ export class Storage {
     const mounts = this.cluster.project.services[node]?.volumes ?? [];
     for (const folder of dataFoldersOf(this.cluster, node, this.images)) {
       const mount = mounts.find(({ target }) => normalized(target) === folder);
+      const bound = mount && boundFolder(this.cluster.project, mount);
+      if (bound !== undefined && /^\/(dev\/shm|run)(\/|$)/.test(bound))
+        throw new UnsafePath(`lies in the host's memory, at ${bound}`);
       const access = mount?.type === 'bind' ? statOf(mount.source ?? '') : undefined;
       const disk = { volume: `disk${this.disks.length + 1}`, node, folder, access, sharers: [] };
       this.disks.push(disk);
-      const key = mount && sourceKey(mount);
+      const key = mount && this.#keyOf(mount);
       if (key !== undefined) this.#disksBySource.set(key, [...(this.#disksBySource.get(key) ?? []), disk]);
     }
+  }
+
+  /** Nodes with one volume get a disk each only if each has a folder of its own in it. Else they overwrite each other. */
+  #expectApart(disks: readonly Disk[]): void {
+    const places = disks.map(({ node, folder }) => {
+      const own = posix.resolve(folder, serverFolderOf(this.cluster, node) ?? '');
+      return isWithin(own, folder) ? posix.relative(folder, own) : '';
+    });
+    const clashing = disks.filter((_, nth) => places.filter((place) => place === places[nth]).length > 1);
+    const nodes = [...new Set(clashing.map(({ node }) => node))];
+    if (nodes.length < 2) return;
+    const folder = clashing[0]?.folder;
+    this.flaws.push({
+      pointer: `/services/${nodes[1]}`,
+      key: 'volumes',
+      found: `${nodes.join(', ')} mount the same files at ${folder}, so they would overwrite each other's data`,
+      expected: `a volume for each node. If their data lies elsewhere, name that folder under data in x-tabletproof`,
+    });
   }
 
   #mountsFor(name: string, { volumes: given = [] }: Service): readonly Mount[] {
@@ -138,36 +146,36 @@ export class Storage {
     ];
   }
 
-  /** Undefined if the container gets a copy of a file instead. */
-  #replace(service: string, mount: Mount): Mount | undefined {
+  #replace(service: string, mount: Mount): Mount {
     if (mount.type === 'tmpfs' || mount.type === 'image') return mount;
     if (mount.type !== 'volume' && mount.type !== 'bind') throw new UnsafePath(`has the type ${mount.type}`);
-    const key = sourceKey(mount);
+    const key = this.#keyOf(mount);
     if (key === undefined) return mount;
     const [disk, ...furtherDisks] = this.#disksBySource.get(key) ?? [];
     if (disk !== undefined && furtherDisks.length === 0) {
       if (disk.node !== service) disk.sharers.push(service);
       return inVolume(disk.volume, mount);
     }
-    return mount.type === 'volume' ? inVolume(this.#volumeFor(key), mount) : this.#replaceBind(service, key, mount);
+    if (mount.type === 'bind') return this.#replaceBind(service, key, mount);
+    const memory = memoryOptions(this.cluster.project, mount);
+    return inVolume(this.#volumeFor(key, memory && { memory }), mount);
   }
 
-  #replaceBind(service: string, key: string, mount: Mount): Mount | undefined {
-    const { source: path = '', target, read_only } = mount;
+  #replaceBind(service: string, key: string, mount: Mount): Mount {
+    const { source: path = '', target, read_only = false } = mount;
     const access = expectOrdinary(path);
     const readOnly = { type: 'bind', source: path, target, read_only: true };
+    const isWrittenByAny = this.#allMounts().some((each) => this.#keyOf(each) === key && !each.read_only);
     if (access?.isFile()) {
-      const isWritten = !read_only && !this.cluster.project.services[service]?.read_only;
-      const content = isWritten ? smallText(path) : undefined;
-      if (!content) return readOnly;
-      this.files.push({ service, target, content, access });
-      return undefined;
+      if (!isWrittenByAny || access.size > LARGEST_COPY_MB * 1e6) return readOnly;
+      if (!this.files.includes(path)) this.files.push(path);
+      return { type: 'file', source: `${this.files.indexOf(path)}`, target, read_only };
     }
-    const isWrittenByAny = this.#allMounts().some((each) => sourceKey(each) === key && !each.read_only);
     const isData =
       isWrittenByAny &&
       (this.#disksBySource.has(key) || isForData(this.cluster, service, this.images, normalized(target)));
-    if (access === undefined || isData) return inVolume(this.#volumeFor(key, { path, access, isCopied: false }), mount);
+    if (access === undefined || isData)
+      return inVolume(this.#volumeFor(key, { replaces: { path, access, isCopied: false } }), mount);
     const { bytes, danger } = survey(path);
     if (danger !== undefined) throw new UnsafePath(danger);
     if (!isWrittenByAny) return readOnly;
@@ -175,17 +183,21 @@ export class Storage {
       throw new UnsafePath(
         `is writable, and too large to copy (over ${LARGEST_COPY_MB} MB); add :ro, or name ${target} under data`,
       );
-    return inVolume(this.#volumeFor(key, { path, access, isCopied: true }), mount);
+    return inVolume(this.#volumeFor(key, { replaces: { path, access, isCopied: true } }), mount);
+  }
+
+  #keyOf(mount: Mount): string | undefined {
+    return sourceKey(this.cluster.project, mount);
   }
 
   #allMounts(): readonly Mount[] {
     return Object.values(this.cluster.project.services).flatMap(({ volumes = [] }) => volumes);
   }
 
-  #volumeFor(key: string, replaces?: Volume['replaces']): string {
+  #volumeFor(key: string, settings?: Omit<Volume, 'volume'>): string {
     const volume = this.#volumes.get(key) ?? {
       volume: `volume${this.#volumes.size + 1}`,
-      ...(replaces && { replaces }),
+      ...settings,
     };
     this.#volumes.set(key, volume);
     return volume.volume;

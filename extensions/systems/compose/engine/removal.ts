@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { persistently } from './attempts.ts';
 import { accepting, type Docker } from './connection.ts';
 
 /** Its value names one process of the kit. */
@@ -43,7 +44,7 @@ async function removeOnce(docker: Docker, label: string): Promise<boolean> {
  * @throws Error if some stay.
  */
 export async function removeLabelled(docker: Docker, label: string): Promise<void> {
-  for (let round = 1; await removeOnce(docker, label); round += 1) {
+  for (let round = 1; await persistently(() => removeOnce(docker, label)); round += 1) {
     if (round === ROUNDS) throw new Error(`the engine does not remove all that has the label ${label}`);
     if (round > 2) await sleep(PAUSE_MS);
   }

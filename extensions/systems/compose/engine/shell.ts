@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { type Duplex, PassThrough } from 'node:stream';
 import { shellWord } from '../../../../reports/shellWord.ts';
+import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
 export class Shell {
@@ -25,8 +26,9 @@ export class Shell {
   }
 
   static async open(container: Container): Promise<Shell> {
-    const exec = await container.exec({ Cmd: ['sh'], AttachStdin: true, AttachStdout: true, AttachStderr: true });
-    return new Shell(await exec.start({ hijack: true, stdin: true }), container);
+    const options = { Cmd: ['sh'], AttachStdin: true, AttachStdout: true, AttachStderr: true };
+    const stream = await persistently(async () => (await container.exec(options)).start({ hijack: true, stdin: true }));
+    return new Shell(stream, container);
   }
 
   /**

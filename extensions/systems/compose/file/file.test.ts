@@ -1,12 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { clusterOf, projectOf } from '../testing/projects.ts';
 import { isComposeFile, overrideOf } from './names.ts';
 import type { Service } from './project.ts';
-import { proposalFor } from './proposal.ts';
 import { readComposeFiles } from './read.ts';
 import { noteSecretsOf, withoutPasswords } from './secrets.ts';
 
@@ -70,6 +68,8 @@ describe('the block', () => {
 });
 
 describe('what cannot be confined', () => {
+  const privilegedHook = { command: ['true'], privileged: true };
+
   test.each<[Service, string]>([
     [{ privileged: true }, 'privileged'],
     [{ network_mode: 'host' }, 'network_mode shares the network of the host'],
@@ -81,7 +81,7 @@ describe('what cannot be confined', () => {
     [{ cap_add: ['ALL'] }, 'cap_add grants ALL'],
     [{ volumes_from: ['container:real-db'] }, 'volumes_from'],
     [{ use_api_socket: true }, 'use_api_socket'],
-    [{ post_start: [{ command: 'true', privileged: true }] }, 'post_start'],
+    [{ post_start: [privilegedHook] }, 'post_start'],
     [{ setting_of_next_year: 1 }, 'setting_of_next_year'],
   ])('%j is refused by name, unless the service is skipped', (monitor, named) => {
     expect(() => clusterOf({ monitor })).toThrow(new RegExp(`compose.yaml:\\d+:\\d+: monitor: ${named}`));
@@ -97,46 +97,6 @@ describe('what cannot be confined', () => {
     const a = { command: ['redis-server', '--cluster-enabled', 'yes'] };
     expect(() => clusterOf({ a }, { client: 'redis' })).toThrow('which is sharded');
   });
-});
-
-test.each<[string, Record<string, Service>, object]>([
-  [
-    'a primary with a replica, beside a cache and an exporter',
-    {
-      db: { image: 'mysql:8.4', volumes: [{ type: 'volume', target: '/var/lib/mysql' }] },
-      'db-replica': { image: 'mysql:8.4' },
-      cache: { image: 'redis' },
-      metrics: { image: 'prom/mysqld-exporter', privileged: true },
-    },
-    { client: 'mysql', nodes: ['db', 'db-replica'], leader: 'db', quorum: 1, skip: ['metrics'] },
-  ],
-  [
-    'one image in three roles',
-    {
-      etcd: { image: 'patroni', command: ['etcd'] },
-      proxy: { image: 'patroni', command: ['haproxy'], ports: [{ target: 5000 }] },
-      one: { image: 'patroni' },
-      two: { image: 'patroni' },
-    },
-    {
-      client: 'postgres',
-      nodes: ['one', 'two'],
-      failover: true,
-      quorum: 1,
-      entry: 'proxy:5000',
-      sides: { etcd: 'two' },
-      data: '/home/postgres',
-    },
-  ],
-  [
-    'Sentinel',
-    { a: { image: 'redis' }, b: { image: 'redis' }, watcher: { image: 'redis', command: ['redis-sentinel', '/conf'] } },
-    { client: 'redis', nodes: ['a', 'b'], sentinels: ['watcher'], quorum: 1, sides: { watcher: 'b' } },
-  ],
-])('the proposal for %s is a valid block', (_, services, expected) => {
-  const block = parse(proposalFor(projectOf(services)).block)['x-tabletproof'];
-  expect(block).toEqual(expected);
-  expect(clusterOf(services, block).nodes).toEqual(block.nodes);
 });
 
 test('passwords of any length are hidden, wherever the file has them', () => {

@@ -10,6 +10,8 @@ const LARGEST_TEXT = 1_000_000;
 const most = { entries: 5000, files: 200, bytes: 8_000_000 };
 /** Scripts and settings. In source code, what follows the word "password" is seldom one. */
 const SETTINGS_NAME = /^[^.]*$|\.(sql|sh|bash|conf|cnf|cfg|ini|env|acl|ya?ml|json|toml|xml|properties|template)$/i;
+/** The shell of MongoDB takes its scripts in JavaScript. */
+const SCRIPT_NAME = /\.js$/;
 const FOREIGN_FOLDER = /^(\.git|node_modules|vendor)$/;
 
 /** The text of a small regular file; undefined for anything else. */
@@ -123,6 +125,6 @@ export function buildTexts({ build }: Service): readonly string[] {
   const text = typeof dockerfile_inline === 'string' ? dockerfile_inline : smallText(resolve(context, `${dockerfile}`));
   const copies = [...(text ?? '').matchAll(/^(?:COPY|ADD)[ \t]+(.*)/gim)].slice(0, most.files);
   const sources = copies.flatMap(([, words = '']) => words.trim().split(/\s+/).slice(0, -1));
-  const settings = sources.filter((source) => SETTINGS_NAME.test(basename(source)));
+  const settings = sources.filter((source) => [SETTINGS_NAME, SCRIPT_NAME].some((name) => name.test(basename(source))));
   return [text ?? '', ...settings.flatMap((source) => smallText(join(context, source)) ?? [])];
 }

@@ -4,6 +4,7 @@
  */
 
 import { checkOf } from '../../../../fixtures/schemas.ts';
+import { isObject } from '../../../../model/util/json.ts';
 import {
   anything,
   flag,
@@ -41,6 +42,14 @@ export interface Grant {
   readonly target?: string;
 }
 
+/** An entry of a service's `post_start` or `pre_stop`. */
+export interface Hook {
+  readonly command: readonly string[];
+  readonly user?: string;
+  readonly working_dir?: string;
+  readonly environment?: Readonly<Record<string, string | null>>;
+}
+
 /** The settings of a service that the kit looks into. */
 interface KnownSettings {
   readonly image?: string;
@@ -65,11 +74,13 @@ interface KnownSettings {
   readonly depends_on?: Settings;
   readonly cap_add?: readonly string[];
   readonly security_opt?: readonly string[];
+  readonly post_start?: readonly Hook[];
+  readonly pre_stop?: readonly Hook[];
   readonly scale?: number;
   readonly deploy?: {
     readonly replicas?: number;
     readonly resources?: Settings;
-    readonly restart_policy?: { readonly condition?: string };
+    readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number };
   };
 }
 
@@ -94,10 +105,18 @@ export interface Network {
   readonly ipam?: { readonly config?: readonly Subnet[] };
 }
 
+/** A top-level entry of `volumes`. */
+export interface VolumeSettings {
+  readonly name?: string;
+  readonly driver?: string;
+  readonly driver_opts?: Readonly<Record<string, string>>;
+}
+
 export interface Project {
   readonly name: string;
   readonly services: Readonly<Record<string, Service>>;
   readonly networks?: Readonly<Record<string, Network>>;
+  readonly volumes?: Readonly<Record<string, VolumeSettings>>;
   readonly configs?: Readonly<Record<string, GrantedFile>>;
   readonly secrets?: Readonly<Record<string, GrantedFile>>;
   readonly 'x-tabletproof'?: unknown;
@@ -117,12 +136,17 @@ const mount = open<Mount>({
   volume: optional(open<NonNullable<Mount['volume']>>({ nocopy: optional(flag), subpath: optional(words) })),
 });
 
+const variables = optional(mapOf(orNull(words)));
+const hooks = optional(
+  listOf(open<Hook>({ command: texts, user: optional(words), working_dir: optional(words), environment: variables })),
+);
+
 const service = open<KnownSettings>({
   image: optional(words),
   build: settings,
   command: optional(orNull(texts)),
   entrypoint: optional(orNull(texts)),
-  environment: optional(mapOf(orNull(words))),
+  environment: variables,
   container_name: optional(words),
   hostname: optional(words),
   restart: optional(words),
@@ -140,12 +164,19 @@ const service = open<KnownSettings>({
   depends_on: settings,
   cap_add: optional(texts),
   security_opt: optional(texts),
+  post_start: hooks,
+  pre_stop: hooks,
   scale: optional(natural),
   deploy: optional(
     open<NonNullable<KnownSettings['deploy']>>({
       replicas: optional(natural),
       resources: settings,
-      restart_policy: optional(open<{ condition?: string }>({ condition: optional(words) })),
+      restart_policy: optional(
+        open<{ condition?: string; max_attempts?: number }>({
+          condition: optional(words),
+          max_attempts: optional(natural),
+        }),
+      ),
     }),
   ),
 });
@@ -166,6 +197,11 @@ export const checkProject = checkOf<Project>(
     name: words,
     services: mapOf(service),
     networks: optional(mapOf(network)),
+    volumes: optional(
+      mapOf(
+        open<VolumeSettings>({ name: optional(words), driver: optional(words), driver_opts: optional(mapOf(words)) }),
+      ),
+    ),
     configs: grantedFiles,
     secrets: grantedFiles,
     'x-tabletproof': optional(anything),
@@ -183,6 +219,13 @@ export function optionOf(service: Service, name: string): string | undefined {
   const all = wordsOf(service);
   const joined = all.find((word) => word.startsWith(`${name}=`));
   return joined?.slice(name.length + 1) ?? (all.includes(name) ? all[all.indexOf(name) + 1] : undefined);
+}
+
+/** The commands within any settings, such as those of a health check or a hook. */
+export function commandsIn(settings: unknown): readonly string[] {
+  if (isObject(settings)) return Object.values(settings).flatMap(commandsIn);
+  if (!Array.isArray(settings)) return [];
+  return [settings.filter((word) => typeof word === 'string').join(' '), ...settings.flatMap(commandsIn)];
 }
 
 /** How many containers a service has. */

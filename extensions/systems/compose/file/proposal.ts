@@ -17,6 +17,7 @@ import { unsafeSettings } from './safety.ts';
 import { imageName, type View, viewOf } from './view.ts';
 
 const HELPER = /exporter|admin|backup|dump|init|setup|client|insight|commander|express|^mc$|^ui$|-ui$/;
+const DASHBOARD = /adminer|phpmyadmin|pgadmin|pgbadger|mongo-express|insight|commander|grafana|prometheus|exporter/;
 const FOLLOWER = /slave|replica|secondary|standby|follower/;
 const SHELL = /^(ba|a|da)?sh$/;
 
@@ -52,8 +53,7 @@ function runsNoServer(project: Project, view: View, starts: RegExp): boolean {
 function protocolOf(project: Project, view: View): Protocol | undefined {
   if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
   if (view.isLabelled(HELPER) && followsBySettings(view) === undefined) return undefined;
-  const [program = '', image = '', name = ''] = view.labels;
-  const labels = view.service.build === undefined ? [program, image] : [program, image, name];
+  const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
   const [protocol] = labels.flatMap((label) => protocols.filter(({ recognition }) => recognition.servers.test(label)));
   if (protocol === undefined) return undefined;
   const { recognition } = protocol;
@@ -106,8 +106,10 @@ function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly 
 function skipGuess(project: Project, others: readonly View[]): Guesses {
   const unsafe = unsafeSettings(project).map(({ pointer }) => basename(pointer));
   const mountsSocket = ({ service }: View) => service.volumes?.some(({ source }) => source?.endsWith('.sock'));
-  const skipped = others.filter((each) => unsafe.includes(each.name) || mountsSocket(each)).map(({ name }) => name);
-  return skipped.length === 0 ? {} : { skip: [skipped, 'these would reach the host'] };
+  const skipped = others
+    .filter((each) => unsafe.includes(each.name) || mountsSocket(each) || each.isLabelled(DASHBOARD))
+    .map(({ name }) => name);
+  return skipped.length === 0 ? {} : { skip: [skipped, 'these only watch, or would reach the host'] };
 }
 
 function render(guesses: Guesses, remarks: readonly string[] = []): string {
@@ -129,6 +131,9 @@ function blockFor(project: Project, protocol: Protocol, nodes: readonly View[], 
   const containers = containersOfAll(project, nodes);
   const proxy = proxyAmong(others, protocol);
   const lacksPassword = nodes.every((node) => loginFor({ client }, node).password === undefined);
+  const { replicates } = recognition;
+  const attaches = (each: View) => replicates === undefined || each.says(replicates) || followsBySettings(each);
+  const lacksReplication = containers.length > 1 && !hasElections && ![...nodes, ...others].some(attaches);
   return render(
     {
       client: [client, 'by the images and commands'],
@@ -143,7 +148,10 @@ function blockFor(project: Project, protocol: Protocol, nodes: readonly View[], 
       // The client's guesses come early, and also have the last word.
       ...own,
     },
-    lacksPassword ? ['The nodes name no password. If the servers demand one, add user and password here.'] : [],
+    [
+      lacksPassword && 'The nodes name no password. If the servers demand one, add user and password here.',
+      lacksReplication && 'No service starts the replication. List the commands that do under setup.',
+    ].flatMap((remark) => remark || []),
   );
 }
 

@@ -1,5 +1,6 @@
 /** Lets Compose read the user's files, so that anchors, variables, `.env` and overrides mean what they always do. */
 import { dirname, resolve } from 'node:path';
+import type { PlacedFlaw } from '../../../../adapters/documents/document.ts';
 import { parseAnyYaml, topOfYaml } from '../../../../adapters/documents/yaml.ts';
 import { DataError, dataErrorOf } from '../../../../fixtures/errors.ts';
 import { readTextFile } from '../../../../fixtures/fileForm.ts';
@@ -108,6 +109,11 @@ function errorAt(paths: readonly string[], flaw: Flaw): DataError {
   }
   const { key: _, ...withoutKey } = flaw;
   return new DataError(paths[0] ?? '', withoutKey);
+}
+
+/** These flaws at their lines, as warnings. Those that no file has a line for are put at the top. */
+export function placed({ paths }: ComposeFiles, flaws: readonly Flaw[]): readonly PlacedFlaw[] {
+  return flaws.map((flaw) => ({ line: 1, column: 1, ...errorAt(paths, flaw).flaw }));
 }
 
 /** One error with all of these flaws, each at its line in the last file that has it. */

@@ -3,7 +3,7 @@ import { isObject } from '../../../../model/util/json.ts';
 import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
 import { noteSecrets, redact, secret } from '../../../host/processes/secrets.ts';
 import { buildTexts, contentOf, mountedText, settingsAt } from './mounted.ts';
-import { mapValues, type Project, type Service, wordsOf } from './project.ts';
+import { commandsIn, mapValues, type Project, type Service, wordsOf } from './project.ts';
 
 const VARIABLE = /(PASS(WORD|WD)?|PWD|SECRET(_KEY)?|_AUTH)$/i;
 /** MySQL logs "(using password: YES)". */
@@ -48,13 +48,6 @@ export function notePasswordsIn(text: string): void {
 function notePasswordsOfFile(text: string): void {
   if (ofContainers.size >= most.inAll) return;
   for (const password of passwordsIn(text).slice(0, most.perFile)) ofContainers.add(password);
-}
-
-/** The commands within any settings, such as those of a health check or a hook. */
-function commandsIn(settings: unknown): readonly string[] {
-  if (isObject(settings)) return Object.values(settings).flatMap(commandsIn);
-  if (!Array.isArray(settings)) return [];
-  return [settings.filter((word) => typeof word === 'string').join(' '), ...settings.flatMap(commandsIn)];
 }
 
 function noteSecretsOfService(project: Project, service: Service): void {

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import type { Found, ServiceView, Sources } from '../../clients/recognition.ts';
 import { buildTexts, mountedText, mountedTexts } from './mounted.ts';
-import { optionOf, type Project, type Service, wordsOf } from './project.ts';
+import { commandsIn, optionOf, type Project, type Service, wordsOf } from './project.ts';
 
 const views = new WeakMap<Service, Map<string, View>>();
 
@@ -12,8 +12,6 @@ export const imageName = (image: string): string => basename(image.replace(/@.*/
 
 /** A service, whose files are read only once and only when they are needed. */
 export class View implements ServiceView {
-  readonly words: readonly string[];
-  readonly variables: Readonly<Record<string, string | null>>;
   #built: readonly string[] | undefined;
   #texts: readonly string[] | undefined;
 
@@ -21,30 +19,35 @@ export class View implements ServiceView {
     private readonly project: Project,
     readonly name: string,
     readonly service: Service,
-  ) {
-    this.words = wordsOf(service);
-    this.variables = service.environment ?? {};
-  }
+  ) {}
 
   get image(): string {
-    const bases = [...(this.#buildTexts[0] ?? '').matchAll(/^FROM[ \t]+(?:--\S+[ \t]+)?(\S+)/gim)];
-    return this.service.image ?? bases.at(-1)?.[1] ?? '';
+    return this.service.image ?? this.#base;
   }
 
-  /** The program that it runs, as far as its command names one, then its image, then its own name. */
+  /** The program that it runs, as far as a command names one, then its images, then its own name. */
   get labels(): readonly string[] {
-    return [basename(this.words[0] ?? ''), imageName(this.image), this.name].map((label) => label.toLowerCase());
+    const images = [this.image, this.#base].map(imageName);
+    return [basename(this.words[0] ?? ''), ...images, this.name].map((label) => label.toLowerCase());
+  }
+
+  get words(): readonly string[] {
+    return wordsOf(this.#launch);
   }
 
   /** Its entry point and its command as one text. */
   get command(): string {
-    return [...(this.service.entrypoint ?? []), ...(this.service.command ?? [])].join(' ');
+    return [...(this.#launch.entrypoint ?? []), ...(this.#launch.command ?? [])].join(' ');
   }
 
   get texts(): readonly string[] {
-    this.#texts ??= [this.command, ...mountedTexts(this.project, this.service), ...this.#buildTexts].map((text) =>
-      text.replace(/^[ \t]*#.*/gm, ''),
-    );
+    const { healthcheck, post_start } = this.service;
+    this.#texts ??= [
+      this.command,
+      ...commandsIn([healthcheck, post_start]),
+      ...mountedTexts(this.project, this.service),
+      ...this.#buildTexts,
+    ].map((text) => text.replace(/^[ \t]*#.*/gm, ''));
     return this.#texts;
   }
 
@@ -61,11 +64,47 @@ export class View implements ServiceView {
   }
 
   mentions(pattern: RegExp): boolean {
-    return [imageName(this.image), ...this.words, ...Object.keys(this.variables)].some((word) => pattern.test(word));
+    return [...[this.image, this.#base].map(imageName), ...this.words, ...Object.keys(this.variables)].some((word) =>
+      pattern.test(word),
+    );
   }
 
   says(pattern: RegExp): boolean {
     return this.texts.some((text) => pattern.test(text));
+  }
+
+  /** Those of its Dockerfile, and over them those of the compose file. */
+  get variables(): Readonly<Record<string, string | null>> {
+    const pairs = this.#instructions('ENV').flatMap((text) => [
+      ...text.matchAll(/(?:^(\w+)[ \t]+|(\w+)=)["']?([^\s"']*)/g),
+    ]);
+    const built = pairs.map(([, spaced, joined, value]) => [spaced ?? joined, value]);
+    return { ...Object.fromEntries(built), ...this.service.environment };
+  }
+
+  /** The image on which its Dockerfile builds. */
+  get #base(): string {
+    return (
+      this.#instructions('FROM')
+        .at(-1)
+        ?.replace(/^--\S+\s+/, '')
+        .split(/\s/)[0] ?? ''
+    );
+  }
+
+  /** Its entry point and its command, from its Dockerfile where the compose file gives none. */
+  get #launch(): Service {
+    const built = (name: string) =>
+      this.#instructions(name)
+        .slice(-1)
+        .map((text) => text.replace(/^\[|\]$|",|"/g, ' ').trim());
+    const { entrypoint, command } = this.service;
+    return { entrypoint: entrypoint ?? built('ENTRYPOINT'), command: command ?? (entrypoint ? [] : built('CMD')) };
+  }
+
+  #instructions(name: string): readonly string[] {
+    const lines = (this.#buildTexts[0] ?? '').replace(/\\\r?\n/g, ' ').split(/\r?\n/);
+    return lines.flatMap((line) => (line.startsWith(`${name} `) ? line.slice(name.length).trim() : []));
   }
 
   get #buildTexts(): readonly string[] {
@@ -75,7 +114,7 @@ export class View implements ServiceView {
 
   #valueFrom(source: string | RegExp): string | undefined {
     if (typeof source !== 'string') return this.texts.map((text) => source.exec(text)?.[1]).find(Boolean);
-    if (source.startsWith('-')) return optionOf(this.service, source);
+    if (source.startsWith('-')) return optionOf(this.#launch, source);
     const file = this.variables[`${source}_FILE`];
     return this.variables[source] ?? (file ? mountedText(this.project, this.service, file)?.trimEnd() : undefined);
   }

@@ -1,0 +1,26 @@
+/** Repeats a call to the Docker engine, which under load refuses some that it grants a moment later. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { codeOf } from '../../../../fixtures/errors.ts';
+import { memberOf } from '../../clients/answers.ts';
+
+const PAUSES_MS = [100, 400, 1000, 2500];
+
+/** An error within the engine, such as "unable to freeze", or a broken connection to it. A wrong request stays wrong. */
+function mayPass(error: unknown): boolean {
+  const status = memberOf(error, 'statusCode');
+  return typeof status === 'number' ? status >= 500 : /^E(CONNRESET|PIPE|AGAIN|TIMEDOUT)$/.test(codeOf(error) ?? '');
+}
+
+/** Makes a call that does no harm if the engine gets it twice. Rejects as the last attempt did. */
+export async function persistently<Result>(call: () => Promise<Result>, pausesMs = PAUSES_MS): Promise<Result> {
+  for (const ms of pausesMs) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!mayPass(error)) throw error;
+      await sleep(ms);
+    }
+  }
+  return call();
+}

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { Scope } from '../../host/processes/scope.ts';
+import { errorsOfNamed, startupHints } from './logs.ts';
+
+test.each([
+  [
+    "2027-01-04  9:00:01 5 [ERROR] Slave I/O: 'binlog truncated in the middle of event'\n2027-01-04  9:00:01 5 [Note] exiting",
+    "[ERROR] Slave I/O: 'binlog truncated in the middle of event'",
+  ],
+  [
+    '2027-01-04 09:00:01.183 UTC [72] FATAL:  segment was removed\n2027-01-04 09:00:02.001 UTC [73] FATAL:  the database system is starting up',
+    'FATAL: segment was removed',
+  ],
+  [
+    '1:S 04 Jan 2027 09:00:01.183 # Bad file format reading the append only file',
+    '# Bad file format reading the append only file',
+  ],
+  ['ready for connections', undefined],
+])('a finding quotes the last error of the server that it names: %j', (text, error) => {
+  const logs = ['db1', 'db10'].map((name) => ({ name, text }));
+  const expected = error === undefined ? [] : [`the last error in the log of db10 is: ${error}`];
+  expect(errorsOfNamed('db10 lacks w5', logs)).toEqual(expected);
+});
+
+test('a node that has ended at its start is quoted, and the others are not', async () => {
+  const scope = new Scope();
+  const text = '*** FATAL CONFIG FILE ERROR ***\nat line 1\nwrong number of arguments';
+  const logs = async () => [
+    { name: 'a', text },
+    { name: 'b', text: 'ready' },
+  ];
+  scope.run(() => Scope.adopt({ close: async () => {}, exits: () => [{ node: 'a', text: 'a ended' }], logs }));
+  expect(await startupHints(scope)).toEqual(['a ended', `a printed: ${text.replaceAll('\n', ' ')}`]);
+});
