@@ -29,7 +29,7 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 }
 
 /** What became of a goal. It was reached unless it has an obstacle. */
-export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra'> {
+export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra' | 'outlastsFailure'> {
   /** That of its first case. Released shards lack it. */
   readonly name?: string | undefined;
   readonly evidence?: Evidence;
@@ -38,7 +38,8 @@ export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | '
 }
 
 /** A goal without its cases, as results keep it. */
-export function goalResult({ cases, family: _, isExtra: __, ...goal }: Goal<unknown>): CaseGoalResult {
+export function goalResult(given: Goal<unknown>): CaseGoalResult {
+  const { cases, family: _family, isExtra: _isExtra, outlastsFailure: _outlasts, ...goal } = given;
   return { ...goal, name: cases[0]?.name };
 }
 

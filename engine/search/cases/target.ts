@@ -46,6 +46,8 @@ export interface Goal<Case> {
   readonly isOptional?: boolean;
   /** It is optional, and runs only if there is time. The report lists it as not tried otherwise, and the verdict does not wait for it. */
   readonly isExtra?: boolean;
+  /** Its cases measure something, so they run even if one of its properties has failed. */
+  readonly outlastsFailure?: boolean;
   /** Goals of one family have alike alternatives. The alternative that has worked for one is tried first for the others. */
   readonly family?: string;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */

@@ -168,7 +168,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   }
 
   /** Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed. */
-  #reasonToSkip({ decides, isOptional, situation }: Goal<Case>): string | undefined {
+  #reasonToSkip({ decides, isOptional, situation, outlastsFailure }: Goal<Case>): string | undefined {
+    if (outlastsFailure) return undefined;
     const { findings, goals } = this.#context.result;
     const violated = findings.flatMap(({ status, failure }) => (status === 'violation' ? failure.property : []));
     const obstacles = decides.filter((id) => violated.includes(id)).map(failedFirst);

@@ -96,7 +96,7 @@ export function nearMisses(kind: AnyKind, driver: object): readonly (readonly [g
 
 /** A misspelt method only leaves something untried, but a misspelt promise would get a sound system accused. */
 function misspeltPromises(driver: SystemDriver, kind: AnyKind): readonly string[] {
-  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'lazyRepair', 'notPromised', 'keepAtMost'];
+  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'lazyRepair', 'budget', 'notPromised', 'keepAtMost'];
   return nearMisses(kind, driver).flatMap(([given, meant]) =>
     promises.includes(meant) ? `the kit knows no ${given} (did you mean ${meant}?)` : [],
   );

@@ -151,6 +151,7 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
     ...(goal.proof && { proof: goal.proof }),
     ...((goal.isOptional || goal.isExtra) && { isOptional: true }),
     ...(goal.isExtra && { isExtra: true }),
+    ...(goal.fillsTable && { outlastsFailure: true }),
     decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
     cases: goal.scenarios.map(({ name, steps }) => ({
       name,

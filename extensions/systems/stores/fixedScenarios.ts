@@ -1,6 +1,7 @@
 /** Puts the fixed scenarios of a store in order: those of its faults, of its checks, of its membership, and the grid. */
 
 import { offeredBy } from '../scenarios/faultSelection.ts';
+import { budgetGoals, machineLossGoals } from './costScenarios.ts';
 import { asSharded } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
 import { faultsFor } from './faults/index.ts';
@@ -43,9 +44,10 @@ export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): r
   const ofFaults = offered.map((fault) => fault.goals?.(driver) ?? []);
   const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
   const further = ofFaults.flatMap((own) => own.slice(1));
+  const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
   const last = [...gridGoals(offered, driver), ...membershipGoals(driver)];
-  if (sharded === undefined) return [...firsts, ...ofChecks, ...further, ...last];
+  if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));
-  return [...ofChecks, ...[...firsts, ...last, ...ifTime].map(idleUnlessLoaded), ...lostDiskGoals(sharded)];
+  return [...ofChecks, ...[...firsts, ...costs, ...last, ...ifTime].map(idleUnlessLoaded), ...lostDiskGoals(sharded)];
 }

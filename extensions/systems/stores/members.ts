@@ -1,7 +1,9 @@
 /** Says which members the driver of a store may have, and what is wrong with their values. */
 
-import { closest } from '../../../model/util/closest.ts';
+import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
+import { closest, didYouMean } from '../../../model/util/closest.ts';
 import type { MemberTypes } from '../scenarios/kind.ts';
+import { budgetSchema, MACHINE_LOSS } from './driver/budget.ts';
 import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
@@ -23,6 +25,7 @@ export const storeMembers: MemberTypes<Store> = {
   repair: 'function?',
   addNode: 'function?',
   removeNode: 'function?',
+  budget: 'object?',
   staleReads: 'boolean?',
   writeTimeoutMs: 'count?',
   monotonicReads: 'boolean?',
@@ -44,6 +47,7 @@ export const storeMembers: MemberTypes<Store> = {
 export const quorumMembers: MemberTypes<Omit<Replicated, keyof Store>> = {
   quorum: 'count',
   dynamicQuorum: 'boolean?',
+  outsideVoters: 'boolean?',
   clusterSizes: 'counts?',
   fixedLeader: 'string?',
   lazyRepair: 'boolean?',
@@ -83,8 +87,9 @@ function plainProblems(driver: Store): readonly string[] {
   });
 }
 
-function leaderProblems({ nodes, fixedLeader, leader }: Replicated): readonly string[] {
+function leaderProblems({ nodes, fixedLeader, leader, outsideVoters }: Replicated): readonly string[] {
   return [
+    ...(outsideVoters && fixedLeader !== undefined ? ['give fixedLeader or outsideVoters, not both'] : []),
     ...(fixedLeader === undefined || nodes.includes(fixedLeader) ? [] : ['fixedLeader must be one of the nodes']),
     ...(fixedLeader !== undefined && leader !== undefined ? ['give fixedLeader or leader(), not both'] : []),
   ];
@@ -97,6 +102,20 @@ function limitProblems({ limits = {} }: Sharded): readonly string[] {
   return areValid ? [] : ['limits may have only incoming and outgoing, as whole numbers from 1'];
 }
 
+/** The schema of `budget`, for drivers and for the files that stand for them. */
+export const storeBudgetSchema = budgetSchema(faults.map(({ name }) => name));
+
+const asBudget = validatorOf(storeBudgetSchema, 'budget');
+
+function budgetProblems({ budget }: Store): readonly string[] {
+  if (budget === undefined) return [];
+  const known = ['lostMs', 'stalledMs', ...faults.map(({ name }) => name), MACHINE_LOSS];
+  const stray = Object.keys(budget).find((name) => !known.includes(name));
+  if (stray !== undefined) return [`budget names ${stray}${didYouMean(stray, known)}; there are: ${known.join(', ')}`];
+  const checked = asBudget(budget);
+  return 'value' in checked ? [] : [checked.malformed];
+}
+
 /** What is wrong with a driver whose members have the right types. */
 export function problemsOf(driver: Store): readonly string[] {
   const [replicated, sharded] = [asReplicated(driver), asSharded(driver)];
@@ -104,6 +123,7 @@ export function problemsOf(driver: Store): readonly string[] {
   const tooMany = Object.entries({ quorum: quorumOf(driver), replicas: sharded?.replicas ?? 1 }).flatMap(
     ([name, count]) => (count > length ? `${name} is ${count}, but there are only ${length} nodes` : []),
   );
-  if (sharded) return [...tooMany, ...limitProblems(sharded)];
-  return [...tooMany, ...(replicated ? leaderProblems(replicated) : plainProblems(driver))];
+  const common = [...tooMany, ...budgetProblems(driver)];
+  if (sharded) return [...common, ...limitProblems(sharded)];
+  return [...common, ...(replicated ? leaderProblems(replicated) : plainProblems(driver))];
 }

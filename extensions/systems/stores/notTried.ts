@@ -2,6 +2,7 @@
 
 import { seconds } from '../history/run.ts';
 import { adviceFor } from '../scenarios/advice.ts';
+import { mayLose } from './driver/budget.ts';
 import { asReplicated, asSharded } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import { isDynamic, longestOutageMs } from './state/quorum.ts';
@@ -41,6 +42,9 @@ export function notTried(driver: Store): readonly string[] {
   return [
     ...byDesign(driver),
     ...(driver.readNode ? [] : ['looking at the copy of a single node: only what the application reads was judged']),
+    ...(mayLose(driver.budget)
+      ? ['stale reads between a fault and the recovery from it, if the budget lets it take those writes']
+      : []),
     ...unused,
     driver.readValue
       ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'

@@ -65,6 +65,8 @@ export class StoreSession implements Session<StoreStep> {
         return this.#replace(step.node);
       case 'countCopies':
         return this.#countCopies();
+      case 'countSurvivors':
+        return cluster.liveness.countSurvivors(cluster.nodes.running());
       case 'compact':
         return this.#compact();
       case 'addNode':

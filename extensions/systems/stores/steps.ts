@@ -52,6 +52,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
     { node },
   ],
   countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],
+  countSurvivors: ['Counts the acknowledged writes that would be gone if the stopped leader never came back.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
 };
 
@@ -84,6 +85,7 @@ const words = {
   heal: 'end all faults, and check',
   addNode: 'add an empty node',
   countCopies: 'count the copies of the acknowledged writes',
+  countSurvivors: 'count what is left without the stopped node',
   compact: 'discard the old log',
   stayIdle: 'start no writers',
   start: 'end the faults, and start what is stopped',
@@ -122,6 +124,7 @@ const needs: Readonly<Record<string, readonly (keyof (Replicated & Sharded))[]>>
   removeNode: ['removeNode'],
   replace: ['quorum', 'replace'],
   countCopies: ['quorum'],
+  countSurvivors: ['quorum'],
   compact: ['quorum', 'compact'],
   crash: ['placement'],
   lose: ['placement', 'replace'],

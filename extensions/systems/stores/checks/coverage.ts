@@ -113,7 +113,7 @@ class Coverage {
     for (const [node, how] of this.#now.leftBehind) {
       if (this.#outages.nodes('stopped', 'frozen').includes(node)) continue;
       const copy = this.#data.ids.copy(node);
-      const lacking = copy.called > since ? copy.lacks() : undefined;
+      const lacking = copy.called > since ? copy.misses() : undefined;
       this.context.note(node, lacking ? `lacks ${someOf(lacking.map(nameOf)) || 'nothing'}` : 'does not answer');
       if (lacking ? lacking.length > 0 : how === 'frozen') this.#now.askedStale = line;
     }

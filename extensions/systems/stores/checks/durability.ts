@@ -11,6 +11,7 @@ import { lostIn } from '../state/copies.ts';
 import { Data, type Gap } from '../state/data.ts';
 import { type Copy, type Dataset, nameOf, someOf, type Write } from '../state/dataset.ts';
 import type { Fetch } from '../state/fetches.ts';
+import { isWithinBudget, type Loss, Losses } from '../state/losses.ts';
 import { Outages } from '../state/outages.ts';
 
 const property = 'DU-1';
@@ -81,6 +82,14 @@ function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], 
   };
 }
 
+/** How far the first loss that the budget does not allow goes beyond it, to be appended to a sentence. */
+function budgetText(losses: readonly Loss[]): string {
+  const { strike, spanMs = 0 } = losses.find((loss) => !isWithinBudget(loss)) ?? {};
+  return strike
+    ? `; the loss spans ${seconds(spanMs)}, and the budget for ${strike.fault} is ${seconds(strike.lostMs)}`
+    : '';
+}
+
 function unansweredValues({ fetches }: Data, { since, ms }: Waited): readonly Violation[] {
   const writes = fetches.unanswered(since);
   const message = `all faults are over, but readValue() has not answered for ${someOf(writes.map(nameOf))} in ${seconds(ms)}`;
@@ -127,6 +136,8 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
     const outages = context.view(Outages);
     /** The line at which the last wait for `contents` became overdue. A value that cannot be read is lost if it still fails after that. */
     let overdue = 0;
+    const losses = context.view(Losses);
+    let beyondBudget = '';
     const lossAfter = ({ since, ms }: Waited): Violation | undefined => {
       const isDefinite = ({ state, called }: Fetch): boolean =>
         state !== 'unreadable' || (overdue > since && called > overdue);
@@ -138,8 +149,10 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
         ? { ...loss, message: `${loss.message} (waited ${seconds(ms)} after the faults)` }
         : loss;
     };
+    const withBudget = (loss: Violation | undefined): Violation | undefined =>
+      loss && beyondBudget !== '' ? { ...loss, message: loss.message + beyondBudget } : loss;
     const judge = (wait: Waited, isOver: boolean, isFinal: boolean): void => {
-      const loss = isOver ? lossAfter(wait) : undefined;
+      const loss = isOver ? withBudget(lossAfter(wait)) : undefined;
       const found = loss ? [loss] : data.sets.flatMap((set) => unserved(data, set, wait, isFinal));
       context.fail(...found.filter(({ isLate }) => !isLate));
       context.suspect(...found.filter(({ isLate }) => isLate));
@@ -150,7 +163,8 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
       if (gap?.line === line)
         context.suspect(gapAs('acknowledged write not read', gap, 'no later read tells whether that is lost'));
       if (event.type !== 'waited') return;
-      if (event.for === 'contents overdue') {
+      if (event.for === 'losses') beyondBudget = budgetText(losses.counted);
+      else if (event.for === 'contents overdue') {
         overdue = line;
         judge(event, false, false);
       } else if (event.for === 'contents') {

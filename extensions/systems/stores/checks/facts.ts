@@ -142,12 +142,15 @@ class Facts {
     const own = sets.map((set) => set.copy());
     if (!own.every(isComplete) || fetches.failing(since).length > 0 || (isLate && fetches.unanswered(since).length > 0))
       return;
-    const writes = sumOf(sets.map(({ due }) => due.filter((each) => each.answer === 'ok' && each.due <= since).length));
+    const writes = sumOf(
+      sets.map(({ due }) => due.filter((each) => each.answer === 'ok' && each.due <= since && !each.excuse).length),
+    );
     const isOnAll = this.#outages.members.every((node) => sets.every((set) => isComplete(set.copy(node))));
     const readers = isOnAll ? 'the application and every node' : 'the application';
     const values = fetches.intact - this.#intactValues;
     const fetched = values > 0 ? `, and the bytes of ${amount(values, 'fetched value')} were right` : '';
-    const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${fetched}`;
+    const excused = sets.some(({ due }) => due.some(({ excuse }) => excuse)) ? ' and not lost within its budget' : '';
+    const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${excused}${fetched}`;
     this.#atRest = { text, lines: own.map(({ answered }) => answered), writes };
   }
 

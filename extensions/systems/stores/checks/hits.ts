@@ -3,7 +3,7 @@
  * load. A certificate can then name the combinations that were not tried.
  */
 
-import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
+import type { CheckContext, Checker, Follower, View } from '../../history/checker.ts';
 import type { FaultEvent } from '../../history/events.ts';
 import type { Fault } from '../faults/fault.ts';
 import { Membership } from '../state/membership.ts';
@@ -36,7 +36,8 @@ export function groupOf(count: number, size: number): Target | undefined {
   return 2 * count > size ? 'majority' : undefined;
 }
 
-class Hits {
+/** Follows which target each fault hits. */
+export class Hits implements View {
   /** The faults that are still spreading over their nodes. */
   readonly #spreading = new Map<string, readonly string[]>();
   readonly #times = new Map<string, number>();
@@ -71,7 +72,7 @@ class Hits {
   #count(): void {
     const isIdle = !this.#isLoadRecorded && (this.#loadStep < 0 || this.#loadStep > this.context.step);
     for (const [fault, nodes] of this.#spreading) {
-      const target = this.#targetOf(nodes);
+      const target = this.targetOf(nodes);
       if (target !== 'follower') this.#unsettledAt = this.#line;
       if (target === undefined) continue;
       const key = `${fault} ${target} ${isIdle}`;
@@ -83,7 +84,7 @@ class Hits {
   }
 
   /** Undefined for a minority whose role is not known. */
-  #targetOf(hit: readonly string[]): Target | undefined {
+  targetOf(hit: readonly string[]): Target | undefined {
     const { nodes, hasLeader, leader, named } = this.#membership;
     const group = groupOf(hit.length, nodes.length);
     if (group !== undefined || !hasLeader) return group ?? 'node';
@@ -95,4 +96,7 @@ class Hits {
 }
 
 /** Reports each hit when the fault has reached all of its nodes. */
-export const hits: Checker = (context) => new Hits(context).follow;
+export const hits: Checker = (context) => {
+  context.view(Hits);
+  return () => {};
+};

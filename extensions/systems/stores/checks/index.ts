@@ -4,6 +4,7 @@ import { crashStates } from '../crashPoints/check.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import type { Replicated, Store } from '../driver/store.ts';
 import type { StoreCheck } from '../goals/shorthands.ts';
+import { costs } from './costs/table.ts';
 import { coverage } from './coverage.ts';
 import { facts } from './facts.ts';
 import { hits } from './hits.ts';
@@ -29,7 +30,7 @@ const observers = [narration, proofs, hits, facts].map(
 /** The checks of every store, around those that its design adds. */
 function around<Driver extends Store>(added: readonly StoreCheck<Driver>[]): readonly StoreCheck<Driver>[] {
   // `ownWrites` comes before `keptWrites`, to which a driver that mangles its ids would seem to lose them.
-  return [...observers, ownWrites, keptWrites, ...added, coverage, crashStates];
+  return [...observers, costs, ownWrites, keptWrites, ...added, coverage, crashStates];
 }
 
 /** The checks of a store with only nodes, writes and reads. */

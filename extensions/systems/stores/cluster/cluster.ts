@@ -47,6 +47,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   #levelAtMs = 0;
   /** Whether a node may still be filling an empty disk, although the cluster is at rest. */
   #mayBeRefilling = false;
+  #wasAnyEmptied = false;
 
   /** @param faults all of them, in the order of their list. */
   constructor(
@@ -121,6 +122,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     if (wasLoaded) await liveness.serve();
     if (asReplicated(driver) === undefined) await this.awaitAllShards();
     if (needsRepair) await nodes.repair();
+    await liveness.countLosses();
     const refilled = this.#emptied === undefined ? [] : [this.#emptied];
     this.#emptied = undefined;
     if (!(await liveness.contents(refilled))) run.isReusable = false;
@@ -225,7 +227,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   async replace(node: string): Promise<void> {
     await this.nodes.stop([node]);
     // An empty node may vote for one that lacks what it had acknowledged, so the others first get a quorum without it.
-    if (this.hasQuorum && replicationOf(this.driver).fixedLeader === undefined) await this.#writeWithout(node);
+    const needsOthers = this.hasQuorum && replicationOf(this.driver).fixedLeader === undefined;
+    // Where the others cannot do without this node, its disk may be the last of a quorum, and the kit must not take it.
+    if (needsOthers && !(await this.#writeWithout(node)) && this.#wasAnyEmptied) return this.#giveUpReplacing();
+    this.#wasAnyEmptied = true;
     await this.nodes.replace(node);
     this.#emptied = node;
     await this.liveness.readOnce(this.liveness.glanceMs);
@@ -255,9 +260,14 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.glanceMs);
   }
 
-  async #writeWithout(node: string): Promise<void> {
+  async #giveUpReplacing(): Promise<never> {
+    await this.heal();
+    throw new Stopped('the node that last got an empty disk has not rejoined, so no further disk was emptied');
+  }
+
+  #writeWithout(node: string): Promise<boolean> {
     this.nodes.endsEffect('damaged', 'its disk is removed', [node]);
-    await this.liveness.write();
+    return this.liveness.write();
   }
 
   async #awaitLevel(): Promise<void> {

@@ -8,6 +8,7 @@ import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { lostIn } from '../state/copies.ts';
 import type { Copy, Dataset } from '../state/dataset.ts';
+import { Losses } from '../state/losses.ts';
 import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
 import type { Client } from './client.ts';
 import type { Roles } from './roles.ts';
@@ -113,6 +114,46 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
     const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
     await this.run.until(this.patient(tries), ms);
+  }
+
+  /**
+   * Where a budget lets faults take writes, reads until it is clear which they have taken. That is so once the nodes
+   * agree, and the application sees a write that was made after the faults.
+   */
+  async countLosses(): Promise<void> {
+    const { driver, run, client } = this;
+    if (!run.view(Losses).isAtRisk) return;
+    const { sets, ids } = client.data;
+    const [since, latest] = [run.line, [client.data.newest]];
+    const nodes = replicationOf(driver).readNode && !isLazy(driver) ? this.outages.members : [];
+    const tries = async (ms: number): Promise<boolean> => {
+      await client.readAll(nodes.length > 0 ? this.nodeCopies() : [], ms);
+      await client.readAll(this.ownCopies(), ms);
+      const haveAnswered = sets.every((set) => [undefined, ...nodes].every((node) => set.copy(node).called > since));
+      if (!haveAnswered || (nodes.length > 0 && sets.some((set) => set.disputed(nodes)))) return false;
+      if (latest.some((write) => write === undefined || ids.copy().shows(write))) return true;
+      // A leader that did not know of its successor yet may have taken the last write with it.
+      await client.write(ms);
+      latest.push(client.data.newest);
+      return false;
+    };
+    await run.waitFor('losses', this.patient(tries), this.deadlineMs);
+  }
+
+  /** Reads the running nodes until they have applied all that they had received. */
+  async countSurvivors(running: readonly string[]): Promise<void> {
+    const { client, run } = this;
+    const ofNodes = this.nodeCopies().filter(({ node }) => running.some((each) => each === node));
+    const copies = outlook(this.driver, this.outages) === 'need not' ? ofNodes : this.ownCopies();
+    let former = '';
+    const isStill = async (ms: number): Promise<boolean> => {
+      await run.sleep(this.patienceMs);
+      const state = (await client.readAll(copies, ms)) && copies.map((copy) => copy.misses().length).join();
+      const hasStayed = state === former;
+      former = state || '';
+      return hasStayed;
+    };
+    await run.until(this.patient(isStill), run.settleMs / 2);
   }
 
   /**

@@ -38,6 +38,7 @@ export class Load {
   /** Starts the writers and a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
   start(ms: number): void {
     if (this.isRunning) return;
+    this.run.observe('load', true);
     const running = { isOver: false };
     this.#running = running;
     const calls = this.client.data.sets.flatMap((set) => [
@@ -53,6 +54,7 @@ export class Load {
     this.#running.isOver = true;
     this.#running = undefined;
     await this.run.until(() => this.#writing === 0, ms);
+    this.run.observe('load', false);
     return true;
   }
 

@@ -39,7 +39,6 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
   /** Starts the load, and lets it come up to speed. */
   override async startLoad(): Promise<void> {
     if (this.load.isRunning) return;
-    this.run.observe('load', true);
     this.load.start(Math.max(this.run.settleMs / 20, 4 * this.liveness.patienceMs));
     await this.load.advance(WRITES_IN_A_STEP, this.run.settleMs / 30);
   }
@@ -104,8 +103,9 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
     const enough = layout.ended.length + 2;
     if (load.isRunning)
       await liveness.until(() => this.#isDone() || layout.ended.length >= enough || run.isFailing, run.settleMs / 12);
-    if (await load.stop(run.settleMs / 4)) run.observe('load', false);
+    await load.stop(run.settleMs / 4);
     const isComplete = !run.isFailing && (await this.#awaitCopies());
+    await liveness.countLosses();
     if (this.lost !== undefined) return isComplete && liveness.contents();
     // Writes make the system notice replicas which a fault has broken.
     const isServing = isComplete && (await this.awaitAllShards());

@@ -4,6 +4,7 @@
  */
 
 import { DriverError, MethodFailure, type Run, seconds } from '../../history/run.ts';
+import { longestStallMs } from '../driver/budget.ts';
 import type { Store } from '../driver/store.ts';
 import type { Copy } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
@@ -61,9 +62,9 @@ export class Waits<Driver extends Store> {
     this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
   }
 
-  /** TCP backs off for about as long as a link was cut. */
+  /** A budget may allow a stall for longer than `settleMs`. TCP backs off for about as long as a link was cut. */
   protected get deadlineMs(): number {
-    return this.run.settleMs + this.outages.cutMs;
+    return Math.max(this.run.settleMs, longestStallMs(this.driver.budget)) + this.outages.cutMs;
   }
 
   protected waitFor(

@@ -5,6 +5,7 @@
 
 import type { Link } from '../../history/events.ts';
 import type { SystemDriver } from '../../scenarios/driver.ts';
+import type { Budget } from './budget.ts';
 import type { CallCrashPoints } from './crashPoints.ts';
 
 /** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
@@ -66,6 +67,8 @@ export interface Store extends SystemDriver, MachineFaults {
   readonly crashPointsMs?: number;
   /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
   readonly strictPosix?: boolean;
+  /** How much a fault may lose, and for how long it may stall writes. */
+  readonly budget?: Budget;
   /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
   readonly staleReads?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
@@ -85,6 +88,8 @@ export interface Replicated extends Store {
   readonly quorum: number;
   /** Whether writes need a majority of the last membership, and not of all nodes. By default true only without any leader. */
   readonly dynamicQuorum?: boolean;
+  /** Declares that servers beside the nodes decide on a failover, as Sentinel does. One of two nodes must then do. */
+  readonly outsideVoters?: boolean;
   /** The numbers of nodes with which `open` may be called, such as `[3, 5]`. Random scenarios use them all. */
   readonly clusterSizes?: readonly number[];
   /** Without failover: the node without which no write need succeed. */

@@ -69,6 +69,7 @@ export const corruption: Fault = {
   name,
   title: 'a damaged or truncated file',
   state: 'left with a damaged file',
+  incident: 'had a damaged file',
   reach: 'minority',
   needs: ['damageFile', 'replace'],
   supply: {

@@ -11,6 +11,7 @@ import type { Fault } from './fault.ts';
 export const crash: Fault = {
   name: 'crash',
   state: 'down after a crash',
+  incident: 'crashed',
   reach: 'all',
   needs: [],
   actions: [

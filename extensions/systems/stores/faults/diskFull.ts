@@ -70,6 +70,7 @@ export const diskFull: Fault = {
   name,
   title: 'a full disk',
   state: 'out of disk space',
+  incident: 'ran out of disk space',
   reach: 'all',
   needs: ['fillDisk'],
   conflicts: [name],

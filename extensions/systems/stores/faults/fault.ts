@@ -55,6 +55,8 @@ export interface Supply {
 export interface Fault extends NamedFault, EndedFault {
   /** Completes "b was ..." in a certificate. For a fault of links, the certificate has the text of its events instead. */
   readonly state?: string;
+  /** Completes "the leader ..." in the table of a report, also for several nodes. Without it, the fault has no row. */
+  readonly incident?: string;
   /**
    * How many nodes it can hit at once. The report names the targets within that reach which it has not hit. If its first
    * action outlasts the step, `grid.ts` brings it to each of them, under load and idle.

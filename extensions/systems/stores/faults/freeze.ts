@@ -17,6 +17,7 @@ async function suspend(nodes: Nodes, node: string): Promise<void> {
 export const freeze: Fault = {
   name,
   state: 'frozen',
+  incident: 'froze',
   reach: 'all',
   needs: ['freeze'],
   actions: [

@@ -8,7 +8,7 @@ import { oneOf, optional } from '../../../../model/util/schema.ts';
 import { nodeOf } from '../../../host/machine.ts';
 import type { Link } from '../../history/events.ts';
 import type { Nodes } from '../cluster/nodes.ts';
-import { asReplicated, asSharded, replicationOf } from '../driver/design.ts';
+import { asReplicated, asSharded, quorumOf, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives } from '../goals/goals.ts';
 import {
@@ -23,7 +23,8 @@ import {
   write,
   writers,
 } from '../goals/shorthands.ts';
-import { toleratedOutages } from '../state/quorum.ts';
+import { LONGEST_WAIT_MS } from '../goals/step.ts';
+import { longestOutageMs, toleratedOutages } from '../state/quorum.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'partition';
@@ -109,7 +110,12 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
   const minority = rolesOf(driver).slice(-Math.max(1, Math.floor((driver.nodes.length - 1) / 2)));
   const outvoted = [writers, cut('apart', ...minority), patientWrite];
   const hasFailover = replicationOf(driver).fixedLeader === undefined;
-  const afterwards = hasFailover ? [hold(driver, 2000), ...(driver.readNode ? [countCopies] : [])] : [];
+  // A leader that needs no other node never stalls, so nothing else would wait until the others have replaced it.
+  const wait =
+    quorumOf(driver) === 1
+      ? ({ do: 'wait', ms: Math.min(longestOutageMs(driver), LONGEST_WAIT_MS) } as const)
+      : hold(driver, 2000);
+  const afterwards = hasFailover ? [wait, ...(driver.readNode ? [countCopies] : [])] : [];
   const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
   const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
   return [
@@ -144,6 +150,7 @@ export const partition: Fault = {
   name,
   title: 'network partitions',
   state: 'cut off',
+  incident: 'got cut off',
   reach: 'minority',
   needs: ['cutLinks'],
   supply,

@@ -53,6 +53,7 @@ export const power: Fault = {
   name,
   title: 'power loss, which alone shows a missing fsync',
   state: 'down after a power loss',
+  incident: 'lost power',
   reach: 'all',
   needs: ['cutPower'],
   // Such a node could not be started again until its disk has room.

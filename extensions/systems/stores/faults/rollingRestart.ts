@@ -64,6 +64,7 @@ export const rollingRestart: Fault = {
   name,
   title: 'a rolling restart',
   state: 'shut down',
+  incident: 'shut down for a restart',
   reach: 'minority',
   needs: ['stopGracefully'],
   supply: {

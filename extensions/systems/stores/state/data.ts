@@ -83,7 +83,7 @@ export class Data implements View {
     }
   }
 
-  #answerWrite({ call, value, error }: Reply, line: number): boolean {
+  #answerWrite({ call, value, error, atMs }: Reply & HistoryEvent, line: number): boolean {
     const pending = this.#pending.get(call);
     if (pending === undefined) return false;
     const [set, write] = pending;
@@ -93,7 +93,7 @@ export class Data implements View {
     this.written = write;
     if (write.answer !== 'ok') return true;
     this.acknowledged += 1;
-    set.markDue(write, line);
+    set.markDue(write, line, atMs);
     if (set === this.ids && !this.hasWrittenSince(call)) this.newest = write;
     return true;
   }
@@ -107,7 +107,7 @@ export class Data implements View {
     if (node !== undefined) return;
     const { header, step } = this.context;
     if (header.driver.monotonicReads === true)
-      for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line);
+      for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line, reply.atMs);
     if (!this.#looksForGap) return;
     const writes = copy.lacks();
     if (writes.length > 0) this.gap = { copy, writes, line, step };
@@ -116,7 +116,7 @@ export class Data implements View {
   #answerFetch(fetch: Fetch): void {
     const { write, state, called, answered } = fetch;
     this.fetched = fetch;
-    if (this.#looksForGap && state === 'absent' && write.due < called)
+    if (this.#looksForGap && state === 'absent' && write.due < called && write.excuse === undefined)
       this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };
   }
 

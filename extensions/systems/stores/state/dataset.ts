@@ -13,6 +13,10 @@ export interface Write extends Change {
   answer: Answer | undefined;
   /** The line from which reads must show it: that of its acknowledgement, or with `monotonicReads` of its first read. */
   due: number;
+  /** The time of that line. */
+  dueMs: number;
+  /** Reads need not show it: a fault may have taken it within the budget, or has. */
+  excuse: 'at risk' | 'lost' | undefined;
 }
 
 /** The first few of some names. */
@@ -68,6 +72,11 @@ export class Copy {
     return false;
   }
 
+  /** The writes that it does not show, also those that are at risk or were overwritten. It takes time for each write. */
+  misses(before = this.called): readonly Write[] {
+    return this.dataset.due.filter((write) => write.due < before && write.excuse !== 'lost' && !this.shows(write));
+  }
+
   /** The writes that were due before a line and that it does not show, the oldest first. */
   lacks(before = this.called): readonly Write[] {
     const { dataset } = this;
@@ -77,6 +86,7 @@ export class Copy {
     for (const key of this.#unchecked) {
       const [last, wanted] = [dataset.lastDue(key, NEVER), dataset.lastDue(key, before)];
       if (wanted !== undefined && !this.shows(wanted)) lacking.push(wanted);
+      else if (dataset.isAtRisk) continue;
       else if (last === wanted && (dataset.latest.get(key) === last || this.held.has(key))) this.#unchecked.delete(key);
     }
     return lacking.sort((one, other) => one.due - other.due);
@@ -89,6 +99,8 @@ export class Dataset {
   readonly latest = new Map<string, Write>();
   /** The writes that reads must show, in the order in which they became so. */
   readonly due: Write[] = [];
+  /** Whether writes are excused for the time being. A key that passes meanwhile must be looked at again. */
+  isAtRisk = false;
   readonly #copies = new Map<string | undefined, Copy>();
   /** The keys that have changed on a node since all were last found to agree on them. */
   readonly #uncompared = new Set<string>();
@@ -108,15 +120,25 @@ export class Dataset {
   }
 
   send({ key, item }: Change, called: number): Write {
-    const write = { key, item, called, previous: this.latest.get(key), answer: undefined, due: NEVER };
+    const write = {
+      key,
+      item,
+      called,
+      previous: this.latest.get(key),
+      answer: undefined,
+      due: NEVER,
+      dueMs: 0,
+      excuse: undefined,
+    };
     this.latest.set(key, write);
     return write;
   }
 
   /** From this line on, reads must show the write. */
-  markDue(write: Write, line: number): void {
+  markDue(write: Write, line: number, atMs: number): void {
     if (write.due !== NEVER) return;
     write.due = line;
+    write.dueMs = atMs;
     this.due.push(write);
   }
 
@@ -135,10 +157,10 @@ export class Dataset {
     return write;
   }
 
-  /** The last write of a key that was due before a line. */
+  /** The last write of a key that was due before a line, and has no excuse. */
   lastDue(key: string, before: number): Write | undefined {
     let write = this.latest.get(key);
-    while (write !== undefined && write.due >= before) write = write.previous;
+    while (write !== undefined && (write.due >= before || write.excuse !== undefined)) write = write.previous;
     return write;
   }
 

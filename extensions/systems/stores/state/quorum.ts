@@ -16,10 +16,18 @@ export function isLeaderless(driver: Store): boolean {
   return fixedLeader === undefined && leader === undefined;
 }
 
-/** Whether the quorum may be a majority of the last membership, and not of all nodes. */
+/** Whether two nodes fail over, which they can only by the votes of servers that the kit does not watch. */
+function isPairWithVoters(driver: Store): boolean {
+  return driver.nodes.length === 2 && replicationOf(driver).outsideVoters === true;
+}
+
+/**
+ * Whether the quorum may be a majority of the last membership, and not of all nodes. Outside voters act alike: they
+ * promote only a node that was following when the leader failed.
+ */
 export function isDynamic(driver: Store): boolean {
   const replicated = asReplicated(driver);
-  return replicated !== undefined && (replicated.dynamicQuorum ?? isLeaderless(driver));
+  return replicated !== undefined && (replicated.dynamicQuorum ?? (isLeaderless(driver) || isPairWithVoters(driver)));
 }
 
 /**
@@ -29,8 +37,9 @@ export function isDynamic(driver: Store): boolean {
 export function toleratedOutages(driver: Store, size = driver.nodes.length): number {
   const { quorum, fixedLeader } = replicationOf(driver);
   if (quorum === undefined) return 0;
+  const needsMajority = fixedLeader === undefined && !isPairWithVoters(driver);
   const spareAmong = (nodes: number): number =>
-    nodes - Math.max(quorum, fixedLeader === undefined ? referenceWriteRules.quorumSize(nodes, 'MAJORITY') : 1);
+    nodes - Math.max(quorum, needsMajority ? referenceWriteRules.quorumSize(nodes, 'MAJORITY') : 1);
   return Math.min(spareAmong(size), spareAmong(driver.nodes.length));
 }
 
@@ -125,7 +134,9 @@ export function outlook(driver: Store, outages: Outages): 'must' | 'may' | 'need
   if (asReplicated(driver) === undefined) return canReachQuorum(driver, outages) ? 'may' : 'need not';
   const able = ableToLead(driver, outages);
   if (able.length === 0) return 'need not';
-  const canElect = replicationOf(driver).fixedLeader !== undefined || isCleanSplit(able, outages);
+  // The kit does not know on which side of a partition most of the outside voters are.
+  const hasVoters = outages.cuts.length === 0 || !isPairWithVoters(driver);
+  const canElect = replicationOf(driver).fixedLeader !== undefined || (hasVoters && isCleanSplit(able, outages));
   return canElect && !outages.isInDoubt && !mayHaveLostMembership(driver, outages) ? 'must' : 'may';
 }
 

@@ -43,6 +43,8 @@ class Availability {
   #refusedRead = 0;
   /** The lines of the answered read that was sent last. The answer to an older read may come after its answer. */
   #newestRead = { called: 0, answered: 0 };
+  /** The node that has last got an empty disk. */
+  #emptied: string | undefined;
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #membership: Membership;
@@ -59,6 +61,7 @@ class Availability {
   readonly follow: Follower = (event, line, call) => {
     if (event.type === 'scenario') for (const stalls of Object.values(this.#stalls)) stalls.length = 0;
     if (event.type === 'answer' && call?.method === 'read' && event.error !== undefined) this.#refusedRead = line;
+    if (event.type === 'call' && event.method === 'replace') this.#emptied = event.node;
     const own = this.#data.ids.copy();
     if (own.called > this.#newestRead.called) this.#newestRead = { called: own.called, answered: own.answered };
     if (event.type !== 'waited' || outlook(this.driver, this.#outages) !== 'must') return;
@@ -70,7 +73,7 @@ class Availability {
     const { driver, context } = this;
     context.checked('WQ-12');
     if (this.#data.hasWrittenSince(wait.since) || this.#mayBeStuck('write', wait)) return;
-    const advice = this.#data.thrownBy('write') + adviceFor(driver, this.#outages);
+    const advice = this.#data.thrownBy('write') + (this.#emptiedAdvice ?? adviceFor(driver, this.#outages));
     const refusal = { property: 'WQ-12', message: `no write is acknowledged ${this.#although(wait)}${advice}` };
     if (wait.for === 'service' && !mayNeedOperator(driver, this.#outages))
       context.fail({ ...refusal, kind: 'never serves again' });
@@ -109,6 +112,12 @@ class Availability {
     const hasStalledElsewhere = stalls.some((nodes) => nodes.every((node) => !unreachable.includes(node)));
     stalls.push(unreachable);
     return !hasStalledElsewhere;
+  }
+
+  /** Without a look at its copy, the kit cannot know whether a node with an empty disk has rejoined. */
+  get #emptiedAdvice(): string | undefined {
+    if (this.#emptied === undefined || this.driver.readNode !== undefined) return undefined;
+    return `; ${this.#emptied} was started with an empty disk before, and may not have rejoined. If an operator must take such a node back, let replace or repair do that, or name SC-11 in notPromised`;
   }
 
   get #unreachable(): readonly string[] {

@@ -1,0 +1,105 @@
+/**
+ * Cuts a history into episodes, which are the rows of a report's table. An episode begins with a fault on a cluster that
+ * has none, and lasts until the next one begins or the cluster has come to rest.
+ */
+
+import type { CheckContext, Follower, View } from '../../../history/checker.ts';
+import type { FaultEvent, ScenarioBegins } from '../../../history/events.ts';
+import { seconds } from '../../../history/run.ts';
+import { faults } from '../../faults/index.ts';
+import { Losses } from '../../state/losses.ts';
+import { Outages } from '../../state/outages.ts';
+import { Hits, targets } from '../hits.ts';
+
+/** The steps that are no fault's, but stop a node. */
+const ownSteps: Readonly<Record<string, string>> = {
+  crash: 'crashed',
+  interrupt: 'crashed',
+  lose: 'lost its disk',
+  replace: 'lost its disk',
+};
+
+/** An event by its place and its time. */
+export interface Moment {
+  readonly line: number;
+  readonly atMs: number;
+}
+
+/** One or more faults that were in force without a break. */
+export interface Episode {
+  readonly began: Moment;
+  /** When the last of its faults ended. */
+  ended?: Moment;
+  /** The names of its faults. */
+  readonly faults: Set<string>;
+  /** What its steps have done, in words, each with the nodes at which it was aimed. */
+  readonly aims: Map<string, { readonly nodes: readonly string[]; readonly target: string }>;
+  /** All nodes that had a fault, also those that a step has stopped on its way. */
+  readonly nodes: Set<string>;
+}
+
+/** The episodes since the cluster last came to rest. */
+export class Episodes implements View {
+  all: Episode[] = [];
+  #steps: ScenarioBegins['steps'] = [];
+  #isOver = false;
+  readonly #outages: Outages;
+  readonly #hits: Hits;
+  readonly #losses: Losses;
+
+  constructor(private readonly context: CheckContext) {
+    this.#outages = context.view(Outages);
+    this.#hits = context.view(Hits);
+    this.#losses = context.view(Losses);
+  }
+
+  readonly follow: Follower = (event, line) => {
+    if (this.#isOver) this.all = [];
+    this.#isOver = event.type === 'ended' || (event.type === 'waited' && event.for === 'contents');
+    if (event.type === 'scenario') this.#steps = event.steps;
+    else if (event.type === 'fault') this.#take(event, { line, atMs: event.atMs });
+  };
+
+  /** The one that is under way. */
+  get current(): Episode | undefined {
+    return this.all.at(-1);
+  }
+
+  /** The episode in the words of its row; undefined if it has none. */
+  titleOf({ aims, nodes, faults: names }: Episode): string | undefined {
+    const [first, ...others] = aims;
+    if (first === undefined) return undefined;
+    if (this.#losses.losesMachine) {
+      const lag = this.#steps.flatMap((step) => ('ms' in step && names.has('partition') ? Number(step.ms) : []))[0];
+      return `the leader's machine was lost for good${lag === undefined ? '' : `, after ${seconds(lag)} without a link`}`;
+    }
+    if (others.length > 0) return 'several faults overlapped';
+    const [what, aim] = first;
+    return `${aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+  }
+
+  #take(event: FaultEvent, now: Moment): void {
+    let { current } = this;
+    if (event.edge === 'ends') {
+      if (current && this.#outages.isFaultless) current.ended ??= now;
+      return;
+    }
+    if (current === undefined || current.ended !== undefined) {
+      current = { began: now, faults: new Set(), aims: new Map(), nodes: new Set() };
+      this.all.push(current);
+    }
+    current.faults.add(event.fault);
+    for (const node of event.nodes) current.nodes.add(node);
+    const what = this.#aimOfStep(event.fault);
+    const nodes = this.#outages.under(event.fault);
+    if (what !== undefined && nodes.length > (current.aims.get(what)?.nodes.length ?? 0))
+      current.aims.set(what, { nodes, target: targets[this.#hits.targetOf(nodes) ?? 'node'] });
+  }
+
+  /** A step may crash nodes on its way, as to make room on a disk. Only the fault that it is about names the row. */
+  #aimOfStep(name: string): string | undefined {
+    const step = this.#steps[this.context.step]?.do ?? '';
+    const fault = faults.find(({ actions }) => actions.some((action) => action.name === step));
+    return fault?.name === name ? fault.incident : ownSteps[step];
+  }
+}

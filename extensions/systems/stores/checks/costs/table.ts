@@ -1,0 +1,211 @@
+/**
+ * Fills the table with which the report on a store begins. For each episode it says how many acknowledged writes were
+ * lost, for how long writes stalled, and how the cluster came back to normal. It also judges the loss of the leader's
+ * machine by the budget.
+ */
+
+import type { Cost } from '../../../../../engine/search/index.ts';
+import { amount, figure } from '../../../../../reports/cases/figures.ts';
+import type { CheckContext, CostProof, Follower } from '../../../history/checker.ts';
+import type { Waited } from '../../../history/events.ts';
+import { seconds } from '../../../history/run.ts';
+import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
+import { asReplicated, quorumOf, replicationOf } from '../../driver/design.ts';
+import type { Store } from '../../driver/store.ts';
+import type { StoreCheck } from '../../goals/shorthands.ts';
+import { lostIn } from '../../state/copies.ts';
+import { Data } from '../../state/data.ts';
+import { type Dataset, nameOf, type Write } from '../../state/dataset.ts';
+import { isWithinBudget, type Loss, Losses } from '../../state/losses.ts';
+import { Outages } from '../../state/outages.ts';
+import { outlook } from '../../state/quorum.ts';
+import { type Episode, Episodes, type Moment } from './episodes.ts';
+import { type Stall, Stalls } from './stalls.ts';
+
+type Cell = Omit<Cost<CostProof>, 'column'>;
+
+/** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
+const UNBOUNDED = 1e9;
+
+/** The methods by which a driver does an operator's work. */
+const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget']);
+
+function cell(text: string, harm: number, ...lines: readonly number[]): Cell {
+  return { text, harm, evidence: { lines } };
+}
+
+function lossCell(losses: readonly Loss[], ...lines: readonly number[]): Cell {
+  const writes = losses.flatMap((loss) => loss.writes);
+  const [oldest, newest] = [writes[0], writes.at(-1)];
+  if (oldest === undefined || newest === undefined) return cell('none', 0, ...lines);
+  const span = seconds(Math.max(...losses.map(({ spanMs }) => spanMs)));
+  const text = `${figure(writes.length)}, the last ${span}${losses.every(isWithinBudget) ? ' (within the budget)' : ''}`;
+  // A loss beyond the budget must not hide behind a larger count within it.
+  const harm = writes.length + (losses.every(isWithinBudget) ? 0 : UNBOUNDED);
+  const sentence = `${amount(writes.length, 'acknowledged write')} from ${nameOf(oldest)} to ${nameOf(newest)} were not there`;
+  return { text, harm, evidence: { lines: [oldest.due, newest.due, ...lines], sentence } };
+}
+
+function stallCell({ ms, lines, wasHopeless, end }: Stall, { began, ended }: Episode): Cell {
+  if (end === 'never') return cell(`more than ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
+  if (end === 'by itself') return cell(`up to ${seconds(ms)}`, ms, ...lines);
+  const heldMs = (ended?.atMs ?? 0) - began.atMs;
+  if (wasHopeless) return cell('until the fault was over', UNBOUNDED / 2, ...lines);
+  // A fault that was ended at once has not made the clients wait for its end.
+  return cell(`up to ${seconds(ms)}${2 * heldMs > ms ? ', until the fault was over' : ''}`, ms, ...lines);
+}
+
+class Table {
+  readonly #data: Data;
+  readonly #outages: Outages;
+  readonly #losses: Losses;
+  readonly #episodes: Episodes;
+  readonly #stalls: Stalls;
+  /** The losses within the budget since the cluster last came to rest. */
+  #allowed: readonly Loss[] = [];
+  /** What was gone while the leader's machine was away, and the line of the last read that shows it. */
+  #withoutLeader: { readonly losses: readonly Loss[]; readonly line: number } | undefined;
+  #operatorLine = 0;
+  #stoppedLine = 0;
+  #steps = 0;
+  #isTold = false;
+
+  constructor(
+    private readonly driver: Store,
+    private readonly context: CheckContext,
+  ) {
+    this.#data = context.view(Data);
+    this.#outages = context.view(Outages);
+    this.#losses = context.view(Losses);
+    this.#episodes = context.view(Episodes);
+    this.#stalls = new Stalls(driver, context);
+  }
+
+  readonly follow: Follower = (event, line, call) => {
+    this.#stalls.take(event, line, call?.method);
+    if (event.type === 'call' && operatorMethods.has(event.method)) this.#operatorLine = line;
+    else if (event.type === 'fault' && event.edge === 'begins') [this.#stoppedLine, this.#isTold] = [line, false];
+    else if (event.type === 'scenario') this.#steps = event.steps.length;
+    else if (event.type === 'step' && event.step === this.#steps && this.#losses.losesMachine) this.#countSurvivors();
+    else if (event.type === 'ended') this.#tell(undefined, { line, atMs: event.atMs });
+    else if (event.type === 'waited') this.#waited(event, { line, atMs: event.atMs });
+  };
+
+  #waited(wait: Waited, now: Moment): void {
+    if (wait.for === 'losses') this.#allowed = [...this.#allowed, ...this.#losses.counted.filter(isWithinBudget)];
+    const hasGivenUp = wait.for === 'service' && !this.#data.hasWrittenSince(wait.since);
+    if (wait.for === 'contents' || hasGivenUp) this.#tell(wait, now);
+  }
+
+  #tell(wait: Waited | undefined, now: Moment): void {
+    if (this.#isTold) return;
+    const lost = wait && this.#lostSince(wait.since);
+    for (const episode of this.#episodes.all) {
+      const title = this.#episodes.titleOf(episode);
+      if (title === undefined) continue;
+      const unknown = cell('not measured', -1, episode.began.line);
+      const stall = this.#stalls.of(episode);
+      const isLast = episode === this.#episodes.current;
+      const usual = {
+        lost: lost && lossCell(this.#lossesOf(episode, lost), episode.began.line, now.line),
+        stalled: stall && stallCell(stall, episode),
+        back: wait && isLast ? this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : undefined,
+      };
+      const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, usual.stalled) : usual;
+      this.context.incident(title, [
+        { column: 'acknowledged writes lost', ...(cells.lost ?? unknown) },
+        { column: 'writes stalled', ...(cells.stalled ?? unknown) },
+        { column: 'back to normal', ...(cells.back ?? unknown) },
+      ]);
+    }
+    [this.#isTold, this.#allowed, this.#withoutLeader] = [true, [], undefined];
+  }
+
+  /** The losses that the budget does not allow; undefined if nothing could be read. */
+  #lostSince(since: number): readonly Loss[] | undefined {
+    const { sets, ids, fetches } = this.#data;
+    const witnesses = asReplicated(this.driver) ? this.#outages.members.length : Number.POSITIVE_INFINITY;
+    if (ids.copy().called <= since && ids.nodeCopies(since).length < witnesses) return undefined;
+    const values = fetches.failing(since).map(({ write }) => write);
+    const writes = new Set([...sets.flatMap((set) => lostIn(set, since, witnesses)), ...values]);
+    return this.#losses.of([...writes].filter(({ answer }) => answer === 'ok'));
+  }
+
+  #lossesOf(episode: Episode, lost: readonly Loss[]): readonly Loss[] {
+    const isOwn = ({ strike }: Loss): boolean =>
+      this.#episodes.all.findLast(({ began }) => began.line <= (strike?.line ?? 0)) === episode;
+    return [...this.#allowed, ...lost].filter(isOwn);
+  }
+
+  /** The time runs from the end of the faults until the kit has read all data, so it is an upper bound. */
+  #backToNormal({ began, ended = began }: Episode, wait: Waited, now: Moment, hasLost: boolean): Cell {
+    const ms = now.atMs - ended.atMs;
+    const lines = [ended.line, now.line];
+    if (wait.for === 'service' || (wait.isLate && !hasLost))
+      return cell(`not within ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
+    const hadHelp = this.#operatorLine > began.line;
+    const how = hadHelp ? 'with an operator' : 'by itself';
+    // After a loss the kit has waited for the lost writes, which says nothing of the recovery.
+    if (hasLost) return cell(`${how}, without those writes`, UNBOUNDED / 2, ...lines);
+    return cell(`${how}, within ${seconds(ms)}`, ms + (hadHelp ? UNBOUNDED / 4 : 0), ...lines);
+  }
+
+  #withMachineLost({ began }: Episode, stalled: Cell | undefined) {
+    const gone = this.#withoutLeader;
+    const hasFailover = replicationOf(this.driver).fixedLeader === undefined;
+    const servesAgain = hasFailover && stalled !== undefined && stalled.harm < UNBOUNDED / 2;
+    return {
+      lost: gone && lossCell(gone.losses, began.line, gone.line),
+      stalled: hasFailover ? stalled : cell('no failover', UNBOUNDED, began.line),
+      back: cell(servesAgain ? 'needs a new node' : 'needs an operator', UNBOUNDED / 2, began.line),
+    };
+  }
+
+  /** Counts by the application's read if the others can serve, and else by their copies. The healing then brings the leader back. */
+  #countSurvivors(): void {
+    const { ids, sets } = this.#data;
+    const stopped = this.#outages.nodes('stopped');
+    const others = this.#outages.members.filter((node) => !stopped.includes(node));
+    const isFresh = (node: string | undefined): boolean =>
+      sets.every((set) => set.copy(node).called > this.#stoppedLine);
+    const readers = outlook(this.driver, this.#outages) === 'need not' ? others : [undefined];
+    if (stopped.length === 0 || !readers.every(isFresh)) return;
+    // A follower may hide the latest writes until the next one tells it that a quorum has them.
+    const before = quorumOf(this.driver) > 1 ? (this.#lastBefore(ids) ?? 0) : this.#stoppedLine;
+    const isGone = (set: Dataset, write: Write): boolean => readers.every((node) => !set.copy(node).shows(write));
+    const gone = sets.flatMap((set) =>
+      set
+        .copy(readers[0])
+        .misses(before)
+        .filter((write) => isGone(set, write)),
+    );
+    const losses = this.#losses.of(gone);
+    this.#withoutLeader = { losses, line: ids.copy(readers[0]).answered };
+    if (readers === others) this.#judgeMachineLoss(losses);
+  }
+
+  #lastBefore({ due }: Dataset): number | undefined {
+    return due.findLast((write) => write.due < this.#stoppedLine)?.called;
+  }
+
+  /** Without a failover no read of the application can show this loss, and only a budget makes it a violation. */
+  #judgeMachineLoss(losses: readonly Loss[]): void {
+    const { lostMs } = allowanceFor(this.driver.budget, MACHINE_LOSS);
+    const beyond = losses.find((loss) => !isWithinBudget(loss));
+    if (lostMs === undefined || beyond === undefined) return;
+    const { writes, spanMs, strike } = beyond;
+    this.context.suspect({
+      property: 'DU-1',
+      kind: 'machine loss beyond the budget',
+      message: `no other node holds ${amount(writes.length, 'write')} that the leader acknowledged in its last ${seconds(spanMs)}, and the budget for ${MACHINE_LOSS} is ${seconds(lostMs)}`,
+      lost: writes.map(nameOf),
+      lines: [writes[0]?.due ?? 0, strike?.line ?? 0, this.#withoutLeader?.line ?? 0],
+    });
+  }
+}
+
+/** It has no property of its own. What exceeds the budget breaks the promise that the budget loosens. */
+export const costs: StoreCheck = {
+  properties: [],
+  checker: (driver) => (context) => new Table(driver, context).follow,
+};

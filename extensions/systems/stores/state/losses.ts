@@ -1,0 +1,133 @@
+/**
+ * Tells which fault a lost write is put down to, and whether the loss is within the driver's budget. From a fault until
+ * the kit has counted its losses, reads need not show the writes that the budget lets it take.
+ */
+
+import { grouped } from '../../../../model/util/lists.ts';
+import type { CheckContext, Follower, View } from '../../history/checker.ts';
+import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
+import { allowanceFor, type Budget, MACHINE_LOSS } from '../driver/budget.ts';
+import { Data } from './data.ts';
+import type { Write } from './dataset.ts';
+import { Outages } from './outages.ts';
+
+/** The methods by which faults begin. A fault is recorded only once its method has returned, which may be much later. */
+const faultMethods = new Set(['stop', 'freeze', 'cutLinks', 'cutPower', 'fillDisk', 'damageFile', 'stopGracefully']);
+
+/** One fault on the nodes of one step. */
+export interface Strike {
+  readonly fault: string;
+  readonly line: number;
+  /** The earliest time at which it can have begun. */
+  readonly atMs: number;
+  /** Its budget; 0 if it may lose nothing. */
+  readonly lostMs: number;
+  /** When no fault was in force any more. */
+  endedMs: number;
+}
+
+/** The writes that one fault has taken, or that went without any fault. */
+export interface Loss {
+  readonly strike: Strike | undefined;
+  /** The oldest comes first. */
+  readonly writes: readonly Write[];
+  /** From the oldest of them to the fault, or to the newest of them if that is later. */
+  readonly spanMs: number;
+}
+
+/** Whether the budget allows a loss. */
+export function isWithinBudget({ strike, spanMs }: Loss): boolean {
+  return strike !== undefined && strike.lostMs > 0 && spanMs <= strike.lostMs;
+}
+
+/** Follows the faults since the cluster last came to rest. */
+export class Losses implements View {
+  /** Whether the scenario treats the leader's machine as lost for good. */
+  losesMachine = false;
+  /** What the current event has shown to be lost, if it ends the wait for `losses`. */
+  counted: readonly Loss[] = [];
+  #strikes: Strike[] = [];
+  #calledMs: number | undefined;
+  #stepLine = 0;
+  #hasRested = false;
+  readonly #data: Data;
+  readonly #outages: Outages;
+  readonly #budget: Budget | undefined;
+
+  constructor(context: CheckContext) {
+    this.#data = context.view(Data);
+    this.#outages = context.view(Outages);
+    this.#budget = context.header.driver.budget ? { ...context.header.driver.budget } : undefined;
+  }
+
+  readonly follow: Follower = (event, line) => {
+    const { written } = this.#data;
+    if (this.#hasRested) this.#strikes = [];
+    this.#hasRested = event.type === 'waited' && event.for === 'contents';
+    if (this.counted.length > 0) this.counted = [];
+    if (written?.answer === 'ok' && this.isAtRisk) written.excuse = 'at risk';
+    else if (event.type === 'call' && faultMethods.has(event.method)) this.#calledMs ??= event.atMs;
+    else if (event.type === 'fault') this.#takeFault(event, line);
+    else if (event.type === 'step') [this.#stepLine, this.#calledMs] = [line, undefined];
+    else if (event.type === 'scenario') this.losesMachine = event.steps.some((step) => step.do === 'countSurvivors');
+    else if (event.type === 'waited' && event.for === 'losses') this.#count(event.since);
+  };
+
+  /** Whether the kit has to count the losses before it can demand all data again. */
+  get isAtRisk(): boolean {
+    return this.#data.ids.isAtRisk;
+  }
+
+  /** Groups lost writes by their faults. */
+  of(writes: readonly Write[]): readonly Loss[] {
+    const inOrder = writes.toSorted((one, other) => one.due - other.due);
+    return [...grouped(inOrder, (write) => this.#causeOf(write) ?? 'no fault')].map(([cause, own]) => {
+      const strike = cause === 'no fault' ? undefined : cause;
+      const endMs = Math.max(strike?.atMs ?? 0, own.at(-1)?.dueMs ?? 0);
+      return { strike, writes: own, spanMs: endMs - own[0].dueMs };
+    });
+  }
+
+  /** The next fault if the write is within its budget. Otherwise one that was in force, the next, or else the last. */
+  #causeOf({ dueMs }: Write): Strike | undefined {
+    const next = this.#strikes.find(({ atMs }) => atMs >= dueMs);
+    if (next !== undefined && next.atMs - dueMs <= next.lostMs) return next;
+    const last = this.#strikes.findLast(({ atMs }) => atMs < dueMs);
+    return last !== undefined && dueMs <= last.endedMs ? last : (next ?? last);
+  }
+
+  #takeFault(event: FaultEvent & HistoryEvent, line: number): void {
+    const atMs = this.#calledMs ?? event.atMs;
+    this.#calledMs = undefined;
+    if (this.#outages.isFaultless) for (const each of this.#strikes) each.endedMs = Math.min(each.endedMs, event.atMs);
+    if (event.edge === 'ends') return;
+    const fault = this.losesMachine ? MACHINE_LOSS : event.fault;
+    const last = this.#strikes.at(-1);
+    const isSpreading =
+      last?.fault === fault && last.endedMs > atMs && (last.line > this.#stepLine || this.losesMachine);
+    if (isSpreading) return;
+    const { lostMs = 0 } = allowanceFor(this.#budget, fault);
+    this.#strikes.push({ fault, line, atMs, lostMs, endedMs: Number.POSITIVE_INFINITY });
+    if (lostMs > 0) this.#putAtRisk(atMs - lostMs);
+  }
+
+  #putAtRisk(fromMs: number): void {
+    for (const set of this.#data.sets) {
+      set.isAtRisk = true;
+      const first = 1 + set.due.findLastIndex(({ dueMs }) => dueMs < fromMs);
+      for (const write of set.due.slice(first)) write.excuse ??= 'at risk';
+    }
+  }
+
+  /** A loss beyond the budget is demanded again in full, so that the usual checks report it. */
+  #count(since: number): void {
+    const { sets } = this.#data;
+    const answered = sets.filter((set) => set.copy().called > since);
+    this.counted = this.of(answered.flatMap((set) => set.copy().misses()));
+    for (const { writes } of this.counted.filter(isWithinBudget)) for (const write of writes) write.excuse = 'lost';
+    for (const set of sets) {
+      set.isAtRisk = false;
+      for (const write of set.due) if (write.excuse === 'at risk') write.excuse = undefined;
+    }
+  }
+}
