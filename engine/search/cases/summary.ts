@@ -153,14 +153,20 @@ export function highestHits(hits: readonly Hit[]): readonly Hit[] {
   return distinctBy(mostFirst, keyOf).sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
 }
 
+/** Runs are added up in any order, so of two equal costs the choice must not depend on it. */
+function isWorse<Proof>(one: Cost<Proof>, other: Cost<Proof>): boolean {
+  return one.harm === other.harm ? JSON.stringify(one) < JSON.stringify(other) : one.harm > other.harm;
+}
+
 /** One incident for each thing that has happened, with the worst cost in each column. */
 export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
-  return [...grouped(all, ({ happened }) => happened)].slice(0, MOST_NAMES).map(([happened, same]) => {
+  const byName = [...grouped(all, ({ happened }) => happened)].sort(([one], [other]) => (one < other ? -1 : 1));
+  return byName.slice(0, MOST_NAMES).map(([happened, same]) => {
     const columns = grouped(
       same.flatMap(({ costs }) => costs),
       ({ column }) => column,
     );
-    const costs = [...columns.values()].map((own) => own.reduce((one, other) => (other.harm > one.harm ? other : one)));
+    const costs = [...columns.values()].map((own) => own.reduce((one, other) => (isWorse(other, one) ? other : one)));
     return { happened, times: sumOf(same.map(({ times }) => times)), costs };
   });
 }
