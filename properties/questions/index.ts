@@ -75,6 +75,7 @@ export {
 export { enterStory } from './sharedData/bookkeeping.ts';
 export * as Clock from './sharedData/clock.ts';
 export * as Folders from './sharedData/folders.ts';
+export * as Garbage from './sharedData/garbage.ts';
 export * as Jobs from './sharedData/jobs.ts';
 export * as Restores from './sharedData/restores.ts';
 export { areNamesShared } from './sharedData/sharedNames.ts';

@@ -1,7 +1,4 @@
-import { about, cases, Folders, Restores, type Say, type SharedDataStep } from '../questions/index.ts';
-
-/** StarRocks looks at its recycle bin every 30 s, and needs a round for each of database, table and partition, and for each deletion. */
-const ERASING_MS = 300_000;
+import { about, cases, Garbage, Restores, type Say, type SharedDataStep } from '../questions/index.ts';
 
 /** The empty version that the tablets of a partition share. Deleting the tablets one by one leaves it. */
 const FIRST_VERSION = '/0000000000000000_0000000000000001.meta';
@@ -31,7 +28,8 @@ export class Erasure {
       table.freeMs =
         table.droppedMs < boundaryMs ? (table.freeMs ?? Math.max(beforeMs, table.droppedMs + retentionMs)) : undefined;
       // The boundary may move back within a step, so only the time before it counts.
-      if (table.freeMs !== undefined && beforeMs > table.freeMs + ERASING_MS) this.#expectGone(step, say, path, table);
+      if (table.freeMs !== undefined && beforeMs > table.freeMs + Garbage.ERASING_MS)
+        this.#expectGone(step, say, path, table);
     }
     for (const { name, path } of before.catalog.tables) this.#dropped.set(path, { name, droppedMs: afterMs });
     for (const { path } of after.catalog.tables) this.#dropped.delete(path);
@@ -48,9 +46,7 @@ export class Erasure {
   #expectGone({ after }: SharedDataStep, say: Say, path: string, { name }: Dropped): void {
     this.#dropped.delete(path);
     say.exercised();
-    const left = [...after.bucket.data.keys()].filter((key) =>
-      Folders.normalised(key).startsWith(`${Folders.normalised(path)}/`),
-    );
+    const left = Garbage.objectsBelow(after, path);
     if (left.length > 0)
       about(say, { table: name }).violated(
         'garbage kept',

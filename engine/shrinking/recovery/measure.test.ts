@@ -2,9 +2,20 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { asAsync } from '../../../adapters/testing/doubles.ts';
 import { sampled } from '../../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
-import { crash, createTable, fault, load, replicaOn, replicate, wait } from '../../../model/commands/script.ts';
+import {
+  crash,
+  createObject,
+  createTable,
+  fault,
+  load,
+  replicaOn,
+  replicate,
+  wait,
+  write,
+} from '../../../model/commands/script.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
@@ -63,6 +74,27 @@ test.each([
   const harm = await harmOf(mutant);
   expect(harm?.level).toBe(level);
   expect(harm?.symptoms.join()).toMatch(symptom ?? /^$/);
+});
+
+test.each([
+  ['stay', 600_000, true, { level: 'stuck', symptoms: ['the objects of the dropped table t1 stay in the store'] }],
+  ['go', 600_000, false, { level: 'healed' }],
+  ['are still in the recycle bin', 86_400_000, true, { level: 'healed' }],
+])('the harm if the objects of a dropped table %s', async (_, retentionMs, areKept, harm) => {
+  const erasing = asAsync(memoryAdapter(profile), (session) => ({
+    observe: async () => {
+      const seen = session.observe();
+      const view = seen.sharedData ?? expect.unreachable();
+      const data = areKept || view.catalog.tables.length > 0 ? view.bucket.data : new Map();
+      return { ...seen, sharedData: { ...view, retentionMs, bucket: { ...view.bucket, data } } };
+    },
+  }));
+  const table = { kind: 'table', name: 't1', database: 'd1' } as const;
+  const filled = [createObject({ kind: 'database', name: 'd1' }), createObject(table), write('l1')];
+  const { topology } = caseOf('boundary-stuck-at-zero');
+  const scenario = testScenario([...filled, { do: 'dropObject', object: table }], { topology });
+
+  expect(await measureHarm(erasing, scenario, profile)).toMatchObject(harm);
 });
 
 test('rows are not called lost merely because no query is answered', async () => {

@@ -1,7 +1,14 @@
 import { heal, restartFrontend, write } from '../../../model/commands/script.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { SharedTableView } from '../../../model/views/sharedData.ts';
-import { Folders, Jobs, type SharedDataStep, type Watcher } from '../../../properties/questions/index.ts';
+import {
+  Folders,
+  Garbage,
+  Jobs,
+  Restores,
+  type SharedDataStep,
+  type Watcher,
+} from '../../../properties/questions/index.ts';
 import { type Damage, examining, type Inquiry, type Tell } from './inquiry.ts';
 import { namesIn, Owed, type OwedRows } from './owed.ts';
 
@@ -28,8 +35,12 @@ function tablesOf({ commands }: Scenario): readonly string[] {
 function examine(waited: number, last: number, tell: Tell): Watcher<SharedDataStep> {
   const owed = new Owed();
   const symptoms: Damage[] = [];
+  const namesByPath = new Map<string, string>();
   return (step) => {
-    if (step.index === waited) symptoms.push(...ofSnapshots(step));
+    // A restored cluster knows nothing of later tables, and cannot erase them.
+    if (!Restores.areAbsent(step)) namesByPath.clear();
+    for (const { path, name } of step.after.catalog.tables) namesByPath.set(path, name);
+    if (step.index === waited) symptoms.push(...ofSnapshots(step), ...ofGarbage(step, namesByPath));
     if (step.index > waited) symptoms.push(...ofLoad(step));
     else owed.enter(step);
     if (step.index !== last) return;
@@ -78,6 +89,28 @@ function ofLoad({ command, outcome, before }: SharedDataStep): readonly Damage[]
   if (outcome.kind === 'loaded' && outcome.status === 'VISIBLE') return [];
   const fate = outcome.kind === 'loaded' ? 'does not become visible' : 'fails';
   return [{ key: `${command.table} loads`, text: `a new load into ${command.table} ${fate}` }];
+}
+
+/** Judges the last wait on a system that erases by itself, if it has outlasted the recycle bin and two snapshots. */
+function ofGarbage(
+  { after, beforeMs, afterMs }: SharedDataStep,
+  namesByPath: ReadonlyMap<string, string>,
+): readonly Damage[] {
+  const { retentionMs, intervalMs, catalog, isUp } = after;
+  if (
+    !isUp ||
+    retentionMs === undefined ||
+    afterMs - beforeMs <= Math.max(retentionMs, 2 * intervalMs) + Garbage.ERASING_MS
+  )
+    return [];
+  return [...namesByPath]
+    .filter(
+      ([path]) => !catalog.tables.some((table) => table.path === path) && Garbage.objectsBelow(after, path).length > 0,
+    )
+    .map(([, name]) => ({
+      key: `${name} garbage`,
+      text: `the objects of the dropped table ${name} stay in the store`,
+    }));
 }
 
 /** Judges the last wait. What was there both before and after it is no part of a job that happens to be under way. */

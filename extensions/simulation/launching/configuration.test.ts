@@ -1,6 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ownConfiguration, sharedDataConfiguration, sharedNothingConfiguration } from './configuration.ts';
+import {
+  ownConfiguration,
+  retentionMsIn,
+  sharedDataConfiguration,
+  sharedNothingConfiguration,
+  steppedSharedDataConfiguration,
+  withoutTimings,
+} from './configuration.ts';
 
 test.each([
   ['docs/targets/frontendOptions.md', [...ownConfiguration, ...sharedNothingConfiguration]],
@@ -9,4 +16,13 @@ test.each([
   const page = readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8');
   const [, block = ''] = /```properties\n(.*?)```/s.exec(page) ?? [];
   expect(block.split('\n').filter(Boolean)).toEqual(lines);
+});
+
+test.each([
+  ["the kit's timings", steppedSharedDataConfiguration, 600],
+  ['default timings', withoutTimings(steppedSharedDataConfiguration), 86_400],
+  ["a user's longer time", [...steppedSharedDataConfiguration, 'catalog_trash_expire_second=3600'], 3_600],
+  ['a time below the least', ['catalog_trash_expire_second = 10'], 600],
+])('for how long the recycle bin keeps things with %s', (_, lines, seconds) => {
+  expect(retentionMsIn(lines)).toBe(1000 * seconds);
 });

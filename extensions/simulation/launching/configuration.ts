@@ -99,6 +99,12 @@ export function withoutTimings(lines: readonly string[]): readonly string[] {
   return lines.filter((line) => !timings.has(line.split(' ')[0] ?? ''));
 }
 
+/** For how long a frontend with these lines keeps things in its recycle bin: a day by default, and ten minutes at least. */
+export function retentionMsIn(lines: readonly string[]): number {
+  const values = lines.flatMap((line) => /^catalog_trash_expire_second\s*=\s*(\d+)/.exec(line)?.[1] ?? []);
+  return 1000 * Math.max(600, Number(values.at(-1) ?? 86_400));
+}
+
 /** On a busy machine a planner that has not run yet exceeds its 3 s. */
 export const PATIENT_PLANNER = 'SET GLOBAL new_planner_optimize_timeout = 60000';
 

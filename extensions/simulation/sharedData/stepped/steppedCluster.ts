@@ -12,6 +12,7 @@ import { SharedNames } from '../../../../adapters/starrocks/sharedData/names.ts'
 import { withoutTablets } from '../../../../adapters/withoutTablets.ts';
 import type { Command, Outcome, Topology } from '../../../../model/scenario.ts';
 import type { JobState } from '../../../../model/snapshot/state.ts';
+import { retentionMsIn } from '../../launching/configuration.ts';
 import { vouchBy } from '../../launching/owner.ts';
 import type { Setting } from '../../replicas/setup.ts';
 import { monitor } from '../../stepping/monitoring.ts';
@@ -226,12 +227,4 @@ async function read({ observer, names }: Parts): Promise<SharedLook> {
   names.update(look.sql);
   names.updateBucket(look.sharedData);
   return look;
-}
-
-/** The kit's own line has the least that a frontend takes, and the user's may have more. */
-function retentionMsIn(configuration: readonly string[]): number {
-  return (
-    1000 *
-    Math.max(...configuration.map((line) => Number(/^catalog_trash_expire_second\s*=\s*(\d+)/.exec(line)?.[1] ?? 0)))
-  );
 }
