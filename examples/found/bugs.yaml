@@ -367,6 +367,16 @@
   fixtures:
     - { name: SN-10-not-deleted-after-OFF, harm: stuck }
 
+- title: An erased table or database can leave a small file for each partition in the bucket, for good
+  needs: '`DROP PARTITION` and then `DROP TABLE ... FORCE`; on main, `DROP DATABASE ... FORCE`'
+  unconfirmed: needs shared data. A simulated 4.1 shows it too
+  on41: cannot be staged
+  listedAs: leftover
+  cause: storage.md#files-of-an-erased-database
+  fixtures:
+    - { name: SN-20-erased-table-leaves-files, harm: stuck }
+    - { name: SN-20-erased-database-leaves-files }
+
 - title: A snapshot on an earlier volume is called `DELETED`, but stays
   needs: a failed deletion at `OFF`, then `ON` with another volume
   unconfirmed: needs shared data
@@ -578,11 +588,6 @@
   cause: restore.md#restored-job
   fixtures:
     - { name: SN-7-no-journal-id, harm: healed }
-
-- title: An erased database can leave a small file for each partition in the bucket, for good
-  cause: storage.md#files-of-an-erased-database
-  fixtures:
-    - { name: SN-20-erased-database-leaves-files, harm: healed }
 
 - title: A two-phase load becomes visible below its quorum, by counting a `DECOMMISSION` clone that lacks it
   alsoSeenOn: [3.5.2]

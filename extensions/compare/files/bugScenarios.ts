@@ -4,7 +4,7 @@ import { knownBugs } from '../../../fixtures/bugs.ts';
 import type { Fixture } from '../../../fixtures/documents.ts';
 import { fixedBugs } from '../../../fixtures/fixedBugs.ts';
 import { readFixture } from '../../../fixtures/read.ts';
-import { shippedFixtures } from '../../simulation/knownBugs/replayed.ts';
+import { shippedFixtures } from '../../simulation/knownBugs/fixtures.ts';
 import type { BugScenario } from '../types.ts';
 
 /** The fixtures of all bugs of a frontend, since a base may lack any of them. Those with a known fix come first. */

@@ -1,14 +1,11 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { fits } from '../../../engine/index.ts';
-import { knownBugs } from '../../../fixtures/bugs.ts';
 import { hasFix } from '../../../fixtures/deviations/fixed.ts';
 import { entriesOf, habits } from '../../../fixtures/deviations/habits/catalog.ts';
 import type { Habit } from '../../../fixtures/deviations/habits/habit.ts';
-import { readFixture } from '../../../fixtures/read.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { type Attempt, asWritten, type JudgedBuild, otherSchedules, otherTimings, replay } from './attempts.ts';
-import { type KnownBuild, shippedFixtures } from './replayed.ts';
+import { fixturesOfBug, scenariosOf, shippedFixtures } from './fixtures.ts';
+import type { KnownBuild } from './replayed.ts';
 
 /** Whether a build has a known bug. */
 export type Presence = 'present' | 'absent' | 'not replayed';
@@ -18,9 +15,6 @@ export class ListedBugs {
   readonly #build: KnownBuild;
   readonly #folder = shippedFixtures();
   readonly #answers = new Map<Habit, Presence>();
-  readonly #fixturesByBug = (this.#folder === undefined ? [] : knownBugs()).map(({ fixtures }) =>
-    fixtures.map(({ name }) => name),
-  );
 
   constructor(build: KnownBuild) {
     this.#build = build;
@@ -84,23 +78,12 @@ export class ListedBugs {
 
   /** Several known deviations can be symptoms of one bug, and then any of them proves it. One with a fix of its own stands alone. */
   #symptomsWith(habit: Habit): readonly Habit[] {
-    const fixtures = hasFix(habit) ? [] : this.#fixturesOfBug(habit);
+    const fixtures = hasFix(habit) || this.#folder === undefined ? [] : fixturesOfBug(habit);
     return [habit, ...habits.filter((other) => other !== habit && fixtures.includes(other.counterexample ?? ''))];
   }
 
-  /** Its own fixture, and those of its bug that belong to no known deviation. */
   #scenariosOf(habit: Habit): readonly Scenario[] {
-    const folder = this.#folder;
-    if (folder === undefined || habit.counterexample === undefined) return [];
-    const further = this.#fixturesOfBug(habit).filter((name) => !habits.some((each) => each.counterexample === name));
-    return [habit.counterexample, ...further]
-      .map((name) => join(folder, `${name}.json`))
-      .filter((file) => existsSync(file))
-      .map((file) => readFixture(file).scenario);
-  }
-
-  #fixturesOfBug({ counterexample = '' }: Habit): readonly string[] {
-    return this.#fixturesByBug.find((names) => names.includes(counterexample)) ?? [];
+    return this.#folder === undefined ? [] : scenariosOf(habit, this.#folder);
   }
 }
 

@@ -74,6 +74,22 @@ test('a frontend with shared data can replay each fixture with shared data, howe
   expect(fixtures.filter(({ scenario }) => !fits(scenario, adapter)).map(({ id }) => id)).toEqual([]);
 });
 
+test('a bug that the list lacks is looked for with each of its fixtures', async () => {
+  const plain = inspectedAdapter(() => []);
+  const opened: unknown[] = [];
+  const open: typeof plain.open = (topology) => {
+    opened.push(topology);
+    return plain.open(topology);
+  };
+  const folder = foundOnly('erased-database-leaves-files');
+  const further = 'SN-20-erased-table-leaves-files.json';
+  copyFileSync(new URL(`../../../examples/found/${further}`, import.meta.url), join(folder, further));
+  const build = { profile, release: profiles['starrocks-4.0'], configItems: new Set<string>(), listed: [] };
+  await unlistedBugs({ ...build, adapter: { ...plain, ...sharedDataAbilities, open } }, folder);
+
+  expect(opened).toContainEqual(readFixture(join(folder, further)).scenario.topology);
+});
+
 test('a frontend with replicas is given no fixture with shared data', async () => {
   const plain = inspectedAdapter(() => []);
   const areShared = new Set<boolean>();

@@ -1,28 +1,18 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { fits, type KnownDeviation } from '../../../engine/index.ts';
 import { isFixedIn } from '../../../fixtures/deviations/fixed.ts';
 import { entriesOf, habits } from '../../../fixtures/deviations/habits/catalog.ts';
 import type { Habit } from '../../../fixtures/deviations/habits/habit.ts';
-import type { Fixture } from '../../../fixtures/documents.ts';
 import { readFixture } from '../../../fixtures/read.ts';
 import type { Profile } from '../../../model/profile.ts';
+import type { Scenario } from '../../../model/scenario.ts';
 import { allProperties } from '../../../properties/catalog.ts';
 import { checkOf, isCorePromise } from '../../../properties/incidents.ts';
 import { losesRows } from '../../../properties/questions/index.ts';
 import { type JudgedBuild, otherSchedules, replay, type Shown } from './attempts.ts';
-
-/** The fixtures of known bugs, seen from the sources and from the built files. */
-const places = ['../../../examples/found', '../../../../examples/found'].map((place) =>
-  fileURLToPath(new URL(place, import.meta.url)),
-);
-
-/** The folder with the fixtures of known bugs; undefined if it is not installed. */
-export function shippedFixtures(): string | undefined {
-  return places.find((place) => existsSync(place));
-}
+import { scenariosOf, shippedFixtures } from './fixtures.ts';
 
 /** A stepped frontend, and what is known of it without a replay. */
 export interface KnownBuild extends JudgedBuild {
@@ -42,7 +32,7 @@ export interface KnownBuild extends JudgedBuild {
 /** A known bug that a build may have. */
 interface Candidate {
   readonly name: string;
-  readonly fixture: Fixture;
+  readonly scenarios: readonly Scenario[];
   readonly entries: readonly KnownDeviation[];
   /** No known deviation describes it, so the facts of the replay take the place of a predicate. */
   readonly isBare: boolean;
@@ -60,11 +50,13 @@ export async function unlistedBugs(build: KnownBuild, folder = shippedFixtures()
   const unlisted = habits.filter(({ name }) => !build.listed.some(({ habit }) => habit === name));
   const candidates = [...cataloguedFixtures(build, unlisted, folder), ...bareFixtures(build, folder)];
   const added: KnownDeviation[] = [];
-  for (const candidate of candidates.filter(({ fixture }) => fits(fixture.scenario, build.adapter))) {
-    const { entries, isBare } = candidate;
-    const { scenario } = candidate.fixture;
+  for (const candidate of candidates) {
+    const { entries, isBare, scenarios } = candidate;
+    const attempts = scenarios
+      .filter((scenario) => fits(scenario, build.adapter))
+      .flatMap((scenario) => [{ scenario }, ...otherSchedules(scenario)]);
     const sought = { entries, hasSequels: isBare && entries.some((entry) => checkOf(entry) === 'exception') };
-    const shown = await replay(build, sought, [{ scenario }, ...otherSchedules(scenario)]);
+    const shown = await replay(build, sought, attempts);
     if (shown !== undefined) added.push(...entriesFor(candidate, shown));
   }
   return added;
@@ -83,11 +75,14 @@ function cataloguedFixtures(
   inQuestion: readonly Habit[],
   folder: string,
 ): readonly Candidate[] {
-  return inQuestion.flatMap((habit) => {
-    const file = join(folder, `${habit.counterexample}.json`);
-    if (habit.counterexample === undefined || isFixedIn(habit, release, configItems) || !existsSync(file)) return [];
-    return [{ name: habit.name, fixture: readFixture(file), entries: entriesOf(habit, release), isBare: false }];
-  });
+  return inQuestion
+    .filter((habit) => !isFixedIn(habit, release, configItems))
+    .map((habit) => ({
+      name: habit.name,
+      scenarios: scenariosOf(habit, folder),
+      entries: entriesOf(habit, release),
+      isBare: false,
+    }));
 }
 
 function bareFixtures({ release, configItems }: KnownBuild, folder: string): readonly Candidate[] {
@@ -106,7 +101,7 @@ function bareFixtures({ release, configItems }: KnownBuild, folder: string): rea
       const [, kind, reason = ''] = /^(.*?), found .*?: (.*)/.exec(fixture.story ?? '') ?? [];
       if (kind === undefined || !namesItsCause(property, kind)) return [];
       const entry = { property, kinds: [kind], habit: name, reason, link: `examples/found/${name}.json` };
-      return [{ name, fixture, entries: [entry], isBare: true }];
+      return [{ name, scenarios: [fixture.scenario], entries: [entry], isBare: true }];
     });
 }
 
