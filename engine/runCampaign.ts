@@ -3,7 +3,7 @@ import { watchingFindings } from './campaign/bail.ts';
 import { examineConfirmed } from './campaign/confirmed.ts';
 import type { CampaignContext } from './campaign/context.ts';
 import { newContext } from './campaign/context.ts';
-import { addEarlier, tryEarlier } from './campaign/earlier.ts';
+import { addEarlier, regressionsIn, tryEarlier } from './campaign/earlier.ts';
 import { fittedToTarget } from './campaign/fitted.ts';
 import { jobsOf } from './campaign/jobs.ts';
 import type { CampaignOptions } from './campaign/options.ts';
@@ -59,7 +59,7 @@ export async function runCampaign(
       shrink: (found: ScenarioFinding, untilMs) => queue.shrink(found, untilMs),
       // Where each finding takes a fresh process, one that is minimal is worth more than several that are half shrunk.
       shrinking: { lanes: context.options.pool?.size ?? 1, isGreedy: context.policy.confirmsAfresh },
-      confirm: () => confirmAfresh(context).then(() => examineConfirmed(context)),
+      confirm: () => confirmAfresh(context).then(() => examineConfirmed(context, regressionsIn(earlier))),
     },
     oracle: {
       ...tester.oracle,

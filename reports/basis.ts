@@ -34,7 +34,9 @@ export function noteLines(result: Pick<CampaignResult, 'properties'>): readonly 
     const { id, kind, basis, isNew } = note;
     const named = `${isNew ? 'new: ' : ''}${id} (${kind})`;
     if (isCycle({ property: id })) return `${plain(named)} is a cycle in the order of locks`;
-    const differs = `${named} differs from StarRocks, where ${basis.text}`;
+    const differs = note.needsShortTimings
+      ? `${named} has healed, and showed only with the kit's short timings; as a rule, ${basis.text}`
+      : `${named} differs from StarRocks, where ${basis.text}`;
     return [differs, `seen: ${seenOf(note)}`, ...declarableLines(basis)].join('; ');
   });
 }

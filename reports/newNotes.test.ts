@@ -49,3 +49,16 @@ test.each([{ complete: false }, { bailed: true }, { target: 'other' }, { propert
     expect(withNewNotes(noting('late'), { ...reportOf(noting(), true), ...more })).toEqual(noting('late'));
   },
 );
+
+test("a note that needs the kit's short timings says so, also in report.json", () => {
+  const result = noting('late');
+  const properties = result.properties.map((each) => ({
+    ...each,
+    notes: (each.notes ?? []).map((note) => ({ ...note, needsShortTimings: true as const })),
+  }));
+  const out = tempFolder();
+  writeReport(out, { ...result, properties }, true);
+
+  expect(noteLines({ properties })).toEqual([expect.stringContaining("showed only with the kit's short timings")]);
+  expect(lastReport(out)?.properties[0]?.notes).toMatchObject([{ needsShortTimings: true }]);
+});

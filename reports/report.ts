@@ -205,11 +205,12 @@ function reportedProperty(property: PropertyResult): PropertyResult {
     ...(notes === undefined
       ? {}
       : {
-          notes: notes.map(({ kind, message, basis, stacks }) => ({
+          notes: notes.map(({ kind, message, basis, stacks, needsShortTimings }) => ({
             kind,
             message: clip(message, MESSAGE_LENGTH),
             basis,
             ...(stacks && { stacks }),
+            ...(needsShortTimings && { needsShortTimings }),
           })),
         }),
     ...(unable === undefined ? {} : { unable }),
@@ -262,7 +263,9 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     ...(harm === undefined
       ? {}
       : { harm: { ...harm, symptoms: harm.symptoms.map((each) => clip(each, MESSAGE_LENGTH)) } }),
-    ...(withDefaultTimings === undefined ? {} : { showsWithDefaultTimings: withDefaultTimings.scenario !== undefined }),
+    ...(withDefaultTimings === undefined || withDefaultTimings.wasUnchecked
+      ? {}
+      : { showsWithDefaultTimings: withDefaultTimings.scenario !== undefined }),
     path: `${folder}/${replayFileOf(counterexample)}`,
     ...(counterexample.tolerated === undefined ? {} : { tolerated: counterexample.tolerated }),
   };

@@ -35,6 +35,11 @@ export function addEarlier(totals: Totals, again: Totals): void {
   totals.interrupted ??= again.interrupted;
 }
 
+/** The keys of the earlier failures that fixtures of fixed bugs have shown. The cases of the last report have no source. */
+export function regressionsIn({ found }: Totals): ReadonlySet<string> {
+  return new Set([...found].flatMap(([key, { source }]) => (source === undefined ? [] : [key])));
+}
+
 async function tryLaw(
   options: CampaignOptions,
   id: string,

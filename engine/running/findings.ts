@@ -42,6 +42,8 @@ export interface Counterexample extends Omit<Failure, 'index' | 'isKnown'> {
   readonly harm?: LastingHarm;
   /** Only of a stepped frontend. */
   readonly withDefaultTimings?: WithDefaultTimings;
+  /** It breaks only a convention, heals, and does not show where its property is checked with default timings: it is a note. */
+  readonly needsShortTimings?: true;
   /** Length of the scenario as it was found. */
   readonly foundCommands: number;
   /** In which run, from 1; 0 for a case of an earlier campaign. */
@@ -134,6 +136,8 @@ export interface WithDefaultTimings {
   readonly tries: number;
   /** The one that shows it; absent if none has. */
   readonly scenario?: Scenario;
+  /** No try gave its property anything to check, so that the finding's absence says nothing. */
+  readonly wasUnchecked?: true;
 }
 
 /** The scenario in which a failure was met, its run, and its source. */

@@ -13,11 +13,11 @@ export type Terms = Pick<Campaign, 'adapter' | 'profile' | 'properties' | 'conve
 };
 
 /** A kind of failure, with all that was learnt about it. */
-type Failed = Shown & Pick<Counterexample, 'soundSystem' | 'unconfirmed'>;
+type Failed = Shown & Pick<Counterexample, 'soundSystem' | 'unconfirmed' | 'needsShortTimings'>;
 
 /** The first rule that tolerates a failure; undefined when it is a violation. */
 export function tolerate(terms: Terms, failed: Failed): Toleration | undefined {
-  if (isNote(terms, failed)) return { rule: 'convention' };
+  if (isNote(terms, failed) || failed.needsShortTimings === true) return { rule: 'convention' };
   if (failed.soundSystem !== undefined) return { rule: 'false alarm' };
   if (failed.unconfirmed === true) return { rule: 'unconfirmed' };
   const isKnown = failed.circumstances === undefined && terms.isKnown?.(failed.property, failed.kind) === true;

@@ -20,7 +20,10 @@ export function mergeShards(shards: readonly Tally[]): Totals {
   );
   // Failures that were only met while others were shrunk come last.
   const ranked = [...laws, ...earliest, ...all.toSorted((one, other) => one.foundRun - other.foundRun)];
-  return { ...totals, counterexamples: distinctBy(ranked, findingKey) };
+  // What one shard has found harmless must not hide another's violation of the same kind.
+  const rankOf = ({ needsShortTimings }: Counterexample): number => (needsShortTimings === true ? 1 : 0);
+  const violationsFirst = ranked.toSorted((one, other) => rankOf(one) - rankOf(other));
+  return { ...totals, counterexamples: distinctBy(violationsFirst, findingKey) };
 }
 
 /** The most harmful run may have been that of another shard. */

@@ -136,8 +136,10 @@ function propertyResult(
   const own = setAside.filter((each) => each.property === id);
   const notes = own
     .filter(({ toleratedBy }) => toleratedBy?.rule === 'convention')
-    .flatMap(({ kind, message, basis, stacks }) =>
-      basis === undefined ? [] : [{ kind, message, basis, ...(stacks && { stacks }) }],
+    .flatMap(({ kind, message, basis, stacks, needsShortTimings }) =>
+      basis === undefined
+        ? []
+        : [{ kind, message, basis, ...(stacks && { stacks }), ...(needsShortTimings && { needsShortTimings }) }],
     );
   const open = own.find((each) => isUntried(each) || each.toleratedBy?.rule === 'false alarm');
   const [unconfirmed] = unconfirmedIn({ setAside: own });

@@ -113,6 +113,8 @@ export interface Note {
   readonly basis: Basis;
   /** Only of a cycle: where each of its locks was taken. */
   readonly stacks?: readonly Stack[];
+  /** It was seen on a frontend with the kit's short timings, has healed, and did not show with the default ones. */
+  readonly needsShortTimings?: true;
   /** The run before did not have it. */
   readonly isNew?: true;
 }

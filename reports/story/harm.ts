@@ -14,7 +14,9 @@ export function lastingHarmText({ level, waitedSeconds, symptoms, hasUnavoidable
 }
 
 /** Whether a finding needs the kit's shorter intervals. */
-export function timingsText({ tries, scenario }: WithDefaultTimings): string {
+export function timingsText({ tries, scenario, wasUnchecked }: WithDefaultTimings): string {
+  if (wasUnchecked)
+    return `may show with StarRocks' default timings too: in ${counted(tries, 'run')} with them, the property had nothing to check`;
   if (scenario === undefined)
     return `did not show with StarRocks' default timings, in ${counted(tries, 'run')} with longer and longer waits`;
   const seconds = scenario.commands.reduce((sum, command) => sum + (command.do === 'advance' ? command.seconds : 0), 0);

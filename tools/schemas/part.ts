@@ -105,7 +105,10 @@ const counterexample = named(
         hasUnavoidable: optional(exactly(true)),
       }),
     ),
-    withDefaultTimings: optional(open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario) })),
+    withDefaultTimings: optional(
+      open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario), wasUnchecked: optional(exactly(true)) }),
+    ),
+    needsShortTimings: optional(exactly(true)),
     transcript: optional(
       open<Transcript>({
         version: words,

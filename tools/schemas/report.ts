@@ -76,6 +76,7 @@ const note = closed<Omit<Note, 'isNew'>>({
   message: described('What was seen first.', text(20_001)),
   basis,
   stacks,
+  needsShortTimings: optional("It has healed, and did not show with StarRocks' default timings.", exactly(true)),
 });
 
 const propertyResult = definition<PropertyResult>('propertyResult', 'One property and its verdict.', {

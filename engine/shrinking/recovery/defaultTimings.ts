@@ -2,6 +2,7 @@ import type { Adapter, AsyncAdapter } from '../../../adapters/adapter.ts';
 import { wait } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
+import { checkOf } from '../../../properties/incidents.ts';
 import { runAsync } from '../../running/execute.ts';
 import type { WithDefaultTimings } from '../../running/findings.ts';
 import { interruption } from '../../search/budget.ts';
@@ -59,14 +60,18 @@ async function tried(
 ): Promise<WithDefaultTimings> {
   const profile = adapter.inForce ?? judging.profile;
   const candidates = withLongerWaits(finding.scenario, recoveryMs(adapter, finding.scenario, profile));
+  // The checks inside a frontend always run, and do not count their cases.
+  let wasChecked = checkOf(finding) !== undefined;
+  const notShown = (tries: number): WithDefaultTimings => (wasChecked ? { tries } : { tries, wasUnchecked: true });
   for (const [nth, candidate] of candidates.entries()) {
-    if (nth >= FEWEST_TRIES && !mayGoOn()) return { tries: nth };
-    const index = await failingIndex(adapter, { ...judging, profile }, finding, candidate);
+    if (nth >= FEWEST_TRIES && !mayGoOn()) return notShown(nth);
+    const { index, exercised } = await tryOnce(adapter, { ...judging, profile }, finding, candidate);
+    wasChecked ||= exercised > 0;
     if (index === undefined) continue;
     const commands = candidate.commands.slice(0, index + 1);
     return { tries: nth + 1, scenario: { ...candidate, commands, choices: commands.map(() => []) } };
   }
-  return { tries: candidates.length };
+  return notShown(candidates.length);
 }
 
 /** The scenario with its waits multiplied, all of them or all but the brief ones, and with time at its end for what is slow to show. */
@@ -83,15 +88,17 @@ export function withLongerWaits(scenario: Scenario, lastMs: number): readonly Sc
   return distinct.map((commands) => ({ ...scenario, commands: [...commands, ...last] }));
 }
 
-async function failingIndex(
+/** After which command the finding has shown, and how many cases its property has checked. */
+async function tryOnce(
   adapter: AsyncAdapter,
   judging: Judging,
   finding: FailureKind,
   scenario: Scenario,
-): Promise<number | undefined> {
+): Promise<{ readonly index: number | undefined; readonly exercised: number }> {
   const judge = judgeOf({ ...judging, adapter }, judging.properties);
   const failure = () =>
     judge.failures.find((each) => findingKey(each) === findingKey(finding) && each.isKnown !== true);
   await runAsync(adapter, scenario, judge, () => (failure() === undefined ? undefined : 'stop'));
-  return failure()?.index;
+  const place = judging.properties.findIndex(({ id }) => id === finding.property);
+  return { index: failure()?.index, exercised: judge.exercised[place] ?? 0 };
 }
