@@ -3,12 +3,12 @@
  * in two collections, with the application's write and read concern.
  */
 
-import type { Collection, Db, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
+import type { Collection, Db, Document, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
 import { between, either, exactly, flag, type Members, oneOf, optional } from '../../../model/util/schema.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
-import { answerTo, memberOf, refusingIf } from './answers.ts';
+import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
 import { type Client, type ClientOptions, NoRole, type Operations } from './client.ts';
 import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
 import { optionalLibrary } from './library.ts';
@@ -68,20 +68,20 @@ interface Item {
   readonly value?: string;
 }
 
-function operationsOn(options: MongodbOptions, routes: Routes, on: (server: string) => Db): Operations {
+function operationsOn(options: MongodbOptions, routes: Routes, on: (server: string) => Promise<Db>): Operations {
   const { writeConcern: w, journal, readConcern: level } = options;
   const settings: WriteConcernSettings = { ...(w !== undefined && { w }), ...(journal !== undefined && { journal }) };
   const concern = Object.keys(settings).length === 0 ? {} : { writeConcern: settings };
   const change = (name: string, write: (items: Collection<Item>) => Promise<unknown>) =>
     answerTo(
       routes.write(async (server): Promise<Answer> => {
-        await write(on(server).collection<Item>(name, concern)).catch(refusingIf(isMongodbRefusal));
+        await write((await on(server)).collection<Item>(name, concern)).catch(refusingIf(isMongodbRefusal));
         return 'ok';
       }),
     );
   function all(name: string, node?: string): Promise<readonly Item[]> {
-    const find = (server: string, how: FindOptions) =>
-      on(server)
+    const find = async (server: string, how: FindOptions) =>
+      (await on(server))
         .collection<Item>(name)
         .find({}, { batchSize: 1e6, ...how })
         .toArray();
@@ -122,29 +122,37 @@ export async function mongodbClient(options: MongodbOptions): Promise<Client> {
       maxPoolSize,
       serverSelectionTimeoutMS: WAIT_MS,
       waitQueueTimeoutMS: WAIT_MS,
+      serverMonitoringMode: 'poll',
       heartbeatFrequencyMS: 500,
       connectTimeoutMS: CONNECT_MS,
       socketTimeoutMS: timeoutMs,
-    });
-  const clients = new Map<string, MongoClient>();
+    }).connect();
+  const clients = new Map<string, Promise<MongoClient>>();
   let isClosed = false;
-  function clientOf(server: string, use: 'data' | 'role'): MongoClient {
-    if (isClosed) throw new Error('the client has been closed');
-    // Writes that wait for a majority fill a pool, and must not keep the client from finding the next primary.
-    const client = clients.get(`${use} ${server}`) ?? connect(server, use === 'data' ? 100 : 4);
-    clients.set(`${use} ${server}`, client);
+  /** Writes that wait for a majority fill a pool, and must not keep the client from finding the next primary. */
+  function clientOf(server: string, use: 'data' | 'role'): Promise<MongoClient> {
+    if (isClosed) return Promise.reject(new Refusal('the client has been closed'));
+    const key = `${use} ${server}`;
+    // A client of the driver whose first connection fails stays closed for good.
+    const forget = (error: unknown): never => {
+      clients.delete(key);
+      throw new Refusal(error);
+    };
+    const client = clients.get(key) ?? connect(server, use === 'data' ? 100 : 4).catch(forget);
+    clients.set(key, client);
     return client;
   }
-  const admin = (server: string) => clientOf(server, 'role').db('admin');
-  const on = (server: string) => clientOf(server, 'data').db(database);
+  const admin = async (server: string, command: Document) =>
+    (await clientOf(server, 'role')).db('admin').command(command);
+  const on = async (server: string) => (await clientOf(server, 'data')).db(database);
   // Releases before 4.4 know only this older name of `hello`.
-  const leads = primaryTest((node) => admin(node).command({ isMaster: 1 }));
+  const leads = primaryTest((node) => admin(node, { isMaster: 1 }));
   const failover = nodes.length > 0;
   const routes = routesFor({ ...options, entry, leader: undefined, failover }, selfDeclaredLeader(nodes, leads));
   async function greet(server: string): Promise<string> {
     // Unlike `buildInfo`, this needs a login if the servers demand one.
-    await on(server).collection('tabletproof_ids').findOne();
-    return `MongoDB ${(await admin(server).command({ buildInfo: 1 })).version}`;
+    await (await on(server)).collection('tabletproof_ids').findOne();
+    return `MongoDB ${(await admin(server, { buildInfo: 1 })).version}`;
   }
   return adopted<Client>(options, {
     prepare: async (waitMs) => ({
@@ -155,7 +163,7 @@ export async function mongodbClient(options: MongodbOptions): Promise<Client> {
     async close() {
       isClosed = true;
       // A frozen member would keep the driver waiting.
-      for (const client of clients.values()) client.close(true).catch(() => undefined);
+      for (const client of clients.values()) client.then((each) => each.close(true)).catch(() => undefined);
     },
   });
 }

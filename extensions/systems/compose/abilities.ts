@@ -4,7 +4,7 @@
  */
 
 import { messageOf } from '../../../fixtures/errors.ts';
-import { diskVolumeName } from './copy/rewrite.ts';
+import { nameInEngine } from './copy/rewrite.ts';
 import { Disks } from './disks.ts';
 import { persistently } from './engine/attempts.ts';
 import type { Container } from './engine/connection.ts';
@@ -45,7 +45,7 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
   async function tryDisk(): Promise<void> {
     const disk = { volume: 'trial', node: 'trial', folder: '/data', access: undefined, sharers: [] };
     const disks = await Disks.create({ docker, lease, toolImage, onLoopDevices: true, gigabytes: 1 }, [disk]);
-    const user = await start({ Binds: [`${diskVolumeName(lease.name, disk.volume)}:${disk.folder}`] });
+    const user = await start({ Binds: [`${nameInEngine(lease.name, disk.volume)}:${disk.folder}`] });
     await user.remove({ force: true });
     await disks.cutPower([disk.node]);
   }

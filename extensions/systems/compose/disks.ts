@@ -3,7 +3,7 @@
  * a volume. One container of the kit's makes them and keeps them mounted too, so that it can fill them and cut their
  * power. Where the engine allows no loop devices, they are ordinary volumes, which can only be damaged and emptied.
  */
-import { accessScript, diskVolumeName } from './copy/rewrite.ts';
+import { accessScript, nameInEngine } from './copy/rewrite.ts';
 import type { Disk } from './copy/storage.ts';
 import { damageIn } from './damage.ts';
 import { persistently } from './engine/attempts.ts';
@@ -70,7 +70,7 @@ async function startKeeper({ docker, lease, toolImage, onLoopDevices }: DiskOpti
     SecurityOpt: ['apparmor=unconfined', 'label=disable'],
     Tmpfs: { '/images': '' },
   };
-  const withVolumes = { Binds: disks.map((disk) => `${diskVolumeName(lease.name, disk.volume)}:${pathOf(disk)}`) };
+  const withVolumes = { Binds: disks.map((disk) => `${nameInEngine(lease.name, disk.volume)}:${pathOf(disk)}`) };
   const options = {
     name: `${lease.name}-disks`,
     Image: toolImage,
@@ -102,7 +102,7 @@ export class Disks {
     const { docker, lease, onLoopDevices, gigabytes } = options;
     const createVolume = ({ volume }: Disk, DriverOpts = {}) =>
       persistently(() =>
-        docker.createVolume({ Name: diskVolumeName(lease.name, volume), Labels: { ...lease.labels }, DriverOpts }),
+        docker.createVolume({ Name: nameInEngine(lease.name, volume), Labels: { ...lease.labels }, DriverOpts }),
       );
     if (!onLoopDevices) await Promise.all(disks.map((disk) => createVolume(disk)));
     const created = new Disks(options, disks, await startKeeper(options, disks));

@@ -12,7 +12,7 @@ import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
 import { openClient } from './clients.ts';
 import { notesOn } from './copy/notes.ts';
-import { hasFixedSubnets } from './copy/rewrite.ts';
+import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
 import { faultsOn } from './faults.ts';
@@ -46,7 +46,7 @@ async function blueprintOf(target: string): Promise<Blueprint> {
 function declarationsOf(cluster: Cluster) {
   const { block, nodes, project } = cluster;
   const { settleMs = USUAL_SETTLE_MS, writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
-  const isSmall = Object.keys(project.services).length <= SMALL_CLUSTER.services && !hasFixedSubnets(cluster);
+  const isSmall = Object.keys(project.services).length <= SMALL_CLUSTER.services && fixedNetworks(cluster).length === 0;
   return {
     nodes,
     settleMs,

@@ -13,11 +13,11 @@ import type { Obstacles } from './abilities.ts';
 import { GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
 import {
-  diskVolumeName,
   FILES,
   heldServices,
   holderOf,
   isRestarted,
+  nameInEngine,
   namesOf,
   type Rewritten,
   rewrite,
@@ -35,6 +35,7 @@ import type { Cluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import type { Holder } from './firewall.ts';
 import type { Images } from './images.ts';
+import { createFixedNetworks } from './networks.ts';
 import { Server } from './server.ts';
 
 const SERVICE_LABEL = 'com.docker.compose.service';
@@ -55,6 +56,8 @@ export interface Blueprint {
   readonly obstacles: Obstacles;
 }
 
+const exitOf = (node: string, code: number): Exit => ({ node, text: `${node} ended with exit code ${code}` });
+
 export class Stack implements Resource {
   /** By the names of the client's endpoints, their ports on 127.0.0.1. */
   readonly ports: Record<string, number> = {};
@@ -68,6 +71,8 @@ export class Stack implements Resource {
   /** What is making containers now. They are removed only once it has ended. */
   #making: Promise<unknown> = Promise.resolve();
   #disks: Disks | undefined;
+  /** The services beside the nodes that were found to have failed during the start. */
+  #failed: readonly Exit[] = [];
   #closed: Promise<void> | undefined;
 
   constructor(readonly blueprint: Blueprint) {
@@ -92,6 +97,7 @@ export class Stack implements Resource {
     this.#disks = await this.#make(() => Disks.create(options, storage.disks));
     const { name, labels } = this.#lease;
     const filesFolder = storage.files.length === 0 ? '' : await this.#make(() => this.#createFilesVolume());
+    await this.#make(() => createFixedNetworks(engine.docker, this.#lease, cluster));
     const hasFirewall = obstacles.firewall === undefined;
     this.#file = rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });
     await this.#up(this.#file);
@@ -162,9 +168,19 @@ export class Stack implements Resource {
   }
 
   exits(): readonly Exit[] {
-    return [...this.#servers].flatMap(([node, { exitCode }]) =>
-      exitCode === undefined ? [] : { node, text: `${node} ended with exit code ${exitCode}` },
+    const ofNodes = [...this.#servers].flatMap(([node, { exitCode }]) =>
+      exitCode === undefined ? [] : exitOf(node, exitCode),
     );
+    return [...ofNodes, ...this.#failed];
+  }
+
+  /** Those of these services that have ended with an error for good. `exits` has them until the next call. */
+  async failedAmong(services: readonly string[]): Promise<readonly string[]> {
+    const all = services.length === 0 ? [] : await this.#list();
+    this.#failed = all.flatMap(({ service, exitCode }) =>
+      exitCode && services.includes(service) ? exitOf(service, exitCode) : [],
+    );
+    return this.#failed.map(({ node }) => node);
   }
 
   close(): Promise<void> {
@@ -199,14 +215,13 @@ export class Stack implements Resource {
     const [missing] = missingFiles(this.blueprint.cluster);
     // The engine's own words would name a volume of the kit's.
     if (missing !== undefined && /mount/.test(said)) return new Error(missing.found);
-    const advice = /Pool overlaps/i.test(said) ? '. The file fixes a subnet that is in use; stop what has it' : '';
-    return new Error(`Compose could not start the cluster: ${said}${advice}`);
+    return new Error(`Compose could not start the cluster: ${said}`);
   }
 
   /** Gives its folder in the engine. */
   async #createFilesVolume(): Promise<string> {
     const { docker } = this.blueprint.engine;
-    const Name = diskVolumeName(this.#lease.name, FILES);
+    const Name = nameInEngine(this.#lease.name, FILES);
     await persistently(() => docker.createVolume({ Name, Labels: { ...this.#lease.labels } }));
     return (await persistently(() => docker.getVolume(Name).inspect())).Mountpoint;
   }
@@ -216,10 +231,11 @@ export class Stack implements Resource {
     const all = await persistently(() =>
       docker.listContainers({ all: true, filters: { label: [`${COPY_LABEL}=${this.#lease.name}`] } }),
     );
-    return all.map(({ Id, Labels, State }) => ({
+    return all.map(({ Id, Labels, State, Status }) => ({
       service: Labels[SERVICE_LABEL] ?? '',
       container: docker.getContainer(Id),
       isRunning: State === 'running',
+      exitCode: Number(/^Exited \((\d+)\)/.exec(Status)?.[1] ?? 0),
     }));
   }
 

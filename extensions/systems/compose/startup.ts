@@ -3,15 +3,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { type Client, NoRole } from '../clients/client.ts';
 import type { Command } from './file/block.ts';
+import type { Cluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
+import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 
 /** A first start initialises the data folders, and must fit into the five minutes that the kit gives a driver. */
 const START_MS = 200_000;
 /** How long an error that is the user's to fix may last, since a service may yet create the account or attach a replica. */
 const LASTING_MS = 20_000;
+/** How long a start may take once a helper has failed, which the cluster may not need after all. */
+const WITHOUT_HELPER_MS = 90_000;
 const MOST_RESTARTS = 30;
-const PAUSE_MS = 200;
+const PAUSE_MS = 300;
 
 const REFUSED_LOGIN =
   /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature|requires authentication/i;
@@ -35,22 +39,40 @@ function expectAlive(stack: Stack): void {
   }
 }
 
+/** The services beside the nodes without which the cluster hardly forms: proxies, voters, and jobs in a node's image. */
+function helpersOf({ project, nodes, entry, locators, block }: Cluster): readonly string[] {
+  const imageOf = (name: string) => viewOf(project, name).image;
+  const jobs = Object.keys(project.services).filter((name) => nodes.some((node) => imageOf(node) === imageOf(name)));
+  const used = [...entry, ...locators].map(({ service }) => service);
+  return [...used, ...Object.keys(block.sides ?? {}), ...jobs].filter((name) => !nodes.includes(name));
+}
+
+/** Whether the client can reach no proxy, or none of the services that name the leader. */
+function isCutOff({ entry, locators }: Cluster, failed: readonly string[]): boolean {
+  return [entry, locators].some((all) => all.length > 0 && all.every(({ service }) => failed.includes(service)));
+}
+
 /**
  * Repeats a step of the start until it succeeds.
  * @throws Error that begins with `what`, once a node has ended or waiting is in vain.
  */
 export async function patiently<Result>(stack: Stack, what: string, step: () => Promise<Result>): Promise<Result> {
+  const { cluster } = stack.blueprint;
   const beganMs = performance.now();
   let hopefulMs = beganMs;
   for (; ; await sleep(PAUSE_MS)) {
     expectAlive(stack);
     try {
-      return await step();
+      const result = await step();
+      await stack.failedAmong([]);
+      return result;
     } catch (thrown) {
       const error = classified(thrown);
+      const failed = await stack.failedAmong(helpersOf(cluster));
       const now = performance.now();
       if (!(error instanceof Lasting)) hopefulMs = now;
-      if (now - hopefulMs > LASTING_MS || now - beganMs > START_MS)
+      const limitMs = failed.length > 0 ? WITHOUT_HELPER_MS : START_MS;
+      if (now - hopefulMs > LASTING_MS || now - beganMs > limitMs || isCutOff(cluster, failed))
         throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`));
     }
   }

@@ -231,3 +231,49 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
     });
   });
 });
+
+describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('a file with habits that the copy must keep', () => {
+  const folder = tempFolder();
+  const scope = new Scope();
+  let driver: Replicated;
+
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'notes.txt'), 'precious');
+    const file = `
+services:
+  only:
+    image: ${IMAGE}
+    command: valkey-server --save '' --bind 10.79.2.11 127.0.0.1
+    networks: { admin: { ipv4_address: 10.79.1.11 }, work: { ipv4_address: 10.79.2.11 } }
+    volumes: [/data, './notes.txt:/tmp/notes.txt', 'scratch:/scratch']
+    pre_stop: [{ command: valkey-cli save }]
+    post_start: [{ command: sh -c 'echo started >>/data/starts' }]
+networks: { admin: { external: true }, work: { external: true } }
+volumes: { scratch: { driver_opts: { type: tmpfs, device: tmpfs } } }
+x-tabletproof: { client: redis, nodes: [only], diskGigabytes: 1 }`;
+    writeFileSync(join(folder, 'compose.yaml'), file);
+    driver = await scope.run(composeSystem(join(folder, 'compose.yaml')));
+  });
+
+  afterAll(() => scope.close());
+
+  test('a user that the host lacks gets its file as a mount, and a server is found in its second network', async () => {
+    expect(inside('only', 'cat /tmp/notes.txt /proc/mounts')).toMatch(/^precious.* \/tmp\/notes.txt /s);
+    expect(await driver.write('w1')).toBe('ok');
+  });
+
+  test('networks with fixed addresses are closed too', () => {
+    const networks = lines(docker('network', 'ls', '-q', '-f', 'name=-(admin|work)$'));
+    const closed = networks.map((id) => docker('network', 'inspect', '-f', '{{.Internal}} {{.Options}}', id));
+    expect(closed).toEqual(Array(2).fill(expect.stringMatching(/^true .*inhibit_ipv4:true/)));
+  });
+
+  test('a shutdown runs the hooks, and empties a volume in memory', async () => {
+    inside('only', ': >/scratch/file');
+    await driver.stopGracefully?.('only');
+    await driver.stop('only');
+    await driver.start('only');
+    await expect.poll(() => driver.read().catch(String), soon).toEqual(['w1']);
+    expect(inside('only', 'cat /data/starts; ls /scratch')).toBe('started\nstarted');
+  });
+});

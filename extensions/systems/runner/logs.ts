@@ -23,13 +23,17 @@ export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
 /** How servers mark an error: by a level, by MongoDB's severity, or by Redis's `#` with a word for a failure. */
 const ERROR =
   /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b(error|fatal|panic):|\[(emerg|ALERT)\]|"(s|level)":\s*"(E|F|error|fatal|panic)"|\d # .*([Ee]rror|[Ff]ail|[Cc]an't|[Uu]nable|[Bb]ad )|Permission denied|No space left/;
-/** What only follows from another error, or from a crash that the kit has caused. */
+/** Warnings, and what only follows from another error or from a crash that the kit has caused. */
 const AFTERMATH =
-  /Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins/;
+  /# WARNING|Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins/;
 /** The times and process ids with which lines begin. */
 const STAMP = /^(\d+:[A-Z] \d+ \w+ \d+ |[\d-]{10}[ T]+)[\d:.,]+(Z|[+-][\d:]+| [A-Z]{3,4}(?= \[))?( \[\d+\]| \d+)? */;
 
-const quoted = (line: string): string => clip(line.replace(STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
+/** All that MongoDB puts before its message. */
+const JSON_STAMP = /^\{"t":.*?"msg":/;
+
+const quoted = (line: string): string =>
+  clip(line.replace(STAMP, '').replace(JSON_STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
 
 /** The last error near the end of a log. A line that only announces one, as Redis prints it, comes with those after it. */
 function lastErrorIn(text: string): string | undefined {

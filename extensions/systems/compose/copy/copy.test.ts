@@ -10,7 +10,7 @@ import { clusterOf } from '../testing/projects.ts';
 import { unmountedDataOf } from './dataFolders.ts';
 import { GATE } from './gate.ts';
 import { missingFiles, notesOn } from './notes.ts';
-import { holderOf, isRestarted, rewrite } from './rewrite.ts';
+import { fixedNetworks, holderOf, isRestarted, rewrite } from './rewrite.ts';
 import { storageFor } from './storage.ts';
 
 const bind = (source: string, target: string, read_only = false): Mount => ({
@@ -150,8 +150,7 @@ test.each([
   [['10.77.0.1', '10.77.2.1'], { subnet: '10.77.0.0/22', gateway: '10.77.0.2' }],
 ])('an external network with the addresses %j gets a subnet', (addresses, subnet) => {
   const [a = {}, b = {}] = addresses.map((ipv4_address) => ({ networks: { lab: { ipv4_address } } }));
-  const { networks } = rewritten(clusterOf({ a, b }, {}, { networks: { lab: {} } }));
-  expect(networks).toMatchObject({ lab: { ipam: { config: [subnet] } } });
+  expect(fixedNetworks(clusterOf({ a, b }, {}, { networks: { lab: {} } }))).toEqual([['lab', [subnet]]]);
 });
 
 test('a helper gets the disk of its node', () => {

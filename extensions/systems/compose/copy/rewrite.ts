@@ -11,9 +11,9 @@ import {
   type Attachment,
   type Mount,
   mapValues,
-  type Network,
   type Service,
   type Settings,
+  type Subnet,
   without,
 } from '../file/project.ts';
 import { ipv4Subnets, networksOf, withAllAddresses } from './addresses.ts';
@@ -53,8 +53,8 @@ const networkKeys = ['networks', 'hostname', 'domainname', 'extra_hosts', 'mac_a
 /** The service that owns the network of a node. */
 export const holderOf = (service: string): string => `${service}-tabletproof-net`;
 
-/** The name of a disk's volume in the engine. */
-export const diskVolumeName = (copy: string, volume: string): string => `${copy}-${volume}`;
+/** The name of a volume or a network that the kit creates before Compose starts the copy. */
+export const nameInEngine = (copy: string, name: string): string => `${copy}-${name}`;
 
 /** The services that can be cut off: the nodes, and those on a node's side. */
 export function heldServices({ nodes, block }: Cluster): readonly string[] {
@@ -88,15 +88,21 @@ export function namesOf({ project }: Cluster, name: string): readonly string[] {
   return [...new Set(all.flatMap((each) => each ?? []))];
 }
 
-/** Whether the file fixes addresses, so that only one copy of it can run at a time. */
-export function hasFixedSubnets({ project }: Cluster): boolean {
-  return Object.values(networksOf(project)).some((network) => ipv4Subnets(network).length > 0);
+/** The networks to which the file gives subnets, with those. Only one copy of such a file can run at a time. */
+export function fixedNetworks({ project }: Cluster): readonly (readonly [name: string, subnets: readonly Subnet[]])[] {
+  const isJoined = (name: string) => Object.values(project.services).some(({ networks = {} }) => name in networks);
+  return Object.entries(networksOf(project))
+    .map(([name, network]) => [name, ipv4Subnets(network)] as const)
+    .filter(([name, subnets]) => subnets.length > 0 && isJoined(name));
 }
 
 /** Without an address on the bridge, the host itself is out of reach too. */
-function closedNetwork(network: Network, { labels }: Copy): Settings {
-  const driver_opts = { 'com.docker.network.bridge.inhibit_ipv4': 'true' };
-  return { internal: true, enable_ipv6: false, driver_opts, ipam: { config: ipv4Subnets(network) }, labels };
+export const CLOSED_BRIDGE = { 'com.docker.network.bridge.inhibit_ipv4': 'true' };
+
+function closedNetwork(cluster: Cluster, name: string, copy: Copy): Settings {
+  return fixedNetworks(cluster).some(([fixed]) => fixed === name)
+    ? { external: true, name: nameInEngine(copy.name, name) }
+    : { internal: true, enable_ipv6: false, driver_opts: CLOSED_BRIDGE, labels: copy.labels };
 }
 
 function networkingOf(cluster: Cluster, name: string, { network_mode: mode, networks = {} }: Service): Service {
@@ -196,7 +202,7 @@ function copier({ volumes, files }: Storage, copy: Copy): Record<string, Service
   return replacing.length + files.length === 0 ? {} : { [COPIER]: service };
 }
 
-/** The compose file of one copy of a cluster. The volumes of its disks and files must exist already. */
+/** The compose file of one copy of a cluster. Its fixed networks, and the volumes of its disks and files, must exist already. */
 export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritten {
   const { project } = cluster;
   const { labels } = copy;
@@ -220,11 +226,11 @@ export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritt
   return {
     services: withAllAddresses({ ...services, [GATE]: relay }, networks),
     networks: {
-      ...Object.fromEntries(joined.map((name) => [name, closedNetwork(networks[name] ?? {}, copy)])),
+      ...Object.fromEntries(joined.map((name) => [name, closedNetwork(cluster, name, copy)])),
       [OUTER_NETWORK]: outer,
     },
     volumes: Object.fromEntries([
-      ...existing.map((volume) => [volume, { external: true, name: diskVolumeName(copy.name, volume) }]),
+      ...existing.map((volume) => [volume, { external: true, name: nameInEngine(copy.name, volume) }]),
       ...storage.volumes.map(({ volume, memory }) => [volume, { labels, ...(memory && { driver_opts: memory }) }]),
     ]),
     configs: project.configs ?? {},

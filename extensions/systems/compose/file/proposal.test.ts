@@ -129,6 +129,16 @@ test.each<[string, () => Service, string]>([
   expect(() => clusterOf({ a: a() }, { client })).toThrow(message);
 });
 
+test('a Dockerfile tells a node from a job and from the application', () => {
+  const built = (dockerfile_inline: string) => ({ image: 'own', build: { context: '/nowhere', dockerfile_inline } });
+  const node = built('FROM mongo:8\nENV MONGO_INITDB_ROOT_PASSWORD=of-a-build\nCMD ["--replSet", "rs"]');
+  const job = built('FROM mongo:8\nCMD ["mongosh", "--eval", "rs.initiate()"]');
+  const services = { a: node, b: node, job, shop: { ...built('FROM node'), ports: [{ target: 80 }] } };
+  const block = parse(proposalFor(projectOf(services)).block)['x-tabletproof'];
+  expect(block).toEqual({ client: 'mongodb', nodes: ['a', 'b'], quorum: 2, skip: ['shop'] });
+  expect(clusterOf(services, block).login.password).toBe('of-a-build');
+});
+
 test('a cluster without a client gets none, even if a known store stands beside it', () => {
   const member = (source: string) => ({ image: 'queue:3', volumes: [{ type: 'volume', source, target: '/srv' }] });
   const proposal = proposalFor(projectOf({ q1: member('q1'), q2: member('q2'), console: { image: 'postgres' } }));

@@ -103,13 +103,24 @@ function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly 
   };
 }
 
+/** The kit's client takes the place of the application, which seldom starts without the rest of its world. */
+function isApplication({ services }: Project, view: View): boolean {
+  const isNeeded = Object.values(services).some(({ depends_on = {} }) => view.name in depends_on);
+  const isKnown = protocols.some(
+    ({ recognition }) => view.isLabelled(recognition.servers) || recognition.isVoter?.(view),
+  );
+  return Boolean(view.service.build && view.service.ports?.length) && !isNeeded && !isKnown && !view.isLabelled(PROXY);
+}
+
 function skipGuess(project: Project, others: readonly View[]): Guesses {
   const unsafe = unsafeSettings(project).map(({ pointer }) => basename(pointer));
-  const mountsSocket = ({ service }: View) => service.volumes?.some(({ source }) => source?.endsWith('.sock'));
-  const skipped = others
-    .filter((each) => unsafe.includes(each.name) || mountsSocket(each) || each.isLabelled(DASHBOARD))
-    .map(({ name }) => name);
-  return skipped.length === 0 ? {} : { skip: [skipped, 'these only watch, or would reach the host'] };
+  const reachesHost = ({ name, service }: View) =>
+    unsafe.includes(name) || service.volumes?.some(({ source }) => source?.endsWith('.sock'));
+  const skipped = others.filter(
+    (each) => reachesHost(each) || each.isLabelled(DASHBOARD) || isApplication(project, each),
+  );
+  const reason = 'these look like applications or dashboards, or would reach the host';
+  return skipped.length === 0 ? {} : { skip: [skipped.map(({ name }) => name), reason] };
 }
 
 function render(guesses: Guesses, remarks: readonly string[] = []): string {

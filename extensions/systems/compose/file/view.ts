@@ -108,7 +108,10 @@ export class View implements ServiceView {
   }
 
   get #buildTexts(): readonly string[] {
-    this.#built ??= buildTexts(this.service);
+    const { build, image } = this.service;
+    // One service often builds an image for several.
+    const builders = Object.values(this.project.services).filter((each) => each.build && image && each.image === image);
+    this.#built ??= buildTexts(build ? this.service : (builders[0] ?? {}));
     return this.#built;
   }
 

@@ -1,0 +1,24 @@
+# A MongoDB replica set with majority writes and linearizable reads. With W=1, the primary acknowledges writes that
+# no other member has, and a failover rolls them back.
+x-member: &member
+  image: mongo:8
+  command: --replSet rs --wiredTigerCacheSizeGB 0.25
+  volumes: [/data/db]
+
+services:
+  mongo1: *member
+  mongo2: *member
+  mongo3: *member
+
+x-tabletproof:
+  client: mongodb
+  nodes: [mongo1, mongo2, mongo3]
+  writeConcern: ${W:-majority}
+  readConcern: linearizable
+  settleMs: 45000
+  setup:
+    - service: mongo1
+      run:
+        - mongosh
+        - --eval
+        - 'rs.initiate({ _id: "rs", members: [1, 2, 3].map((_id) => ({ _id, host: "mongo" + _id })) })'
