@@ -27,8 +27,66 @@ const inMemory = ban(
   '**/extensions/server/**',
 );
 
+/**
+ * The folders of extensions, from the inside out. Each imports only its siblings that stand before it. A folder with an
+ * order of its own comes after its parent.
+ */
+export const folderOrders = {
+  extensions: ['host', 'server', 'simulation', 'cluster', 'systems', 'compare', 'operators', 'explore', 'fleet'],
+  'extensions/host': ['processes', 'containers', 'network', 'disks', 'fileSystem'],
+  'extensions/systems': [
+    'history',
+    'scenarios',
+    'stores',
+    'clients',
+    'backups',
+    'drivers',
+    'runner',
+    'compose',
+    'commands',
+    'cli',
+  ],
+  'extensions/systems/stores': ['driver', 'workloads', 'state', 'goals', 'cluster', 'crashPoints', 'faults', 'checks'],
+} as const;
+
+const withoutReference = ban(
+  "checking a real system needs none of the reference's properties and campaigns.",
+  ...['**/properties/**', '!**/properties/fastCheck.ts', '**/engine/index.ts', '**/reports/folder.ts'],
+);
+
+/** What holds in a folder of an extension, and in all below it, besides the order. */
+const folderRules: Readonly<Record<string, readonly Ban[]>> = {
+  'extensions/server': [
+    ban('the server must not know who reaches it, nor which mutant it serves.', '**/starrocks/**', '**/mutants/**'),
+  ],
+  'extensions/operators': [
+    ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
+  ],
+  'extensions/systems': [withoutReference],
+};
+
+/** The bans of each ordered folder, with those of the folders around it. */
+function extensionRules(): readonly Rule[] {
+  const bans = new Map<string, readonly Ban[]>();
+  return Object.entries(folderOrders).flatMap(([parent, order]) =>
+    order.map((name, nth): Rule => {
+      const later = order.slice(nth + 1).map((each) => `**/${each}/**`);
+      const ordered =
+        later.length === 0
+          ? []
+          : [ban(`${name} must not import what lies further out: ${order.join(' <- ')}.`, ...later)];
+      const folder = `${parent}/${name}`;
+      const all = [...(bans.get(parent) ?? []), ...ordered, ...(folderRules[folder] ?? [])];
+      bans.set(folder, all);
+      return [[`extensions/${folder.slice('extensions/'.length)}/**`], ...all];
+    }),
+  );
+}
+
+type Rule = readonly [files: readonly [`${Room}/${string}`, ...string[]], ...more: readonly Ban[]];
+
 /** What holds besides the order of the rooms; of several rows that fit a file only the last one counts. */
-const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string[]], ...more: readonly Ban[]])[] = [
+const rules: readonly Rule[] = [
   [['model/**'], ban('model is pure: it imports neither packages nor node: modules.', ...packagesBut())],
   [
     ['model/**/*.test.ts'],
@@ -54,14 +112,9 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
   [['fixtures/**']],
   [['reports/**']],
   [['extensions/**']],
-  [
-    ['extensions/server/**'],
-    ban('the server must not know who reaches it, nor which mutant it serves.', '**/starrocks/**', '**/mutants/**'),
-  ],
-  [
-    ['extensions/operators/**'],
-    ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
-  ],
+  ...extensionRules(),
+  // It writes reports, whose layouts it shares with campaigns.
+  [['extensions/systems/vitest.ts']],
   [['cli/**', 'index.ts', 'fixtures/**/*.test.ts', 'reports/**/*.test.ts']],
   [['bench/**']],
   [['tools/**']],

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { folderOrders } from './renderRooms.ts';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const rooms = [
@@ -55,6 +56,14 @@ const forbidden: readonly Planted[] = [
   ['reports/a.ts', '../cli/exits.ts'],
   ['reports/b.ts', 'tabletproof'],
   ['extensions/operators/explain/a.ts', '../../../cli/context.ts'],
+  ['extensions/host/processes/a.ts', '../../systems/history/run.ts'],
+  ['extensions/host/processes/b.ts', '../disks/disk.ts'],
+  ['extensions/simulation/a.ts', '../cluster/adapter.ts'],
+  ['extensions/systems/history/a.ts', '../stores/kind.ts'],
+  ['extensions/systems/stores/state/a.ts', '../checks/durability.ts'],
+  ['extensions/systems/stores/state/b.ts', '../../runner/plan.ts'],
+  ['extensions/systems/stores/checks/a.ts', '../../../../properties/catalog.ts'],
+  ['extensions/systems/runner/a.ts', '../../../engine/index.ts'],
   ['cli/a.ts', '../bench/main.ts'],
   ['index.ts', './tools/build.ts'],
 ];
@@ -79,6 +88,8 @@ const allowed: readonly Planted[] = [
   ['reports/c.ts', '../fixtures/files.ts'],
   ['extensions/compare/a.ts', '../../engine/running/execute.ts'],
   ['extensions/compare/cli/a.ts', '../../../cli/context.ts'],
+  ['extensions/systems/stores/faults/c.ts', '../cluster/nodes.ts'],
+  ['extensions/systems/stores/c.test.ts', '../runner/checkSystem.ts'],
   ['cli/c.ts', '../reports/report.ts'],
   ['bench/a.ts', '../cli/program.ts'],
 ];
@@ -136,6 +147,56 @@ test('no folder has more than 40 sources', () => {
   const sources = rooms.flatMap((room) => sourcesIn(room)).filter((path) => !path.endsWith('.test.ts'));
   const folders = sources.map((path) => dirname(path));
   expect([...new Set(folders)].filter((folder) => folders.filter((each) => each === folder).length > 40)).toEqual([]);
+});
+
+describe('the folders of extensions', () => {
+  const sources = sourcesIn('extensions').filter((path) => !/\.test\.ts$|\/testing\//.test(path));
+
+  /** The files that a source imports, without those of which it takes only types if `valuesOnly`. */
+  function importsOf(path: string, valuesOnly = false): readonly string[] {
+    const statements = readFileSync(join(root, path), 'utf8').matchAll(
+      /^(?:im|ex)port (type )?[^;]*?from '(\.[^']+\.ts)'/gm,
+    );
+    return [...statements].flatMap(([, isType, file = '']) =>
+      valuesOnly && isType ? [] : posix.join(path, '..', file),
+    );
+  }
+
+  test('do not import each other, at any depth', () => {
+    const arrows = new Set(
+      sources.flatMap((source) =>
+        importsOf(source).flatMap((target) => {
+          const [from, to] = [source.split('/').slice(0, -1), target.split('/').slice(0, -1)];
+          const fork = from.findIndex((name, nth) => name !== to[nth]);
+          return fork < 1 || fork >= to.length
+            ? []
+            : `${from.slice(0, fork + 1).join('/')} ${to.slice(0, fork + 1).join('/')}`;
+        }),
+      ),
+    );
+    expect(arrows).toContain('extensions/systems extensions/host');
+    expect([...arrows].filter((arrow) => arrows.has(arrow.split(' ').reverse().join(' ')))).toEqual([]);
+  });
+
+  test.each(Object.entries(folderOrders))('in %s all have their place in the order', (parent, order) => {
+    const below = sources.flatMap((path) => new RegExp(`^${parent}/([^/]+)/`).exec(path)?.[1] ?? []);
+    expect(new Set(below)).toEqual(new Set(order));
+  });
+
+  test('in systems are all named by its README', () => {
+    const readme = readFileSync(join(root, 'extensions/systems/README.md'), 'utf8');
+    const folders = new Set(
+      sourcesIn('extensions/systems').map((path) => posix.relative('extensions/systems', posix.dirname(path))),
+    );
+    expect([...folders].filter((folder) => folder !== '' && !readme.includes(`\n| \`${folder}/\` |`))).toEqual([]);
+  });
+
+  test("let a store be checked without the reference's properties and campaigns", () => {
+    const reached = new Set(['extensions/systems/index.ts']);
+    for (const path of reached) for (const next of importsOf(path, true)) reached.add(next);
+    const ofReference = [...reached].filter((path) => /^properties\/|^engine\/(campaign|running|index)/.test(path));
+    expect(ofReference).toEqual(['properties/fastCheck.ts']);
+  });
 });
 
 // The linter looks at import statements and at import() with a plain string; nothing else may bring a module in.

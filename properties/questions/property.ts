@@ -4,6 +4,7 @@ import type { Ledger } from '../../model/history/ledger.ts';
 import type { Story } from '../../model/history/story.ts';
 import type { Edition, Profile } from '../../model/profile.ts';
 import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
+import { type SubjectName, subjectNames } from '../../model/subjects.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import type { Based } from './basis.ts';
 
@@ -14,9 +15,7 @@ export type Level = 'must' | 'should';
 export const suites = ['replication', 'operations', 'balancing', 'snapshot', 'restore'] as const;
 export type BaseSuite = (typeof suites)[number];
 
-/** The five things that the kit is about. `subjects.ts` gives each its properties. */
-export const subjectNames = ['quorum', 'clones', 'slots', 'balancing', 'retention'] as const;
-export type SubjectName = (typeof subjectNames)[number];
+export { type SubjectName, subjectNames };
 
 /** What can be certified by itself. */
 export type Suite = BaseSuite | SubjectName;

@@ -106,7 +106,7 @@ export function errorSection({ errors }: Totals): Content {
   const rows = errors.map(({ name, count }) => [figure(count), html`<code>${name}</code>`]);
   return (
     rows.length > 0 &&
-    html`<h2>Errors that the driver threw</h2><p class="soft">Errors are expected while nodes start or have a fault.</p>${table('Errors', ['times', 'error'], rows)}`
+    html`<h2>Errors of calls</h2><p class="soft">Errors are expected while nodes start or have a fault.</p>${table('Errors', ['times', 'error'], rows)}`
   );
 }
 

@@ -155,7 +155,7 @@ function scopeLists(report: CaseReport, mostFacts = 8): readonly List[] {
     'What the histories show': firstOf(facts, mostFacts),
     ...Object.fromEntries(limitLists(report)),
     Subjects: subjectLines(report),
-    'Errors that the driver threw': firstOf(errors, MOST_ERRORS),
+    'Errors of calls': firstOf(errors, MOST_ERRORS),
   });
 }
 

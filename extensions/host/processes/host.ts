@@ -1,6 +1,6 @@
 /**
  * Declares `Host`, the hooks that the helper `Processes` calls when a driver creates a folder or starts a program.
- * `nemesis/machine.ts` implements them, so that the kit can add faults of the network and the disks to that driver.
+ * `../machine.ts` implements them, so that the kit can add faults of the network and the disks to that driver.
  */
 
 import type { ChildProcess } from 'node:child_process';

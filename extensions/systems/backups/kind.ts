@@ -1,5 +1,5 @@
 /**
- * Defines backup jobs as one of the three kinds of system that the kit tests. The definition ties together the members
+ * Defines backup jobs as a kind of system that the kit tests. The definition ties together the members
  * that a driver must have, the steps, the fixed scenarios, the checks and the list of what is not tried.
  */
 

@@ -1,4 +1,4 @@
-// Runs a driver inside namespaces, for `nemesis/isolated.ts`. The namespaces end with this process.
+// Runs a driver inside namespaces, for `drivers/isolated.ts`. The namespaces end with this process.
 import { serialize } from 'node:v8';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { Machine } from '../../host/machine.ts';

@@ -6,9 +6,9 @@
 import { UsageError } from '../../../cli/errors.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
+import { type SearchedSystem, unopened } from '../runner/failedOpen.ts';
 import { SelectionError } from '../runner/plan.ts';
 import { SystemTarget } from '../runner/target.ts';
-import { type SearchedSystem, unopened } from '../runner/unopened.ts';
 import { faults } from '../stores/faults/index.ts';
 import { loadDriver } from './load.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Flips a bit in a data file of a Compose node, or truncates the file, by Perl scripts in a helper container. This is
- * the fault `corruption` for containers, and it chooses the place as `nemesis/damage.ts` does for local processes.
+ * the fault `corruption` for containers, and it chooses the place as `host/disks/damage.ts` does for local processes.
  */
 
 import { type Contents, describeDamage, NO_DATA, placeOf, RECORD } from '../../host/disks/damage.ts';

@@ -11,11 +11,11 @@ import { withNemesis } from '../drivers/withFaults.ts';
 import type { HistoryPlace } from '../history/files.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
+import { type SearchedSystem, unopened } from './failedOpen.ts';
 import type { SystemFailure } from './outcome.ts';
 import type { Omission, Selection } from './plan.ts';
 import { recheck } from './recheck.ts';
 import { SystemTarget } from './target.ts';
-import { type SearchedSystem, unopened } from './unopened.ts';
 
 /** How thoroughly a system is checked. */
 export interface SystemOptions extends Selection {

@@ -26,8 +26,8 @@ import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import { promisesIn } from './header.ts';
 import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { planFor } from './plan.ts';
-import { wasPlanned } from './planned.ts';
 import { type OnRun, readHistory } from './readHistory.ts';
+import { wasPlanned } from './storedPlan.ts';
 
 type Finding = CaseFinding<SystemScenario, SystemFailure>;
 

@@ -3,7 +3,7 @@
  * checker that judges them from a history, and the fixed scenarios that must have run before they may pass.
  */
 
-import type { SubjectName } from '../../../properties/questions/index.ts';
+import type { SubjectName } from '../../../model/subjects.ts';
 import type { Checker } from '../history/checker.ts';
 
 /** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */

@@ -4,8 +4,8 @@
  */
 
 import type * as fc from 'fast-check';
+import { type SubjectName, subjectNames } from '../../../model/subjects.ts';
 import type { SchemaOf } from '../../../model/util/schema.ts';
-import { type SubjectName, subjectNames } from '../../../properties/questions/index.ts';
 import type { Run } from '../history/run.ts';
 import type { Check, FixedGoal, Step, SystemProperty } from './check.ts';
 import type { SystemDriver } from './driver.ts';

@@ -167,5 +167,5 @@ test('a driver that reads only the first page of its ids gets a hint', async () 
     return { ...sound, read: async () => (await sound.read()).slice(0, 100) };
   };
   const { findings } = await check(open, { properties: ['DU-1'], bail: true });
-  expect(findings[0]?.failure.message).toContain('exactly 100 items, so check that the driver reads all pages');
+  expect(findings[0]?.failure.message).toContain('exactly 100 items, so check that the client reads all pages');
 });

@@ -3,7 +3,7 @@
  * and checks to it. The steps, the faults and the session are the same for all.
  */
 
-import type { SubjectName } from '../../../properties/questions/index.ts';
+import type { SubjectName } from '../../../model/subjects.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { targets } from './checks/hits.ts';
 import { placementAndQuorumChecks, placementChecks, plainChecks, quorumChecks } from './checks/index.ts';

@@ -138,7 +138,7 @@ test('a driver that has not declared its fixed leader is told so', async () => {
     properties: ['WQ-12'],
     bail: true,
   });
-  expect(findings[0]?.failure.message).toContain('declare its fixedLeader');
+  expect(findings[0]?.failure.message).toContain('declare its fixed leader');
 });
 
 test.each(['compact', 'fullCopies'])('%s may be refused at first', async (method) => {

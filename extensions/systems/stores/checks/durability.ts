@@ -45,7 +45,7 @@ function gapAs(kind: string, { writes, line, step }: Gap, outcome: string): Viol
 /** A read that stops at a round number of items may be the first page of several. */
 function pagingHint({ held }: Copy): string {
   const isRound = held.size >= 100 && (held.size % 100 === 0 || Number.isInteger(Math.log2(held.size)));
-  return isRound ? `; the read has exactly ${held.size} items, so check that the driver reads all pages` : '';
+  return isRound ? `; the read has exactly ${held.size} items, so check that the client reads all pages` : '';
 }
 
 /** The loss that the lists since a line show, if there is one. */
@@ -109,7 +109,8 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
   const writes = copy.lacks(since);
   if (data.gap !== undefined) {
     const outcome = writes.length > 0 ? `a node still has that${pagingHint(copy)}` : 'a later read has that';
-    return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome)] : [];
+    const advice = writes.length > 0 ? '' : '; if reads may lag, declare staleReads';
+    return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome + advice)] : [];
   }
   if (writes.length === 0) return [];
   const message = `reads still lack ${someOf(writes.map(nameOf))} after ${seconds(ms)}`;

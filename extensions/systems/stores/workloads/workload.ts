@@ -16,7 +16,7 @@ export interface NextWrite {
   onAnswer?(answer: Answer | undefined): void;
 }
 
-/** One sort of data. The checkers of `store/` serve all, since each key has one writer and each item is unique. */
+/** One sort of data. The checkers of every store serve all, since each key has one writer and each item is unique. */
 export interface Workload {
   /** What it does, for the list of what was not tried. */
   readonly title: string;

@@ -6,6 +6,7 @@
 import type { CheckContext, Follower, Violation } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
+import { adviceFor } from '../../../scenarios/advice.ts';
 import type { Exemption } from '../../../scenarios/check.ts';
 import type { Replicated } from '../../driver/store.ts';
 import {
@@ -26,11 +27,11 @@ import { Membership } from '../../state/membership.ts';
 import { Outages } from '../../state/outages.ts';
 import { cutOff, isDynamic, isLeaderless, mayNeedOperator, outlook, toleratedOutages } from '../../state/quorum.ts';
 
-function adviceFor(driver: Replicated, outages: Outages): string {
+function hintFor(driver: Replicated, outages: Outages): string {
   if (mayNeedOperator(driver, outages))
-    return '; if an operator must restore its quorum, add restoreQuorum to the driver';
+    return `; if an operator must restore its quorum, ${adviceFor(['restoreQuorum'], driver)}`;
   if (outages.isFaultless || driver.fixedLeader !== undefined) return '';
-  if (isLeaderless(driver)) return '; if the system has no failover, declare its fixedLeader';
+  if (isLeaderless(driver)) return '; if the system has no failover, declare its fixed leader';
   const wasOutvoted = outages.disturbed.size > toleratedOutages(driver, outages.members.length);
   return wasOutvoted ? '; if its quorum is a majority of the last membership, declare dynamicQuorum' : '';
 }
@@ -73,7 +74,7 @@ class Availability {
     const { driver, context } = this;
     context.checked('WQ-12');
     if (this.#data.hasWrittenSince(wait.since) || this.#mayBeStuck('write', wait)) return;
-    const advice = this.#data.thrownBy('write') + (this.#emptiedAdvice ?? adviceFor(driver, this.#outages));
+    const advice = this.#data.thrownBy('write') + (this.#emptiedAdvice ?? hintFor(driver, this.#outages));
     const refusal = { property: 'WQ-12', message: `no write is acknowledged ${this.#although(wait)}${advice}` };
     if (wait.for === 'service' && !mayNeedOperator(driver, this.#outages))
       context.fail({ ...refusal, kind: 'never serves again' });
@@ -117,7 +118,7 @@ class Availability {
   /** Without a look at its copy, the kit cannot know whether a node with an empty disk has rejoined. */
   get #emptiedAdvice(): string | undefined {
     if (this.#emptied === undefined || this.driver.readNode !== undefined) return undefined;
-    return `; ${this.#emptied} was started with an empty disk before, and may not have rejoined. If an operator must take such a node back, let replace or repair do that, or name SC-11 in notPromised`;
+    return `; ${this.#emptied} was started with an empty disk before, and may not have rejoined. If an operator must take such a node back, name SC-11 in notPromised, or make that a part of its replacement`;
   }
 
   get #unreachable(): readonly string[] {
