@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { usableCores } from '../adapters/cores.ts';
 import { UsageError } from '../cli/errors.ts';
 import { GIB } from '../extensions/simulation/supervisor/memory.ts';
-import { alignedTable, numeric } from '../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../reports/formats/alignedTable.ts';
 import { ProcessTree } from './processTree.ts';
 import { commandsIn, thisClone } from './usage.ts';
 

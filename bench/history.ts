@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { UsageError } from '../cli/errors.ts';
 import { exits } from '../cli/exits.ts';
 import { countOf, grouped } from '../model/util/lists.ts';
-import { alignedTable, numeric } from '../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../reports/formats/alignedTable.ts';
 
 /** The ways to look for a bug: by search alone, or with the fixtures of fixed bugs first. */
 export const ways = ['compare', 'certify', 'compare+fixtures', 'certify+fixtures'] as const;

@@ -1,4 +1,4 @@
-import { alignedTable, numeric } from '../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../reports/formats/alignedTable.ts';
 import type { BenchDocument, Ratio } from './document.ts';
 import type { CommandTime } from './wholeCommands.ts';
 

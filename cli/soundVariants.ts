@@ -1,6 +1,6 @@
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
 import { groupsOf, type SoundnessResult } from '../engine/selfCheck/soundness.ts';
-import { alignedTable } from '../reports/alignedTable.ts';
+import { alignedTable } from '../reports/formats/alignedTable.ts';
 import { plain } from '../reports/text.ts';
 import { type Context, print } from './context.ts';
 import { exits } from './exits.ts';

@@ -2,11 +2,11 @@
 
 import type { Command } from 'commander';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
-import { alignedTable } from '../../reports/alignedTable.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
 import { listText } from '../../reports/cases/text.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';

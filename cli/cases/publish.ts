@@ -1,7 +1,6 @@
 /** What the user sees of a search on a target with its own kind of case, while it runs and when it has ended. */
 import { join } from 'node:path';
 import { type CasePlace, type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
-import { alignedTable } from '../../reports/alignedTable.ts';
 import type { HistoryPlaces } from '../../reports/cases/histories.ts';
 import { incidentTables } from '../../reports/cases/incidents.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
@@ -9,6 +8,7 @@ import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
 import { findingText, listTexts, propertyTable } from '../../reports/cases/text.ts';
 import { caseView, writeCaseReport } from '../../reports/cases/view.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';

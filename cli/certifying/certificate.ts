@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { type CampaignResult, gateVerdict, type PropertyResult } from '../../engine/index.ts';
 import { lackText } from '../../properties/prerequisites.ts';
-import { alignedTable, numeric } from '../../reports/alignedTable.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { cyclesIn } from '../../reports/cycles.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
 import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
+import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { changedStatuses, oldBugSections } from '../../reports/oldBugs/sections.ts';
 import { headlineOf } from '../../reports/outline/headline.ts';
 import { isMainPromise, keptIn, otherSubjectLines, uncheckedGroups } from '../../reports/outline/promises.ts';

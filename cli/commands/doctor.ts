@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { TargetError } from '../../adapters/adapter.ts';
 import type { Check, Finding } from '../../adapters/check.ts';
-import { alignedTable } from '../../reports/alignedTable.ts';
 import type { TargetChoices } from '../../reports/cases/kind.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withSession } from '../cases/session.ts';
 import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from '../cases/targets.ts';

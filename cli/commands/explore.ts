@@ -6,7 +6,7 @@ import { allScopes } from '../../extensions/explore/cli/order.ts';
 import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
 import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
-import { alignedTable, numeric } from '../../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { namedAmong } from '../names.ts';

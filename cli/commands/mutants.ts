@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Mutant } from '../../adapters/mutants/catalog.ts';
 import type { MutantReport, MutantResult } from '../../engine/selfCheck/mutation.ts';
-import { alignedTable, numeric } from '../../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, withDrawing, withFormat, withProfile } from '../options.ts';

@@ -4,7 +4,7 @@ import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import { isCycle } from '../../properties/incidents.ts';
 import { worstOf } from '../../properties/questions/index.ts';
-import { alignedTable } from '../../reports/alignedTable.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { stackLines } from '../../reports/stacks.ts';
 import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ReadOptions } from '../../adapters/clusterSnapshotFile/read.ts';
 import { isPlaced, lineOf, type PlacedFlaw } from '../../adapters/documents/document.ts';
 import { DataError, messageOf } from '../../fixtures/errors.ts';
-import { alignedTable } from '../../reports/alignedTable.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exitOfError } from '../errors.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { alignedTable, numeric } from '../../reports/alignedTable.ts';
+import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { checkVectors, type VectorsReport } from '../../reports/recordings/vectors/checkVectors.ts';
 import { decisionsOf } from '../../reports/recordings/vectors/decisions.ts';
 import { plain } from '../../reports/text.ts';

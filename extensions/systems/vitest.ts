@@ -5,13 +5,13 @@
 
 import { parse } from 'node:path';
 import { test } from 'vitest';
-import { alignedTable } from '../../reports/alignedTable.ts';
 import { incidentTables } from '../../reports/cases/incidents.ts';
 import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
 import { findingText, listTexts } from '../../reports/cases/text.ts';
 import { writeCaseReport } from '../../reports/cases/view.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
+import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { slug } from '../../reports/report.ts';
 import { plain } from '../../reports/text.ts';
 import { Violation } from '../../reports/vitest/violation.ts';

@@ -1,4 +1,4 @@
-import { plain } from './text.ts';
+import { plain } from '../text.ts';
 
 /** One column of a table on a terminal. A bare head is aligned to the left. */
 export type Column = string | { readonly right: string };
