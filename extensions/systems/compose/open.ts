@@ -19,7 +19,7 @@ import { faultsOn } from './faults.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { imagesOf, toolImage } from './images.ts';
-import { designOf, watchingForFailover } from './roles.ts';
+import { designOf, votingOf, watchingForFailover } from './roles.ts';
 import { type Blueprint, Stack } from './stack.ts';
 import { patiently, runSetup } from './startup.ts';
 
@@ -52,6 +52,7 @@ function declarationsOf(cluster: Cluster) {
     settleMs,
     jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
     notPromised: { 'CL-1': 'a compose file does not say how full copies are counted', ...block.notPromised },
+    ...(block.budget !== undefined && { budget: block.budget }),
     ...(writeTimeoutMs !== undefined && { writeTimeoutMs }),
     ...(staleReads !== undefined && { staleReads }),
     ...(monotonicReads !== undefined && { monotonicReads }),
@@ -110,6 +111,7 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
   const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
 
   const faults = faultsOn(stack);
+  const voting = votingOf(cluster);
   return {
     ...declarationsOf(cluster),
     ...operations,
@@ -118,7 +120,8 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
     ...operatorOf(stack, opened),
     unavailable: { ...lackingMembers(cluster), ...faults.unavailable },
     quorum,
-    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes],
+    ...(voting.outsideVoters && { outsideVoters: true }),
+    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes, ...voting.notes],
     close: () => opened.client.close().then(() => stack.close()),
   };
 }

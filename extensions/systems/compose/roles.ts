@@ -7,7 +7,9 @@
 import type { Client } from '../clients/client.ts';
 import type { Roles } from './clients.ts';
 import type { Faults } from './faults.ts';
-import { ANY_NODE } from './file/block.ts';
+import { ANY_NODE, hasFailover } from './file/block.ts';
+import type { Cluster } from './file/cluster.ts';
+import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 import { soleLeader } from './startup.ts';
 
@@ -21,16 +23,37 @@ export interface Design {
 }
 
 async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quorum'>> {
-  const { block, protocol, nodeEndpoints, locators } = stack.blueprint.cluster;
+  const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
   const declared = block.leader === ANY_NODE ? undefined : block.leader;
   const hasReplicas = protocol.leadership !== 'none' && nodeEndpoints.length > 0;
   if (!hasReplicas || block.leader === ANY_NODE) return { roles: { leader: declared }, notes: [] };
   const leader = await soleLeader(stack, client, declared);
   if (protocol.leadership === 'elected') return { roles: {}, notes: [] };
-  if (block.failover || locators.length > 0) return { roles: { failover: true }, notes: [] };
+  if (hasFailover(block)) return { roles: { failover: true }, notes: [] };
   if (declared !== undefined) return { roles: { leader }, notes: [] };
   const note = `${leader} was found to lead, and is taken as a fixed leader (see leader and failover in x-tabletproof).`;
   return { roles: { leader }, assumedLeader: leader, notes: [note] };
+}
+
+/** The services beside the nodes that elect their leader. */
+function votersOf({ project, protocol, nodes, locators }: Cluster): readonly string[] {
+  const isVoter = (name: string) =>
+    locators.some(({ service }) => service === name) || protocol.recognition.isVoter?.(viewOf(project, name));
+  return Object.keys(project.services).filter((name) => !nodes.includes(name) && isVoter(name));
+}
+
+/** Whether one of two nodes must be able to go on alone, with what was assumed about the voters. */
+export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; readonly notes: readonly string[] } {
+  const { block, nodes } = cluster;
+  const voters = hasFailover(block) ? votersOf(cluster) : [];
+  const isAssumed = block.outsideVoters === undefined && nodes.length === 2 && voters.length > 0;
+  const unplaced = voters.filter((voter) => block.sides?.[voter] === undefined);
+  const notes = [
+    isAssumed &&
+      `Failover is demanded, since ${voters.join(', ')} can elect a leader (see outsideVoters in x-tabletproof).`,
+    unplaced.length > 0 && `No partition cut ${unplaced.join(', ')} off from any node (see sides in x-tabletproof).`,
+  ];
+  return { outsideVoters: block.outsideVoters ?? isAssumed, notes: notes.flatMap((note) => note || []) };
 }
 
 /** Waits until the nodes have their roles. */

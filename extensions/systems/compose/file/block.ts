@@ -25,6 +25,8 @@ import {
 } from '../../../../model/util/schema.ts';
 import type { Protocol } from '../../clients/protocol.ts';
 import { protocolNamed, protocols } from '../../clients/protocols.ts';
+import type { Budget } from '../../stores/driver/budget.ts';
+import { storeBudgetSchema } from '../../stores/members.ts';
 import { mapValues, type Project, replicasOf } from './project.ts';
 
 /** The value of `leader` for a cluster in which every node takes writes. */
@@ -44,7 +46,9 @@ export interface Block {
   readonly nodes: readonly string[];
   readonly leader?: string;
   readonly failover?: boolean;
+  readonly outsideVoters?: boolean;
   readonly quorum?: number;
+  readonly budget?: Budget;
   readonly data?: OneOrMore | Readonly<Record<string, OneOrMore>>;
   readonly port?: number | Readonly<Record<string, number>>;
   readonly entry?: OneOrMore;
@@ -88,6 +92,8 @@ const commonKeys: Members<Block> = {
   nodes: described('The services that hold the data. Faults hit only these.', names),
   leader: optional('The node that takes the writes, if there is no failover; `any` if every node does.', name),
   failover: optional('Whether another node takes over when the leader fails.', flag),
+  outsideVoters: optional('Whether services beside two nodes decide their failover, as Sentinels do.', flag),
+  budget: optional(storeBudgetSchema),
   quorum: optional('How many nodes, the leader included, hold a write when it is acknowledged.', between(1, 99)),
   data: optional('The data folders in the containers: for all nodes, or by node.', either(folders, mapOf(folders))),
   port: optional("The port in the containers, if it is not the protocol's usual one.", either(port, mapOf(port))),
@@ -131,10 +137,16 @@ function typesOf(key: string): readonly unknown[] {
   return (Array.isArray(cases) ? cases : [json]).map((each: unknown) => (isObject(each) ? each.type : undefined));
 }
 
+function withNumbers(value: unknown): unknown {
+  if (isObject(value)) return mapValues(value, withNumbers);
+  return typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;
+}
+
 /** The value of a variable is always a text, and a password of digits is a number to YAML. */
 function withIntendedType(value: unknown, key: string): unknown {
+  if (key === 'budget') return withNumbers(value);
   const types = typesOf(key);
-  if (types.includes('integer') && typeof value === 'string' && /^\d+$/.test(value)) return Number(value);
+  if (types.includes('integer') && typeof value === 'string') return withNumbers(value);
   if (types.includes('boolean') && (value === 'true' || value === 'false')) return value === 'true';
   return (key === 'user' || PASSWORD_KEY.test(key)) && typeof value === 'number' ? String(value) : value;
 }
@@ -143,6 +155,13 @@ function withIntendedType(value: unknown, key: string): unknown {
 export function locatorsIn(block: Block): readonly string[] {
   const listed: unknown = Reflect.get(block, protocolNamed(block.client).locators?.key ?? '');
   return Array.isArray(listed) ? listed.map(String) : [];
+}
+
+/** Whether another node takes over from the leader. */
+export function hasFailover(block: Block): boolean {
+  return (
+    block.failover === true || locatorsIn(block).length > 0 || protocolNamed(block.client).leadership === 'elected'
+  );
 }
 
 /** The values of the keys that are passwords. */
@@ -202,6 +221,7 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
 }
 
 function hasKey({ leadership, recognition, keys = {} }: Protocol, key: string): boolean {
+  if (key === 'outsideVoters') return leadership !== 'none';
   if (key === 'leader') return leadership !== 'elected';
   if (key === 'failover') return leadership === 'primary';
   if (key === 'database') return recognition.databaseFrom !== undefined;
@@ -224,6 +244,9 @@ function contradictions(block: Block, project: Project): readonly Flaw[] {
     leader !== undefined &&
       (failover || locatorsIn(block).length > 0) &&
       flaw('leader', 'a fixed leader beside failover', 'one of the two'),
+    block.outsideVoters === true &&
+      !hasFailover(block) &&
+      flaw('outsideVoters', 'voters, but no failover', 'failover: true'),
     quorum > nodes.length && flaw('quorum', `quorum is ${quorum}`, `at most ${nodes.length}, the number of nodes`),
     ...(protocol.flaws?.(block, nodes.length) ?? []),
     ownCopies === false && entry === undefined && flaw('ownCopies', 'no service is left to talk to', 'an entry'),

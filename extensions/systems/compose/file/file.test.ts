@@ -37,6 +37,8 @@ describe('the block', () => {
     [{ wait: 1 }, /the client mysql has no wait/],
     [{ sides: { primary: 'c' } }, /c is no node/],
     [{ skip: ['a'] }, /a is no service that is started/],
+    [{ outsideVoters: true }, /voters, but no failover/],
+    [{ budget: { lostMs: 'long' } }, /compose.yaml:\d+/],
     [{ data: 'data' }, /compose.yaml:\d+/],
   ])('%j is refused', (block, message) => {
     expect(() => clusterOf({ primary: {} }, block)).toThrow(message);
@@ -48,8 +50,11 @@ describe('the block', () => {
   });
 
   test('variables give texts, and passwords may be digits', () => {
-    const { block } = clusterOf({}, { quorum: '2', staleReads: 'true', password: 4711 });
-    expect(block).toMatchObject({ quorum: 2, staleReads: true, password: '4711' });
+    const { block } = clusterOf(
+      {},
+      { quorum: '2', staleReads: 'true', password: 4711, budget: { crash: { lostMs: '20' } } },
+    );
+    expect(block).toMatchObject({ quorum: 2, staleReads: true, password: '4711', budget: { crash: { lostMs: 20 } } });
   });
 
   test('each replica is a node, and what depends on them waits for all', () => {

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import type { Service } from './file/project.ts';
+import { votingOf } from './roles.ts';
+import { clusterOf } from './testing/projects.ts';
+
+const etcd = { image: 'quay.io/coreos/etcd' };
+
+test.each<[string, Record<string, Service>, object, boolean]>([
+  ['Sentinel', { s: {} }, { client: 'redis', sentinels: ['s'] }, true],
+  ['Patroni', { etcd }, { client: 'postgres', failover: true }, true],
+  ['MongoDB with an arbiter', { arbiter: {} }, { client: 'mongodb' }, true],
+  ['voters that only the block knows', {}, { failover: true, outsideVoters: true }, true],
+  ['MongoDB alone', {}, { client: 'mongodb' }, false],
+  ['a group that votes itself', {}, { failover: true }, false],
+  ['a fixed leader beside an etcd', { etcd }, { client: 'postgres', leader: 'a' }, false],
+])('whether two nodes have outside voters: %s', (_, services, block, expected) => {
+  expect(votingOf(clusterOf(services, block)).outsideVoters).toBe(expected);
+});
+
+test('the verdict names the voters that no partition cuts off', () => {
+  const { notes } = votingOf(
+    clusterOf({ s: {}, t: {} }, { client: 'redis', sentinels: ['s', 't'], sides: { s: 'b' } }),
+  );
+  expect(notes).toContainEqual(expect.stringContaining('No partition cut t off'));
+});
