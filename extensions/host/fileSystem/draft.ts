@@ -3,7 +3,7 @@
  * crash. Inodes and pages are copied when they first change, so the original image stays as it is.
  */
 
-import { emptyInode, type Image, type Inode, type Operation, PAGE, pagesOf } from './recording.ts';
+import { type Change, emptyInode, type Image, type Inode, PAGE, pagesOf } from './recording.ts';
 
 interface DraftInode extends Inode {
   mode: number;
@@ -12,6 +12,8 @@ interface DraftInode extends Inode {
   readonly pages: Map<number, Uint8Array>;
   readonly entries: Map<string, number>;
 }
+
+type Timed = Change & { readonly endedMs: number };
 
 /** An image that is being changed. */
 export class Draft {
@@ -24,8 +26,13 @@ export class Draft {
     return new Map([...this.before, ...this.#changed]);
   }
 
+  /** A file as it is now. Its pages change with later writes. */
+  inode(number: number): Inode {
+    return this.#inode(number);
+  }
+
   /** Applies the part of a write that lies in the accepted pages. */
-  write(write: Operation & { kind: 'write' }, accepts: (page: number) => boolean): void {
+  write(write: Timed & { kind: 'write' }, accepts: (page: number) => boolean): void {
     for (const page of pagesOf(write).filter(accepts)) {
       const file = this.#inode(write.inode);
       const from = Math.max(write.offset, page * PAGE);
@@ -37,7 +44,7 @@ export class Draft {
   }
 
   /** Applies a change of names, of a length or of attributes. */
-  change(operation: Operation): void {
+  change(operation: Timed): void {
     if (operation.kind === 'names') {
       for (const { folder, name, inode } of operation.entries) {
         const parent = this.#inode(folder);

@@ -15,7 +15,6 @@ import {
   openSync,
   readdirSync,
   readlinkSync,
-  readSync,
   rmdirSync,
   type Stats,
   statfsSync,
@@ -24,24 +23,12 @@ import {
   writevSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { CHUNK, differingPages, MOST_BYTES, readPages, TooMuchData } from './pages.ts';
 import { emptyInode, type Image, type Inode, PAGE, pathsIn, ROOT } from './recording.ts';
 
-/** Images are kept in memory. Pages of zeros do not count. */
-export const MOST_BYTES = 2 ** 30;
-const CHUNK = 256 * PAGE;
 const TMPFS = 0x01021994;
-const zeros = Buffer.alloc(CHUNK);
 
 type Owner = Inode['owner'];
-
-/** A folder has more data than an image may hold. */
-export class TooMuchData extends Error {
-  constructor(what: string) {
-    super(`${what} has more than ${MOST_BYTES / 2 ** 30} GB of data`);
-  }
-}
-
-const isZero = (bytes: Uint8Array): boolean => zeros.compare(bytes, 0, bytes.length, 0, bytes.length) === 0;
 
 /** Sockets, pipes and devices have no kind. They are in no image, and are left alone. */
 function kindOf(stats: Stats): Inode['kind'] | undefined {
@@ -59,7 +46,6 @@ const stampOf = ({ ino, size, mtimeMs, mode }: Stats): string => `${ino} ${size}
  */
 export class Folder {
   readonly #known = new Map<string, { readonly inode: Inode; readonly stamp: string }>();
-  readonly #chunk = Buffer.allocUnsafe(CHUNK);
   #bytesRead = 0;
 
   constructor(readonly path: string) {}
@@ -121,36 +107,12 @@ export class Folder {
     const bare = { ...emptyInode(kind, stats.mode & 0o7777, stats.mtimeMs), owner: { uid: stats.uid, gid: stats.gid } };
     if (kind === 'folder') return bare;
     if (kind === 'symlink') return { ...bare, target: readlinkSync(path) };
-    const inode = {
-      ...bare,
-      size: stats.size,
-      pages: stats.blocks === 0 && stats.size > PAGE ? new Map() : this.#readPages(path),
-    };
+    const pages = stats.blocks === 0 && stats.size > PAGE ? new Map() : readPages(path);
+    const inode = { ...bare, size: stats.size, pages };
+    this.#bytesRead += pages.size * PAGE;
+    if (this.#bytesRead > MOST_BYTES) throw new TooMuchData(this.path);
     this.#known.set(path, { inode, stamp: stampOf(stats) });
     return inode;
-  }
-
-  #readPages(path: string): ReadonlyMap<number, Uint8Array> {
-    const pages = new Map<number, Uint8Array>();
-    const handle = openSync(path, 'r');
-    try {
-      for (let position = 0, length = CHUNK; length === CHUNK; position += CHUNK) {
-        length = readSync(handle, this.#chunk, 0, CHUNK, position);
-        if (isZero(this.#chunk.subarray(0, length))) continue;
-        for (let start = 0; start < length; start += PAGE) {
-          const bytes = this.#chunk.subarray(start, Math.min(length, start + PAGE));
-          if (isZero(bytes)) continue;
-          const page = new Uint8Array(PAGE);
-          page.set(bytes);
-          pages.set((position + start) / PAGE, page);
-          this.#bytesRead += PAGE;
-        }
-        if (this.#bytesRead > MOST_BYTES) throw new TooMuchData(this.path);
-      }
-      return pages;
-    } finally {
-      closeSync(handle);
-    }
   }
 
   /** @param firstPath another name of the same inode, which has been written already. */
@@ -232,9 +194,7 @@ function setAttributes(path: string, { kind, mode, modifiedMs }: Inode, owner: O
 function haveSameContents(one: Inode | undefined, other: Inode | undefined): boolean {
   if (one === undefined || other === undefined) return false;
   if (one.kind !== other.kind || one.size !== other.size || one.target !== other.target) return false;
-  const pageOf = ({ pages }: Inode, number: number): Uint8Array => pages.get(number) ?? zeros.subarray(0, PAGE);
-  const isSame = (number: number): boolean => Buffer.compare(pageOf(one, number), pageOf(other, number)) === 0;
-  return one.pages === other.pages || [...one.pages.keys(), ...other.pages.keys()].every(isSame);
+  return differingPages(one.pages, other.pages).length === 0;
 }
 
 /** The paths that only one of two images has, or that have other contents. Modes and times are not compared. */

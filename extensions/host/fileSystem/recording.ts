@@ -47,11 +47,13 @@ export type Change =
    * `fdatasync` and `msync` sync only the data, and what is needed to read it.
    */
   | { readonly kind: 'sync'; readonly inode?: number; readonly ofLastWrite?: boolean; readonly isDataOnly?: boolean }
-  /** A call that has failed with `EIO` or `ENOSPC`. The inode is that of a failed sync. */
+  /** A call that has failed, or a write that has found room for only a part. The inode is that of a failed sync. */
   | { readonly kind: 'failure'; readonly error: string; readonly inode?: number };
 
 /** How to find a system call again in another run. strace counts the calls of each name in each thread. */
 export interface CallPlace {
+  /** The place of its trace among those that were read together, and so of its program in the order of their starts. */
+  readonly program: number;
   readonly call: string;
   readonly nth: number;
   /** The file of the descriptor, or the path as the program has spelt it. */

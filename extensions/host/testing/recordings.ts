@@ -96,7 +96,9 @@ export function recordingOf(...lines: readonly string[]): Recording {
     const endedMs = index + 1;
     const beganMs = endedMs - 0.5 - (call === 'sync' ? Number(first) : 0);
     const text = `${call}(${words.slice(1).join(', ')})`;
-    return change ? { ...change, beganMs, endedMs, path, text, place: { call, path, nth: 1, nthOnPath: 1 } } : [];
+    return change
+      ? { ...change, beganMs, endedMs, path, text, place: { program: 0, call, path, nth: 1, nthOnPath: 1 } }
+      : [];
   });
   return { before, operations };
 }

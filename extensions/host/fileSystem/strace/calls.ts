@@ -1,6 +1,6 @@
 /** Reads the files that strace has written, with the options of `command.ts`, into whole system calls. */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { MOST_BYTES, TooMuchData } from '../folder.ts';
+import { MOST_BYTES, TooMuchData } from '../pages.ts';
 import type { CallPlace } from '../recording.ts';
 
 /** One system call of one thread. */
@@ -73,7 +73,10 @@ class TraceReader {
   /** Times never go back, so that sorting by them keeps the order of the lines. */
   #nowMs = 0;
 
-  constructor(file: string) {
+  constructor(
+    file: string,
+    private readonly program: number,
+  ) {
     for (const line of linesOf(file)) this.#take(line);
     for (const [thread, entered] of this.#entered) this.#add(thread, entered, '?');
   }
@@ -117,7 +120,7 @@ class TraceReader {
     const path = textOf(args.find((argument) => argument.startsWith('"')) ?? args[0]) ?? '';
     // Most writes of a server go to sockets.
     if (writeCalls.has(name) && !path.startsWith('/') && !result.includes('INJECTED')) return;
-    const place = { call: name, nth, path, nthOnPath: this.#count(`${thread} ${name} ${path}`) };
+    const place = { program: this.program, call: name, nth, path, nthOnPath: this.#count(`${thread} ${name} ${path}`) };
     const call = { thread, name, args, result, beganMs, endedMs: this.#nowMs, place };
     if (!writeCalls.has(name)) {
       this.calls.push(call);
@@ -145,6 +148,6 @@ class TraceReader {
 export function readCalls(files: readonly string[]): readonly Call[] {
   const effectiveMs = ({ name, beganMs, endedMs }: Call): number => (cloneCalls.has(name) ? beganMs : endedMs);
   return files
-    .flatMap((file) => new TraceReader(file).calls)
+    .flatMap((file, nth) => new TraceReader(file, nth).calls)
     .sort((one, other) => effectiveMs(one) - effectiveMs(other));
 }

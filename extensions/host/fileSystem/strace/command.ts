@@ -1,6 +1,6 @@
 /**
- * Builds the strace command line that records a program's file operations, and can also slow its syncs down or fail one
- * system call. It also tests whether strace works on this machine.
+ * Builds the strace command line that records a program's file operations, and can also slow its syncs down, fail one
+ * system call or cut a write short. It also tests whether strace works on this machine.
  */
 
 import { execFile } from 'node:child_process';
@@ -11,7 +11,7 @@ import { lastLines } from '../../processes/output.ts';
 import type { CallPlace } from '../recording.ts';
 
 /** The calls that make data safe. */
-export const syncCalls = ['fsync', 'fdatasync'] as const;
+export const syncCalls = ['fsync', 'fdatasync', 'msync'] as const;
 
 /** A fault at one system call. strace counts in each thread, so the same call of another thread may be hit too. */
 export interface Injection {
@@ -28,6 +28,13 @@ export interface TraceOptions {
   /** How long each sync waits before it begins. Other threads then run ahead of it, as on a busy disk. */
   readonly delaysMs?: Readonly<Partial<Record<(typeof syncCalls)[number], number>>>;
   readonly injection?: Injection;
+  /**
+   * The kernel cuts a write short at this offset of any file, as a full disk does, and fails the next with `EFBIG`.
+   * strace cannot do that. A `Watcher` then lifts the limit.
+   */
+  readonly fileSizeLimit?: number;
+  /** Stops the program when a sync returns, until a `Watcher` lets it continue. An injection takes the place of that. */
+  readonly stopsAtSyncs?: boolean;
 }
 
 /** The longest write that is recorded whole. */
@@ -46,6 +53,9 @@ const RECORDED = [
 /** These calls move data where strace cannot see it. With these errors, programs fall back on `read` and `write`. */
 const REFUSED = { ENOSYS: 'copy_file_range,io_setup,?io_uring_setup', EINVAL: 'sendfile,splice' };
 
+/** A program that exceeds its limit of the file size gets a signal, which no full disk sends. */
+const IGNORING_THE_LIMIT = ['/bin/sh', '-c', 'trap "" XFSZ; exec "$@"', 'sh'];
+
 /**
  * The fault at the call of an operation, for another run of the same program.
  * @param aim `path` is exact, unless the file's name changes between runs. `count` keeps the recording whole.
@@ -60,12 +70,18 @@ function injectionWords({ call, nth, path, effect }: Injection): readonly string
   return [`--inject=${call}:error=${effect}:when=${when}`, ...(path === undefined ? [] : ['-P', path])];
 }
 
+function syncWords(call: (typeof syncCalls)[number], { delaysMs, stopsAtSyncs }: TraceOptions): readonly string[] {
+  const delayUs = Math.round(1000 * (delaysMs?.[call] ?? 0));
+  const effects = [...(delayUs > 0 ? [`delay_enter=${delayUs}us`] : []), ...(stopsAtSyncs ? ['signal=SIGSTOP'] : [])];
+  return effects.length > 0 ? [`--inject=${call}:${effects.join(':')}`] : [];
+}
+
 /**
  * The words to put before a command, so that it and its descendants are recorded in `file`. The command keeps its
  * process id, parent and exit code. strace runs in another process group, and ends after the last process.
  */
-export function straceWords(file: string, { delaysMs = {}, injection }: TraceOptions = {}): [string, ...string[]] {
-  const delays = Object.entries(delaysMs).filter(([, ms]) => ms > 0);
+export function straceWords(file: string, options: TraceOptions = {}): [string, ...string[]] {
+  const { injection, fileSizeLimit, stopsAtSyncs } = options;
   return [
     locate('strace'),
     '-DD',
@@ -79,12 +95,13 @@ export function straceWords(file: string, { delaysMs = {}, injection }: TraceOpt
     '-ttt',
     '-T',
     `--output=${file}`,
-    '--signal=none',
+    `--signal=${stopsAtSyncs ? 'SIGSTOP' : 'none'}`,
     '--raw=read,readv',
     `--trace=${RECORDED},${Object.values(REFUSED).join()}`,
     ...Object.entries(REFUSED).map(([error, calls]) => `--inject=${calls}:error=${error}`),
-    ...delays.map(([call, ms]) => `--inject=${call}:delay_enter=${Math.round(ms * 1000)}us`),
+    ...syncCalls.flatMap((call) => syncWords(call, options)),
     ...(injection ? injectionWords(injection) : []),
+    ...(fileSizeLimit === undefined ? [] : [...IGNORING_THE_LIMIT, 'prlimit', `--fsize=${fileSizeLimit}:`]),
   ];
 }
 

@@ -1,13 +1,16 @@
 /**
  * Turns the system calls that strace has recorded into the writes, renames, syncs and other operations on one folder,
- * from which crash states are built. It also notes what the trace cannot show, such as files changed through `mmap`.
+ * from which crash states are built. It also notes what the trace cannot show, such as calls that a kill has cut off.
  */
 
 import { grouped } from '../../../../model/util/lists.ts';
-import type { Change, Image, Operation, Recording } from '../recording.ts';
+import type { Pages } from '../pages.ts';
+import { type Change, type Image, type Operation, pathsIn, type Recording } from '../recording.ts';
 import { type Call, cloneCalls, textOf, writeCalls } from './calls.ts';
+import { MappedFiles } from './mappings.ts';
 import { type OpenFile, Threads } from './threads.ts';
 import { type Location, Tree } from './tree.ts';
+import type { Snapshot } from './watcher.ts';
 
 /** Where the traced programs ran. */
 export interface Setting {
@@ -17,6 +20,10 @@ export interface Setting {
   readonly paths: readonly string[];
   /** Their first working directory. */
   readonly directory: string;
+  /** What a `Watcher` has copied at a sync. With it, what was written through `mmap` becomes writes just before that sync. */
+  snapshotAt?(call: Call): Snapshot | undefined;
+  /** The folder after they have ended. With it, the rest of what was written through `mmap` becomes the last writes. */
+  readonly after?: Image;
 }
 
 /** A recording, with what it could not see. */
@@ -26,6 +33,8 @@ export interface Trace extends Recording {
    * Any other sync may be that of a server which syncs its whole folder when it starts.
    */
   readonly mapped: ReadonlyMap<string, { readonly isSynced: boolean }>;
+  /** The files that were mapped for writing. Each has the names of the calls that have synced it. */
+  readonly writablyMapped: ReadonlyMap<string, ReadonlySet<string>>;
   /** The paths of the calls in which a thread was killed. Such a call may have taken effect. */
   readonly inDoubt: readonly string[];
   /** The files outside the folder that the programs have opened, written and synced, by their absolute paths. */
@@ -41,6 +50,7 @@ interface Described {
   readonly path: string;
 }
 
+const SHORT_COUNT = 'a short count, as on a full disk';
 const NOT_ON_A_DISK = /^\/(dev(?!\/shm\/)|proc|sys)\//;
 const SYNC = /^f(data)?sync$/;
 /** Calls that change nothing in a file. */
@@ -56,18 +66,25 @@ class Interpreter {
   readonly #threads: Threads;
   readonly #operations: Operation[] = [];
   readonly #mappings: (Described & { readonly from: number; readonly to: number })[] = [];
+  readonly #mappedFiles: MappedFiles;
   readonly #syncedFiles = new Set<OpenFile>();
   readonly #inDoubt = new Set<string>();
   readonly #writtenElsewhere = new Set<string>();
   readonly #syncedElsewhere = new Set<string>();
   #strayFailures = 0;
 
-  constructor({ before, paths, directory }: Setting) {
-    this.#tree = new Tree(before, paths);
-    this.#threads = new Threads(directory);
+  constructor(private readonly setting: Setting) {
+    this.#tree = new Tree(setting.before, setting.paths);
+    this.#threads = new Threads(setting.directory);
+    this.#mappedFiles = new MappedFiles(this.#tree.inodes);
   }
 
   get trace(): Trace {
+    const syncsOf = (inode: number): readonly Operation[] =>
+      this.#operations.filter((each) => each.kind === 'sync' && (each.inode ?? inode) === inode);
+    const writable = new Map(
+      this.#mappings.flatMap(({ inode, path }) => (this.#mappedFiles.has(inode) ? [[inode, path]] : [])),
+    );
     return {
       before: this.#tree.inodes,
       operations: this.#operations,
@@ -77,6 +94,9 @@ class Interpreter {
           { isSynced: all.some(({ file }) => this.#syncedFiles.has(file)) },
         ]),
       ),
+      writablyMapped: new Map(
+        [...writable].map(([inode, path]) => [path, new Set(syncsOf(inode).map(({ place }) => place.call))]),
+      ),
       inDoubt: [...this.#inDoubt],
       syncedElsewhere: [...this.#syncedElsewhere],
       strayFailures: this.#strayFailures,
@@ -85,8 +105,17 @@ class Interpreter {
 
   take(call: Call): void {
     if (call.result.startsWith('?')) this.#doubt(call);
-    else if (/^-1 (EIO|ENOSPC) /.test(call.result)) this.#fail(call);
+    else if (/^-1 (EIO|ENOSPC|EFBIG) /.test(call.result)) this.#fail(call);
     else if (!call.result.startsWith('-')) this.#succeed(call);
+  }
+
+  /** @param last the last call of the trace, whose time the writes get. */
+  takeUnsyncedMappings(last: Call, after: Image): void {
+    for (const [path, number] of pathsIn(after)) {
+      const inode = this.#tree.locate(`${this.setting.paths[0]}/${path}`)?.inode;
+      const pages = after.get(number)?.pages;
+      if (inode !== undefined && pages && this.#mappedFiles.has(inode)) this.#writeMapped(last, { inode, path }, pages);
+    }
   }
 
   #succeed(call: Call): void {
@@ -116,6 +145,7 @@ class Interpreter {
     const outcome = change.kind === 'failure' ? ` failed with ${change.error}` : '';
     this.#operations.push({ ...change, beganMs, endedMs, path, text: `${plainName}(${shown})${outcome}`, place });
     this.#tree.apply(change);
+    this.#mappedFiles.follow({ ...change, endedMs });
   }
 
   /** Undefined unless the descriptor's file lies in the folder. */
@@ -185,6 +215,7 @@ class Interpreter {
     this.#add(call, path, `${path}, ${length} bytes at ${offset}`, { kind: 'write', inode, offset, data });
     if (file.syncsWrites || /RWF_D?SYNC/.test(flags))
       this.#add(call, path, path, { kind: 'sync', inode, ofLastWrite: true }, 'O_SYNC');
+    if (length < call.data.length) this.#add(call, path, path, { kind: 'failure', error: SHORT_COUNT });
   }
 
   /** What the programs have inherited, such as their log, is not theirs. */
@@ -200,9 +231,22 @@ class Interpreter {
     const described = this.#described(call);
     if (described !== undefined) {
       this.#syncedFiles.add(described.file);
-      const { inode, path } = described;
-      this.#add(call, path, path, { kind: 'sync', inode, isDataOnly: call.name === 'fdatasync' });
+      this.#addSync(call, described);
     } else if (this.#writtenElsewhere.has(call.place.path)) this.#syncedElsewhere.add(call.place.path);
+  }
+
+  /** What a copy shows is known only by the end of the sync, which therefore counts as having begun then. */
+  #addSync(call: Call, { inode, path }: Pick<Described, 'inode' | 'path'>): void {
+    const copy = this.#mappedFiles.has(inode) ? this.setting.snapshotAt?.(call) : undefined;
+    if (copy) this.#writeMapped(call, { inode, path }, copy.pages);
+    const timed = copy ? { ...call, beganMs: call.endedMs } : call;
+    this.#add(timed, path, path, { kind: 'sync', inode, isDataOnly: call.name !== 'fsync' });
+  }
+
+  #writeMapped(call: Call, { inode, path }: Pick<Described, 'inode' | 'path'>, copy: Pages): void {
+    const seen = { ...call, beganMs: call.endedMs, place: { ...call.place, call: 'mmap' } };
+    for (const write of this.#mappedFiles.writesFor(inode, copy))
+      this.#add(seen, path, `${path}, ${write.data.length} bytes at ${write.offset}`, write, 'write through mmap');
   }
 
   /** `msync` also syncs what `write` has put into a file, and so counts for a mapping that is only read. */
@@ -212,12 +256,15 @@ class Interpreter {
       const described = sharing.includes('MAP_SHARED') ? this.#described(call, descriptor) : undefined;
       const from = Number.parseInt(call.result, 16);
       if (described) this.#mappings.push({ ...described, from, to: from + Number(length) });
+      if (described && flags.includes('PROT_WRITE')) this.#mappedFiles.add(described.inode);
       return;
     }
     const mapping = this.#mappings.findLast(({ from, to }) => from <= Number(address) && Number(address) < to);
-    if (mapping === undefined || !flags.includes('MS_SYNC')) return;
-    this.#syncedFiles.add(mapping.file);
-    this.#add(call, mapping.path, mapping.path, { kind: 'sync', inode: mapping.inode, isDataOnly: true });
+    if (!flags.includes('MS_SYNC')) return;
+    if (mapping) this.#syncedFiles.add(mapping.file);
+    // The kernel knows better, since `mremap` moves a mapping unseen.
+    const { inode, path = '' } = this.#tree.locate(this.setting.snapshotAt?.(call)?.path ?? '/') ?? mapping ?? {};
+    if (inode !== undefined) this.#addSync(call, { inode, path });
   }
 
   #name(call: Call, { folder, name, path }: Location, inode: number, shown: string, verb = call.name): void {
@@ -336,5 +383,7 @@ function followDescriptor({ name, args, result }: Call, files: Map<number, OpenF
 export function interpret(calls: readonly Call[], setting: Setting): Trace {
   const interpreter = new Interpreter(setting);
   for (const call of calls) interpreter.take(call);
+  const last = calls.findLast(({ name }) => !cloneCalls.has(name));
+  if (last && setting.after) interpreter.takeUnsyncedMappings(last, setting.after);
   return interpreter.trace;
 }
