@@ -56,7 +56,11 @@ export async function composeStart(given: string | undefined, folder: string): P
           `it needs Docker, and: npm install --save-dev ${packages}`,
           command(all),
         ]
-      : [`${doubt} If a client fits all the same, fill in ${all.at(-1)}.`];
+      : [
+          `${doubt} Fill in your own commands in ${all.at(-1)}.`,
+          `it needs Docker, and: npm install --save-dev ${packages}`,
+          command(all),
+        ];
   return {
     files: [
       ['tabletproof.yaml', block],

@@ -76,10 +76,9 @@ export class CommandClient implements CommandCalls {
       return 'ok';
     }
     if (this.#writer?.isClosed !== false) this.#writer = this.#newWriter();
-    const answer = await this.#writer.send(id, value === undefined ? id : `${id} ${value}`);
-    this.#expectNoMistake();
-    this.#hasWorked.write ||= answer === 'ok';
-    return answer;
+    await this.#writer.send(id, value === undefined ? id : `${id} ${value}`).finally(() => this.#expectNoMistake());
+    this.#hasWorked.write = true;
+    return 'ok';
   }
 
   /** Closes the input of the writer, if one runs, and waits until it has ended. The next write starts another. */
@@ -103,7 +102,7 @@ export class CommandClient implements CommandCalls {
       const expected = hasValues ? 'an id, a space and its value' : 'one id';
       this.refuse('read', `printed ${quotedLine(stray)}, but each line must be ${expected}`);
     }
-    this.#hasWorked.read = true;
+    this.#hasWorked.read ||= lines.length > 0;
     return new Map(
       lines.map((line) => {
         const [, id = clip(line, LONGEST_ID), value = ''] = form.exec(line) ?? [];

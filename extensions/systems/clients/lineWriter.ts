@@ -1,6 +1,6 @@
 /**
  * Talks to a user's command that stays running, reads a write from each line of its input, and prints the id of each
- * write once that is safe. Until it has acknowledged one, anything else that it does counts as a mistake in the command.
+ * write once that is safe. Until it has answered one, anything else that it does counts as a mistake in the command.
  */
 
 import { createInterface } from 'node:readline';
@@ -8,7 +8,6 @@ import type { Readable, Writable } from 'node:stream';
 import { clip } from '../../../reports/text.ts';
 import { redact } from '../../host/processes/secrets.ts';
 import { DriverError, seconds } from '../history/run.ts';
-import type { Answer } from '../stores/driver/store.ts';
 
 /** A command that has been started. */
 export interface Running {
@@ -31,14 +30,13 @@ export const quotedLine = (line: string): string => JSON.stringify(clip(redact(l
 
 /** One run of the command. */
 export class LineWriter {
-  /** Whether the command has acknowledged a write. */
-  hasAnswered = false;
   /** Whether it takes no further line. */
   isClosed = false;
   /** Resolves once the command has ended, and all its writes are answered. */
   readonly ended: Promise<void>;
-  readonly #waiting = new Map<string, (answer: Answer) => void>();
+  readonly #waiting = new Map<string, (failure?: string) => void>();
   #timer: NodeJS.Timeout | undefined;
+  #hasAnswered = false;
   #hasWaitedInVain = false;
 
   /** @param trial is given for a command that has never worked: how long it may take, and whom to tell of a mistake. */
@@ -53,10 +51,10 @@ export class LineWriter {
     if (trial) this.#timer = setTimeout(() => this.#giveUp(trial.ms), trial.ms).unref();
   }
 
-  /** Sends a line that begins with the id. The answer is `unknown` unless the command prints that id alone. */
-  send(id: string, line: string): Promise<Answer> {
-    return new Promise((resolve) => {
-      this.#waiting.set(id, resolve);
+  /** Sends a line that begins with the id. Rejects unless the command prints that id alone. */
+  send(id: string, line: string): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.set(id, (failure) => (failure === undefined ? resolve() : reject(new Error(failure))));
       this.running.input.write(`${line}\n`);
     });
   }
@@ -79,16 +77,15 @@ export class LineWriter {
       );
     else if (resolve === undefined && line !== '')
       this.#complain(`printed ${quotedLine(line)} in place of the id ${expected}; send other output to standard error`);
-    else if (failed !== undefined) this.#complain(`printed ${quotedLine(line)} before any fault`);
     if (resolve === undefined) return;
     this.#waiting.delete(id);
-    this.hasAnswered ||= failed === undefined;
-    resolve(failed === undefined ? 'ok' : 'unknown');
+    this.#hasAnswered = true;
+    resolve(failed && `the write${clip(failed, 300)}`);
   }
 
   /** What the command prints once its input ends tells whether it buffers. */
   #giveUp(ms: number): void {
-    if (this.hasAnswered) return;
+    if (this.#hasAnswered) return;
     this.#hasWaitedInVain = true;
     void this.close();
     this.#timer = setTimeout(() => this.#complain(`printed no id within ${seconds(ms)}`), ms / 4).unref();
@@ -97,12 +94,12 @@ export class LineWriter {
   #end(failure: string | undefined): void {
     clearTimeout(this.#timer);
     this.isClosed = true;
-    const advice = 'it must print each id that it reads once that is safe, or else use $ID';
-    this.#complain(failure ?? `ended without printing an id; ${advice}`);
-    for (const resolve of this.#waiting.values()) resolve('unknown');
+    const advice = 'it must print each id that it reads once that is safe, or else use $ID ($$ID in a compose file)';
+    if (failure === undefined) this.#complain(`ended without printing an id; ${advice}`);
+    for (const resolve of this.#waiting.values()) resolve(`the writer ${failure ?? 'has ended'}`);
   }
 
   #complain(problem: string): void {
-    if (!this.hasAnswered) this.trial?.complain(problem);
+    if (!this.#hasAnswered) this.trial?.complain(problem);
   }
 }

@@ -7,6 +7,7 @@ import type { Flaw } from '../../../model/util/flaw.ts';
 import type { AnyMembers } from '../../../model/util/schema.ts';
 import type { Client, ClientOptions } from './client.ts';
 import type { Library } from './library.ts';
+import type { Running } from './lineWriter.ts';
 import type { Recognition } from './recognition.ts';
 
 /** The options for a client, with the keys of the block that are its own. */
@@ -18,6 +19,8 @@ export interface Site {
   readonly locators: readonly string[];
   /** The node that has this address or name within the cluster's networks. */
   nodeAt(host: string): string | undefined;
+  /** Starts a shell command with further variables in the container of a service. */
+  launch(service: string, command: string, variables: Readonly<Record<string, string>>): Running;
 }
 
 /** How a node's server is started. */
@@ -37,7 +40,7 @@ export interface OpenClient {
 export interface Protocol<Settings extends object = object> {
   /** The value of `client` in the block. */
   readonly name: string;
-  /** Where its servers usually listen. */
+  /** Where its servers usually listen; 0 if the client does not connect to them itself. */
   readonly port: number;
   /** The optional package that it needs. */
   readonly library?: Library<unknown>;

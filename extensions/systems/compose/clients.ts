@@ -17,6 +17,6 @@ export function openClient(stack: Stack, { leader, failover }: Roles): Promise<O
   const servers = { nodes: namesOf(nodeEndpoints), entry: namesOf(entry), addresses: stack.ports };
   return protocol.open(
     { ...block, ...servers, leader, failover, user, password, database },
-    { locators: namesOf(locators), nodeAt: (host) => stack.nodeAt(host) },
+    { locators: namesOf(locators), nodeAt: (host) => stack.nodeAt(host), launch: (...args) => stack.launch(...args) },
   );
 }

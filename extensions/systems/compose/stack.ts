@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
+import type { Running } from '../clients/lineWriter.ts';
 import type { Launch } from '../clients/protocol.ts';
 import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
@@ -27,7 +28,7 @@ import { Disks } from './disks.ts';
 import { persistently } from './engine/attempts.ts';
 import { accepting, type Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
-import { execute, textOf } from './engine/exec.ts';
+import { execute, launchIn, textOf } from './engine/exec.ts';
 import { COPY_LABEL } from './engine/removal.ts';
 import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
@@ -153,6 +154,12 @@ export class Stack implements Resource {
     if (exitCode === 0) return;
     const said = withoutPasswords(output).trim().slice(-400);
     throw new Error(`a command in ${service} ended with exit code ${exitCode}: ${said}`);
+  }
+
+  /** Starts a shell command whose input and output the caller has. */
+  launch(service: string, script: string, environment: Readonly<Record<string, string>>): Running {
+    const { ended, ...streams } = launchIn(this.#containerOf(service), { command: ['sh', '-c', script], environment });
+    return { ...streams, ended: ended.then((failure) => failure && withoutPasswords(failure).slice(0, 500)) };
   }
 
   /** The end of the log of each of the user's services. */

@@ -46,7 +46,7 @@ export function gate(cluster: Cluster, networks: readonly string[]): Service {
       `socat -b65536 TCP4-LISTEN:${own},fork,reuseaddr,nodelay,backlog=256 ${wayTo(cluster, endpoint)} &`,
   );
   return {
-    command: ['sh', '-c', `printf %s "$0" >/tmp/connect; ${relays.join(' ')} wait`, CONNECT],
+    command: ['sh', '-c', `printf %s "$0" >/tmp/connect; ${relays.join(' ') || 'sleep infinity &'} wait`, CONNECT],
     user: 'nobody',
     cap_drop: ['ALL'],
     sysctls: { 'net.ipv4.ip_forward': '0' },

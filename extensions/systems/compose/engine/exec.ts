@@ -1,6 +1,11 @@
 /** Runs one command in a container, as `docker exec` does. */
 
+import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { finished } from 'node:stream/promises';
+import { messageOf } from '../../../../fixtures/errors.ts';
+import { LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
+import type { Running } from '../../clients/lineWriter.ts';
 import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
@@ -18,21 +23,45 @@ export async function textOf(frames: Buffer): Promise<string> {
   return outputText(frames);
 }
 
+function optionsOf({ command, user = '', working_dir = '', environment = {} }: Execution) {
+  const Env = Object.entries(environment).map(([name, value]) => `${name}=${value ?? ''}`);
+  return { Cmd: [...command], User: user, WorkingDir: working_dir, Env, AttachStdout: true, AttachStderr: true };
+}
+
 /** Waits until the command has ended. It is started only once, since it may not bear being repeated. */
 export async function execute(
   container: Container,
-  { command, user = '', working_dir = '', environment = {} }: Execution,
+  execution: Execution,
 ): Promise<{ readonly exitCode: number | null; readonly output: string }> {
-  const Env = Object.entries(environment).map(([name, value]) => `${name}=${value ?? ''}`);
-  const options = {
-    Cmd: [...command],
-    User: user,
-    WorkingDir: working_dir,
-    Env,
-    AttachStdout: true,
-    AttachStderr: true,
-  };
-  const exec = await persistently(() => container.exec(options));
+  const exec = await persistently(() => container.exec(optionsOf(execution)));
   const output = await textOf(await buffer(await exec.start({})));
   return { exitCode: (await persistently(() => exec.inspect())).ExitCode, output };
+}
+
+/** Starts a command with pipes for its input and output. Its errors end the sentence that tells how it has failed. */
+export function launchIn(found: Promise<Container>, execution: Execution): Running {
+  const [input, output, errors] = [new PassThrough(), new PassThrough(), new PassThrough()];
+  let said = '';
+  errors.on('data', (chunk) => {
+    said = `${said}${chunk}`.slice(-LONGEST_TAIL);
+  });
+  async function run(): Promise<string | undefined> {
+    const container = await found;
+    const exec = await container.exec({ ...optionsOf(execution), AttachStdin: true });
+    const stream = await exec.start({ hijack: true, stdin: true });
+    container.modem.demuxStream(stream, output, errors);
+    input.pipe(stream);
+    await finished(stream, { writable: false });
+    const { ExitCode } = await persistently(() => exec.inspect());
+    return ExitCode === 0 ? undefined : `ended with exit code ${ExitCode}${lastLines(said)}`;
+  }
+  const ended = run()
+    .catch((error: unknown) => `could not be run: ${messageOf(error)}`)
+    .then((failure) =>
+      finished(output.end()).then(
+        () => failure,
+        () => failure,
+      ),
+    );
+  return { input, output, ended };
 }

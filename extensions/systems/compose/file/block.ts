@@ -215,6 +215,7 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
     ...unknownNames('/sides', Object.values(sides), nodes, 'node'),
     ...unknownNames('/data', keysOf(data), nodes, 'node'),
     ...unknownNames('/port', keysOf(port), nodes, 'node'),
+    ...unknownNames('/service', [Reflect.get(block, 'service') ?? []].flat(), containers, 'service that is started'),
     ...unknownNames('/setup', servicesOf(setup), either, 'service'),
     ...unknownNames('/repair', servicesOf(repair), either, 'service'),
   ];

@@ -48,7 +48,7 @@ function withoutBlock({ paths, project }: ComposeFiles): DataError {
   const { block, doubt } = proposalFor(project);
   const advice =
     doubt !== undefined
-      ? `${doubt} If a client fits all the same, add this:\n\n${block}`
+      ? `${doubt} Add this, with your own commands:\n\n${block}`
       : `This one is a guess. Check it, and add it to the file, or let \`tabletproof init compose ${paths[0]}\` write it to a second one:\n\n${block}`;
   const found = 'this compose file has no block x-tabletproof';
   return new DataError(paths.join(','), { pointer: '', found, expected: `one that names the cluster. ${advice}` });
@@ -126,6 +126,7 @@ function noteBlockSecrets(block: Block, { password = '' }: Login): void {
   const { setup = [], repair = [] } = block;
   [password, ...passwordsOf(block)].forEach(notePassword);
   for (const { run } of [...setup, ...repair]) notePasswordsIn([run].flat().join(' '));
+  for (const key of ['write', 'read']) notePasswordsIn(String(Reflect.get(block, key) ?? ''));
 }
 
 /** The first of these services whose variables have credentials, with those. */
@@ -157,7 +158,7 @@ export function clusterIn(files: ComposeFiles): Cluster {
   const nodes = block.nodes.flatMap((node) => containersOf(given, node));
   const usualPort = typeof block.port === 'number' ? block.port : protocol.port;
   const entry = endpointsAt(given, [block.entry ?? []].flat(), () => usualPort);
-  const speakers = block.ownCopies === false ? [] : nodes;
+  const speakers = block.ownCopies === false || protocol.port === 0 ? [] : nodes;
   const leaderFirst = [...nodes.filter((node) => node === leader), ...nodes, ...entry.map(({ service }) => service)];
   const { from, login } = findLogin(block, project, leaderFirst);
   noteBlockSecrets(block, login);

@@ -25,7 +25,7 @@ const SHELL = /^(ba|a|da)?sh$/;
 export interface Proposal {
   /** As YAML, with a comment on each guess. It has no password. */
   readonly block: string;
-  /** Absent if the file's store is none that the kit knows. `block` then lacks its client. */
+  /** Absent if the file's store is none that the kit knows. `block` then has two commands to fill in. */
   readonly protocol?: Protocol;
   /** Why there is no `protocol`, as a sentence. */
   readonly doubt?: string;
@@ -175,10 +175,15 @@ function largestGroup(services: readonly View[]): readonly View[] {
 
 function withoutClient(group: readonly View[]): Proposal {
   const names = group.map(({ name }) => name);
-  const known = protocols.map(({ name }) => name).join(', ');
   const image = group[0]?.image ? ` (${group[0].image})` : '';
   return {
-    block: render({ client: ['', `one of ${known}`], nodes: [names, 'the services that hold the data'] }),
+    block: render({
+      client: ['commands', 'two commands of your own write and read'],
+      nodes: [names, 'the services that hold the data'],
+      service: ['', 'a further service that has your command-line client, and stays running'],
+      write: ['', 'stores $$ID, and ends with 0 only once that is acknowledged'],
+      read: ['', 'prints all ids, one a line'],
+    }),
     doubt:
       names.length > 1
         ? `${names.join(', ')}${image} look like the cluster, but like none that the kit has a client for.`
