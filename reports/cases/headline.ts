@@ -4,7 +4,7 @@ import type { CaseProperty, CaseVerdict } from '../../engine/search/index.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
 import { aboutText, allKeptText, brokenText, listed } from '../outline/sentences.ts';
 import { counted } from '../text.ts';
-import { amount } from './figures.ts';
+import { amount, figure } from './figures.ts';
 import type { CaseRecord } from './record.ts';
 
 /** What the sentence is made of, besides the record. */
@@ -42,7 +42,7 @@ function conformingHeadline(record: CaseRecord, { properties, subjects }: Outcom
   }
   const passed = subjects.filter(({ verdict }) => verdict === 'pass');
   const about = record.result.totals ? '' : aboutText(passed.map(({ subject }) => subjectDefinitions[subject].title));
-  const sentence = `${target} kept ${allKeptText(kept, about)}${trialText(record)}.`;
+  const sentence = `${target} kept ${allKeptText(kept, about)}${trialText(record)}.${untriedText(record)}`;
   return isPartial(record, subjects)
     ? `Conforms in part: ${sentence} That is too little to certify a whole subject.`
     : `Conforms: ${sentence}`;
@@ -55,6 +55,13 @@ function trialText({ result: { totals } }: CaseRecord): string {
   const faults =
     names.length === 0 ? 'without a fault' : `with the ${names.length === 1 ? 'fault' : 'faults'} ${listed(names)}`;
   return `, in ${amount(totals.scenarios, 'scenario')} ${faults}`;
+}
+
+/** A promise about crash points is only as good as its sample. */
+function untriedText({ result: { totals } }: CaseRecord): string {
+  const { forms = 0, untriedForms = 0 } = totals ?? {};
+  if (untriedForms === 0) return '';
+  return ` ${figure(untriedForms)} of ${amount(forms, 'form')} of crash states and failed calls went untried.`;
 }
 
 function violationHeadline({ target, baseline, result }: CaseRecord, properties: readonly CaseProperty[]): string {

@@ -83,6 +83,8 @@ export const totalsSchema = open<Totals>({
   faults: counted,
   errors: counted,
   readBack: optional(count),
+  forms: optional(count),
+  untriedForms: optional(count),
   hits: optional(listOf(open<Hit>({ fault: words, target: words, isIdle: flag, times: count }))),
   incidents: optional(listOf(incident)),
 });

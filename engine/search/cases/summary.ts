@@ -83,6 +83,9 @@ export interface Totals {
   readonly errors: readonly Counted[];
   /** The acknowledged writes that were read after the faults of their scenario had ended. */
   readonly readBack?: number;
+  /** The forms of crash states and failed calls that the fixed scenarios had, and those of them that were not tried. */
+  readonly forms?: number;
+  readonly untriedForms?: number;
   /** Of the scenarios that have passed. Each has the highest count that any one system has reached. */
   readonly hits?: readonly Hit[];
   /** Of the search itself, without the runs that repeat or shrink a finding. */
@@ -186,6 +189,10 @@ export function sumTotals(one: Totals | undefined, other: Totals): Totals {
     faults: sumCounted([...one.faults, ...other.faults]),
     errors: sumCounted([...one.errors, ...other.errors]),
     ...((one.readBack ?? other.readBack) !== undefined && { readBack: (one.readBack ?? 0) + (other.readBack ?? 0) }),
+    ...((one.forms ?? other.forms) !== undefined && {
+      forms: (one.forms ?? 0) + (other.forms ?? 0),
+      untriedForms: (one.untriedForms ?? 0) + (other.untriedForms ?? 0),
+    }),
     ...((one.hits ?? other.hits) && { hits: highestHits([...(one.hits ?? []), ...(other.hits ?? [])]) }),
     ...((one.incidents ?? other.incidents) && {
       incidents: worstIncidents([...(one.incidents ?? []), ...(other.incidents ?? [])]),

@@ -13,7 +13,7 @@ import { Processes } from '../../host/processes/processes.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError, type Running } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
-import type { Answer, Replicated } from '../stores/driver/store.ts';
+import type { Answer, Store } from '../stores/driver/store.ts';
 import { type StoreFile, storeFile } from './file.ts';
 import { Turns } from './turns.ts';
 
@@ -139,7 +139,7 @@ class CommandNode implements CommandCalls {
  * @throws MissingInputError if there is no such file.
  * @throws DataError with the place of what is wrong in it.
  */
-export function commandStore(path: string, changes: Partial<StoreFile> = {}): OpenSystem<Replicated> {
+export function commandStore(path: string, changes: Partial<StoreFile> = {}): OpenSystem<Store> {
   const file = { ...readAs(storeFile, path), ...changes };
   const folder = dirname(resolve(path));
   const { setup, compact, strictPosix, serverVersion, notPromised } = file;
@@ -151,8 +151,6 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
     if (setup !== undefined) await setups.alone(() => node.setUp(setup));
     return {
       nodes: [NODE],
-      quorum: 1,
-      fixedLeader: NODE,
       settleMs: node.settleMs,
       jobs: 2,
       ...operationsOf(file, node),

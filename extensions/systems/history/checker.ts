@@ -73,6 +73,8 @@ export interface CheckContext {
   hit(hit: Hit): void;
   /** Counts acknowledged writes that were read after the faults had ended. They count if the scenario passes. */
   readBack(writes: number): void;
+  /** Counts the forms of crash states, and those that had no time to be tried. They count if this is a fixed scenario and it passes. */
+  forms(all: number, untried: number): void;
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
   /** Adds one occurrence to a row of the table with which the report begins. It counts whether or not the scenario passes. */

@@ -32,6 +32,8 @@ export interface Observations {
   readonly hits: Hit[];
   readonly incidents: Incident<CostProof>[];
   readBack: number;
+  forms: number;
+  untriedForms: number;
 }
 
 /** The results of a scenario that has not begun. */
@@ -46,6 +48,8 @@ export function noObservations(): Observations {
     hits: [],
     incidents: [],
     readBack: 0,
+    forms: 0,
+    untriedForms: 0,
   };
 }
 
@@ -160,6 +164,11 @@ export class Checking implements CheckContext {
 
   readBack(writes: number): void {
     this.#seen.readBack += writes;
+  }
+
+  forms(all: number, untried: number): void {
+    this.#seen.forms += all;
+    this.#seen.untriedForms += untried;
   }
 
   note(lane: string, text: string, fault?: TimelineEvent['fault']): void {

@@ -116,7 +116,7 @@ export class Journal {
   }
 
   /** Tells the events that were not told yet. */
-  account({ violations, cells, facts, hits, incidents, readBack }: Observations): Account {
+  account({ violations, cells, facts, hits, incidents, readBack, forms, untriedForms }: Observations): Account {
     const entries = this.#entries.slice(this.#told.entries);
     const first = this.#told.line + 1;
     this.#told = { line: this.line, entries: this.#entries.length };
@@ -142,6 +142,7 @@ export class Journal {
         scenarios: scenario ? 1 : 0,
         lost: lost.size,
         ...(hasPassed && readBack > 0 && { readBack }),
+        ...(hasPassed && isFixed && forms > 0 && { forms, untriedForms }),
         ...(hasPassed && hits.length > 0 && { hits: highestHits(hits) }),
         ...(purpose === 'search' && incidents.length > 0 && { incidents: this.#withEvidence(incidents, began) }),
       },

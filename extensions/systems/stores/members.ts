@@ -32,6 +32,7 @@ export const storeMembers: MemberTypes<Store> = {
   putKey: 'function?',
   deleteKey: 'function?',
   readKeys: 'function?',
+  compact: 'function?',
   cutLinks: 'function?',
   cutPower: 'function?',
   syncDisks: 'function?',
@@ -53,7 +54,6 @@ export const quorumMembers: MemberTypes<Omit<Replicated, keyof Store>> = {
   lazyRepair: 'boolean?',
   leader: 'function?',
   restoreQuorum: 'function?',
-  compact: 'function?',
   fullCopies: 'function?',
 };
 

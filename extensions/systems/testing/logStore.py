@@ -1,17 +1,19 @@
-"""One node of a store for the tests of crash points, with a switch for each flaw. usage: logStore.py FLAW PORT
+"""One node of a store for the tests of crash points, with a switch for each flaw. usage: logStore.py 'FLAW[ and FLAW]' PORT
 
 It appends each id to a log as a record with a checksum, and now and then rewrites the log.
 A client sends one line, `put ID`, `get` or `compact`, and gets one back.
 """
+import errno
 import mmap
 import os
+import signal
 import socket
 import sys
 import zlib
 
-flaw, port = sys.argv[1], int(sys.argv[2])
+flaws, port = set(sys.argv[1].split(' and ')), int(sys.argv[2])
 RECORD = 9000
-LOG = f'../elsewhere-{port}' if flaw == 'elsewhere' else 'log'
+LOG = f'../elsewhere-{port}' if 'elsewhere' in flaws else 'log'
 
 
 def record_of(key):
@@ -25,16 +27,30 @@ def sync_folder():
     os.close(folder)
 
 
+def append(data):
+    if os.write(log, data) < len(data):
+        raise OSError('short write')
+
+
+def unless(flaw, call, *arguments):
+    """Makes a call, whose failure ends the server unless it has this flaw."""
+    try:
+        call(*arguments)
+    except OSError:
+        if flaw not in flaws:
+            raise
+
+
 def recover(data):
     """The keys up to the first record that is not whole."""
     keys = []
     for record in (data[start:start + RECORD] for start in range(0, len(data), RECORD)):
         key = record[:20].strip()
-        if flaw == 'no checksum' or record == record_of(key):
+        if 'no checksum' in flaws or record == record_of(key):
             keys.append(key)
-        elif flaw == 'refuses a torn record' and len(record) < RECORD:
+        elif 'refuses a torn record' in flaws and len(record) < RECORD:
             sys.exit('the log ends amid a record')
-        elif flaw == 'refuses a gap' and len(record) == RECORD:
+        elif 'refuses a gap' in flaws and len(record) == RECORD:
             sys.exit('a checksum is wrong')
         else:
             break
@@ -43,61 +59,67 @@ def recover(data):
 
 def put(key):
     offset = len(keys) * RECORD
-    if flaw == 'syncs another file':
+    if 'syncs another file' in flaws:
         sync_folder()
-    if flaw == 'mmap':
+    if 'mmap' in flaws:
         os.ftruncate(log, offset + RECORD)
         with mmap.mmap(log, 0) as mapping:
             mapping[offset:] = record_of(key)
-            mapping.flush()
+            if 'never syncs' not in flaws:
+                mapping.flush()
     else:
-        try:
-            os.write(log, record_of(key))
-        except OSError:
-            if flaw != 'ignores a failed write':
-                raise
-    try:
-        if flaw not in ('never syncs', 'syncs another file', 'elsewhere'):
-            os.fdatasync(log)
-    except OSError:
-        if flaw != 'ignores a failed sync':
-            raise
+        unless('ignores a failed write', append, record_of(key))
+    if not flaws & {'mmap', 'never syncs', 'syncs another file', 'elsewhere'}:
+        unless('ignores a failed sync', os.fdatasync, log)
     keys.append(key)
+    if 'rotates' in flaws and len(keys) % 25 == 0:
+        compact()
 
 
 def compact():
     global log
     os.close(log)
     log = os.open('log.new', os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND)
-    os.write(log, b''.join(map(record_of, keys)))
-    if flaw != 'renames first':
+    unless('ignores a failed rewrite', append, b''.join(map(record_of, keys)))
+    if 'renames first' not in flaws:
         os.fsync(log)
-    os.rename('log.new', LOG)
+    unless('ignores a failed rename', os.rename, 'log.new', LOG)
     sync_folder()
     os.fsync(log)
 
 
-if flaw.startswith('trusts') and os.path.exists('marker') and not open('marker').read():
+def shut_down(*_):
+    compact()
+    os._exit(0)
+
+
+if flaws & {'trusts its marker', 'trusts its synced marker'} and os.path.exists('marker') and not open('marker').read():
     sys.exit('the marker is empty')
 if not os.path.exists('marker'):
     with open('marker', 'w') as marker:
         marker.write('version 1')
         marker.flush()
-        if flaw != 'trusts its marker':
+        if 'trusts its marker' not in flaws:
             os.fsync(marker.fileno())
 log = os.open(LOG, os.O_RDWR | os.O_CREAT | os.O_APPEND)
 keys = recover(os.pread(log, os.fstat(log).st_size, 0))
-if flaw != 'keeps a torn record':
-    os.ftruncate(log, len(keys) * RECORD)
-if flaw != 'forgets the folder':
+if 'keeps a torn record' not in flaws:
+    unless('ignores a failed truncation', os.ftruncate, log, len(keys) * RECORD)
+if 'forgets the folder' not in flaws:
     sync_folder()
 
+signal.signal(signal.SIGTERM, shut_down)
 listener = socket.create_server(('127.0.0.1', port))
 while True:
     with listener.accept()[0] as client:
         verb, *arguments = client.recv(100).split() or [b'']
         if verb == b'put':
-            put(*arguments)
+            try:
+                put(*arguments)
+            except OSError as error:
+                if 'appends to a fragment' not in flaws or error.errno not in (None, errno.EFBIG):
+                    raise
+                continue
         elif verb == b'compact':
             compact()
         client.sendall(b' '.join([b'ok', *(keys if verb == b'get' else [])]))

@@ -1,7 +1,7 @@
 /**
  * Turns the results of restarting a store on simulated crash states into violations and facts for the certificate. The
  * store must keep its acknowledged writes (DK-1) and serve again (DK-2) after a crash at any file operation, also if
- * one unsynced page is lost (DK-3). After a failed write or sync, it must lose no acknowledged write (DK-4).
+ * one unsynced page is lost (DK-3). After a failed call, it must lose no acknowledged write (DK-4).
  */
 
 import { amount, figure } from '../../../../reports/cases/figures.ts';
@@ -9,19 +9,30 @@ import type { CheckContext, Checker, Violation } from '../../history/checker.ts'
 import type { Check } from '../../scenarios/check.ts';
 import type { Store } from '../driver/store.ts';
 import { someOf } from '../state/dataset.ts';
-import { titleOf } from './moments.ts';
-import { isNote, type Outcome, observed, propertyOf, type Search, type Searched, type Trial } from './observations.ts';
+import {
+  failsCalls,
+  isNote,
+  type Outcome,
+  observed,
+  propertyOf,
+  type Search,
+  type Searched,
+  type Trial,
+} from './observations.ts';
+import { titleOf } from './searches.ts';
 import { type CrashPointsStep, FAULT } from './step.ts';
 
 /** The situation that a search has judged a state. */
 export function wasSearched(search: Search): string {
-  return search === 'failed-calls'
-    ? 'a write or sync was made to fail'
+  if (search === 'failed-calls') return 'a write or sync was made to fail';
+  return failsCalls(search)
+    ? `the calls of ${titleOf(search)} were searched`
     : `a crash state of ${titleOf(search)} was tried`;
 }
 
 const kinds: Record<Exclude<Outcome['is'], 'kept'>, string> = {
   lost: 'acknowledged writes are lost',
+  garbled: 'data is garbled',
   behind: 'a node never gets acknowledged writes',
   invented: 'a read returns what nobody wrote',
   refused: 'a server does not start',
@@ -32,6 +43,7 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
   const writes = `${amount(items.length, 'acknowledged write')} (${someOf(items)})`;
   const detail = text === undefined ? '' : `: ${text}`;
   if (is === 'lost') return `${writes} ${items.length === 1 ? 'is' : 'are'} gone${detail}`;
+  if (is === 'garbled') return `a read returns garbled values for ${someOf(items)}`;
   if (is === 'behind') return `${node} never gets ${writes}`;
   if (is === 'invented')
     return `a read returns ${someOf(items.map((item) => JSON.stringify(item.slice(0, 40))))}, which nobody wrote`;
@@ -53,9 +65,7 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
     `${crash}: ${consequenceOf(outcome)}`,
     `allowed by ${rule}`,
     ...operations.map((line) => `  ${line}`),
-    ...(property === 'DK-3'
-      ? ["if the design leaves such a file to an operator, add 'DK-3' to the driver's notPromised"]
-      : []),
+    ...(property === 'DK-3' ? ["if the design leaves such a file to an operator, add 'DK-3' to notPromised"] : []),
     ...(folder === undefined ? [] : [`to start the servers on this state without the kit: sh ${folder}/start.sh`]),
   ];
   return {
@@ -71,8 +81,9 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
 function factOf({ search, operations, acknowledged, points, forms, tried, formsTried }: Searched): string {
   const sample = `${figure(tried)} of them, of ${figure(formsTried)} of their ${amount(forms, 'form')}`;
   const recorded = `${amount(operations, 'file operation')} and ${amount(acknowledged, 'acknowledged write')}`;
-  return search === 'failed-calls'
-    ? `${recorded} gave ${amount(points, 'way')} to fail a write or sync with EIO or ENOSPC; ${sample}, were tried`
+  if (failsCalls(search) && points === 0) return `${titleOf(search)}, with ${recorded}, had no further call to fail`;
+  return failsCalls(search)
+    ? `${titleOf(search)}, with ${recorded}, gave ${amount(points, 'way')} to fail a call with EIO or ENOSPC or to cut a write short; ${sample}, were tried`
     : `${titleOf(search)}, with ${recorded}, could leave ${amount(points, 'crash state')}; the store was started on ${sample}`;
 }
 
@@ -97,13 +108,18 @@ class Trials {
     const violation = { ...violationOf(trial, property, kinds[trial.outcome.is]), lines: [line] };
     if (!context.isChecked(property)) this.#excused.set(property, (this.#excused.get(property) ?? 0) + 1);
     else if (violation.isNote) this.#notes.push(violation);
+    // The user may waive this one, so the search goes on for what is worse.
+    else if (property === 'DK-3') context.suspect(violation);
     else context.fail(violation);
   }
 
   sumUp(searched: Searched, line: number): void {
     const { context } = this;
     const lines = [this.#first ?? line, line];
-    if (searched.tried > 0) context.saw(wasSearched(searched.search), ...lines);
+    // Many stores rotate no log in so short a time, or write nothing when they shut down.
+    const hasNoCalls = searched.points === 0 && searched.search !== 'failed-calls';
+    if (searched.tried > 0 || hasNoCalls) context.saw(wasSearched(searched.search), ...lines);
+    context.forms(searched.forms, searched.forms - searched.formsTried);
     // A store that syncs each page before it writes the next has no such state.
     if (searched.withLostPage === 0 && searched.tried > 0) context.checked('DK-3');
     const excused = [...this.#excused].map(

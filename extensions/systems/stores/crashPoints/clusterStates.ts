@@ -135,5 +135,7 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
   const wanted = ordered.filter(({ form }) => form === choice.form).slice(0, 20);
   const first = suspects(disks, found, choice);
-  return { states: [...new Set([...first, ...wanted, ...ordered])], suspects: first.length, forms: forms.length };
+  const states = [...new Set([...first, ...wanted, ...ordered])];
+  const firstRound = new Set([...first, ...wanted, ...ordered.slice(0, forms.length)]).size;
+  return { states, suspects: first.length, forms: forms.length, firstRound };
 }

@@ -14,7 +14,7 @@ import type { Step } from '../../scenarios/check.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { logStore } from '../../testing/logStore.ts';
 import type { Replicated } from '../driver/store.ts';
-import type { Search } from './observations.ts';
+import { searches as allSearches, type Search } from './observations.ts';
 import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
 
 /** A flaw must show well before this. A search that finds nothing is given `ms: 0`, and tries only the first states. */
@@ -47,21 +47,57 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     ['keeps a torn record', 'recovery', 'DK-1', /acknowledged writes? .* gone/],
     ['refuses a torn record', 'writes', 'DK-2', /a does not start.*the log ends amid a record/],
     ['trusts its marker', 'first-start', 'DK-2', /a does not start.*the marker is empty/],
-    ['refuses a gap', 'writes', 'DK-3', /had not reached the disk, but later writes had: a does not start/],
     ['ignores a failed sync', 'failed-calls', 'DK-4', /^.*fdatasync\(log\) failed with EIO.* gone/],
     ['syncs another file', 'failed-calls', 'DK-1', /data .*was synced: .* gone/],
-    ['ignores a failed write', 'failed-calls', 'DK-4', /^.*write\(log\) failed with ENOSPC.* gone/],
+    ['ignores a failed write', 'failed-calls', 'DK-4', /^.*write\(log\) failed with .* gone/],
+    ['appends to a fragment', 'failed-calls', 'DK-4', /^write\(log\) failed with a short count.* gone/],
+    ['ignores a failed rewrite', 'failed-compaction', 'DK-4', /write\(log.new\) failed.* gone/],
+    ['ignores a failed rename', 'failed-compaction', 'DK-4', /rename\(log.new, log\) failed with ENOSPC.* gone/],
+    ['rotates and ignores a failed rewrite', 'failed-rotation', 'DK-4', /write\(log.new\) failed.* gone/],
+    ['ignores a failed rewrite', 'failed-shutdown', 'DK-4', /write\(log.new\) failed.* gone/],
+    ['ignores a failed truncation', 'failed-recovery', 'DK-4', /^ftruncate\(log\) failed with EIO.* gone/],
+    ['renames first', 'shutdown', 'DK-1', /^power lost after rename\(log.new, log\).* gone/],
+    ['mmap and never syncs', 'writes', 'DK-1', /gone\n.*written through mmap to log/],
   ])('a store that %s is caught during %s', async (flaw, during, property, message) => {
     const { violations } = await search([flaw], { during, ms: LONG_ENOUGH_MS });
     expect(violations).toMatchObject([{ property, message: expect.stringMatching(message) }]);
   });
 
+  test('a refusal that the user may waive is reported, and hides nothing worse', async () => {
+    const gap = { property: 'DK-3', message: expect.stringMatching(/but later writes had: a does not start/) };
+    expect((await search(['refuses a gap'], { ms: 0 })).violations).toMatchObject([gap]);
+    const { violations } = await search(['refuses a gap and refuses a torn record'], { ms: LONG_ENOUGH_MS });
+    expect(violations).toMatchObject([{ property: 'DK-2' }, gap]);
+  });
+
+  test('a store that writes through mmap is judged by what its files held at each sync', async () => {
+    const { violations, obstacle, facts } = await search(['mmap'], { ms: 300 });
+    expect([violations, obstacle]).toEqual([[], undefined]);
+    expect([...facts.keys()]).toContainEqual(expect.stringMatching(/started on [1-9].*through mmap to log/));
+  });
+
+  test('a client that refuses a store which was set back gets the store no violation', async () => {
+    const open = async (): Promise<Replicated> => {
+      const store = await logStore('none');
+      let most = 0;
+      async function read() {
+        const ids = await store.read();
+        most = Math.max(most, ids.length);
+        return ids.length === most ? ids : Promise.reject(new Error('the server is stale'));
+      }
+      return { ...store, settleMs: 1500, read };
+    };
+    const step = stepOf({ during: 'compaction', ms: 0, optional: true });
+    await expect(play(open, [step])).rejects.toThrow(/the server is stale.*its client seems to remember/);
+  });
+
   test('a sound store passes each search, and then serves as before', async () => {
-    const searches: readonly Search[] = ['writes', 'failed-calls', 'compaction', 'recovery', 'first-start'];
-    const steps = [{ do: 'startWriters' }, ...searches.map((during) => stepOf({ during, ms: 300 })), { do: 'write' }];
+    const searches = allSearches.filter((each) => !['catch-up', 'snapshot', 'replacement'].includes(each));
+    const steps = [{ do: 'startWriters' }, ...searches.map((during) => stepOf({ during, ms: 100 })), { do: 'write' }];
     const { violations, obstacle, facts } = await play(() => logStore('none'), steps);
     expect([violations, obstacle]).toEqual([[], undefined]);
-    const counts = /could leave [\d,]+ crash states; the store was started on [1-9]|EIO or ENOSPC; [1-9]/;
+    const counts =
+      /could leave [\d,]+ crash states; the store was started on [1-9]|cut a write short; [1-9]|no further call/;
     expect([...facts.keys()].filter((fact) => counts.test(fact))).toHaveLength(searches.length);
   });
 
@@ -82,10 +118,8 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     expect(violations[0]?.message).toMatch(/^on b, power lost .* and a stayed down\): .* gone/);
   });
 
-  test.each([
-    ['mmap', 'log changed through mmap'],
-    ['elsewhere', "the data does not lie in the nodes' folders"],
-  ])('nothing is claimed of a store with the flaw %s', async (flaw, reason) => {
+  test('nothing is claimed of a store that keeps its data elsewhere', async () => {
+    const [flaw, reason] = ['elsewhere', "the data does not lie in the nodes' folders"];
     await expect(search([flaw], {})).rejects.toThrow(reason);
     const { violations, facts, situations } = await search([flaw], { optional: true });
     expect(violations).toEqual([]);

@@ -2,8 +2,9 @@
  * Restarts a store on each crash state that it is given, and records in the history whether the store kept its
  * acknowledged writes. To avoid false alarms, a state that fails counts only after these controls:
  *
- * - Where changes through `mmap` are missing from the states, the store must do without them at the end of the recording.
  * - What may be a matter of time or of a busy port must happen again, on the state built anew and with more time.
+ * - A store that answers no read must still do so on the folders with which the search began. Otherwise the cause is
+ *   its client, which has seen a later state.
  * - Without the leader, the followers must show all writes after a mere kill. If the leader is fixed, a lacking id
  *   must also be in their files after that kill, and not after the power loss.
  */
@@ -18,9 +19,10 @@ import { asReplicated } from '../driver/design.ts';
 import { Data } from '../state/data.ts';
 import { someOf } from '../state/dataset.ts';
 import { mayNeedOperator } from './design.ts';
-import { NotRecorded, type Stage } from './moments.ts';
+import type { Stage } from './moments.ts';
 import { isNote, type Outcome, observed, propertyOf } from './observations.ts';
 import { acknowledgedBy, type Recorded } from './recorder.ts';
+import { ClientRemembers } from './servers.ts';
 import type { SearchOptions } from './step.ts';
 import { tryState } from './trial.ts';
 
@@ -33,38 +35,50 @@ interface Tried {
   readonly hasFailedCall: boolean;
 }
 
+/** What the judges of one search have in common. */
+export class Findings {
+  /** A sentence for each thing that cannot be judged. */
+  readonly limits = new Set<string>();
+  hasNote = false;
+  /** Whether a state has broken DK-3. The search goes on for worse, and spends no time on further such states. */
+  hasRefusedGap = false;
+}
+
 /** The judge of one recording. */
 export class Judge {
   /** Says which changes the states lack; undefined if they lack none. */
   readonly #mappings: string | undefined;
-  #hasNote = false;
 
-  /** @param limits gets a sentence for each thing that cannot be judged. */
   constructor(
     private readonly stage: Stage,
     private readonly options: SearchOptions,
     private readonly recorded: Recorded,
-    private readonly limits: Set<string>,
+    private readonly findings: Findings,
   ) {
-    const files = [...new Set(recorded.unsyncedMappings.map(formOfText))];
-    this.#mappings = files.length > 0 ? `the states lack what was written through mmap to ${someOf(files)}` : undefined;
-    if (this.#mappings !== undefined) limits.add(this.#mappings);
+    const files = [...new Set(recorded.mapped.map(formOfText))];
+    this.#mappings =
+      files.length > 0
+        ? `each state lacks what was written through mmap to ${someOf(files)} and not yet synced`
+        : undefined;
+    if (this.#mappings !== undefined) findings.limits.add(this.#mappings);
   }
 
   /**
    * Gives the form of the state and its outcome, or undefined if the state proves nothing.
    * @param failedForm that of the call which has failed in the recording.
-   * @throws NotRecorded if no state of the recording proves anything.
+   * @throws ClientRemembers
    */
   async judge(choice: StateChoice, failedForm?: string): Promise<{ form: string; outcome: Outcome } | undefined> {
     const { run } = this.stage.servers;
     // One note is enough, and each would cost the wait for a store that does not serve.
     if (
-      this.#hasNote &&
+      this.findings.hasNote &&
       acknowledgedBy(this.recorded, (await this.stage.servers.ask('build', choice)).untilMs).length === 0
     )
       return undefined;
     const first = await this.#try(choice, run.settleMs / 5);
+    if (this.findings.hasRefusedGap && this.#brokenBy(first) === 'DK-3')
+      return { form: failedForm ?? first.built.form, outcome: first.outcome };
     const tried = this.#brokenBy(first) === undefined ? first : await this.#confirm(first);
     if (tried === undefined) return undefined;
     const { built, acknowledged, outcome, hasFailedCall } = tried;
@@ -79,8 +93,9 @@ export class Judge {
       outcome,
     };
     const details = outcome.is === 'kept' ? {} : { ...(await this.#explain(tried)), pick, isStrict };
-    if (outcome.is === 'kept' && outcome.text !== undefined) this.limits.add(outcome.text);
-    this.#hasNote ||= isNote(trial);
+    if (outcome.is === 'kept' && outcome.text !== undefined) this.findings.limits.add(outcome.text);
+    this.findings.hasNote ||= isNote(trial);
+    this.findings.hasRefusedGap ||= this.#brokenBy(tried) === 'DK-3';
     const folder = await this.#keep(tried);
     observed.trial.record(run, { ...trial, ...details, ...(folder !== undefined && { folder }) });
     return { form, outcome };
@@ -102,19 +117,31 @@ export class Judge {
     const { settleMs } = this.stage.servers.run;
     const excuse = this.#excuseFor(first);
     if (excuse !== undefined) return this.#leaveUnjudged(excuse);
-    if (this.#mappings !== undefined && (await this.#try({ nth: 'last' }, settleMs)).outcome.is !== 'kept')
-      throw new NotRecorded(`${this.#mappings}, which the store needs`);
-    const isCertain = outcome.is === 'invented' || (outcome.is === 'lost' && !this.#mayLag(built));
+    const isLacking = outcome.is === 'lost' || outcome.is === 'garbled';
+    const isCertain = outcome.is === 'invented' || (isLacking && !this.#mayLag(built));
     const again = isCertain ? first : await this.#try(choice, built.absent === undefined ? settleMs : settleMs / 2);
     const excuseAgain = this.#excuseFor(again);
     if (excuseAgain !== undefined) return this.#leaveUnjudged(excuseAgain);
     if (again.outcome.is === 'kept') return again;
+    if (again.outcome.is === 'silent') await this.#expectServiceAsBefore();
     if (built.absent === undefined)
       return isCertain && built.isPowerLoss ? this.#blame(await this.#simplest(again)) : again;
     if (await this.#isDueToPowerLoss(again, built.absent)) return again;
     return this.#leaveUnjudged(
       'at some instants the followers alone showed fewer writes than their disks may have held',
     );
+  }
+
+  /** @throws ClientRemembers */
+  async #expectServiceAsBefore(): Promise<void> {
+    const { ask, run } = this.stage.servers;
+    await ask('restore');
+    const { is, text } = await tryState(this.stage, {
+      acknowledged: [],
+      wasSent: () => true,
+      patienceMs: run.settleMs,
+    });
+    if (is === 'silent') throw new ClientRemembers(run, text);
   }
 
   /** The control for a state without the leader. A follower may hold a write, and show it only when its fixed leader is back. */
@@ -137,7 +164,7 @@ export class Judge {
   #excuseFor({ built, acknowledged, outcome }: Tried): string | undefined {
     const { is, items = [] } = outcome;
     const { replaced } = this.recorded;
-    const hasPart = (is === 'lost' || is === 'behind') && items.length < acknowledged.length;
+    const hasPart = (is === 'lost' || is === 'garbled' || is === 'behind') && items.length < acknowledged.length;
     if (replaced !== undefined && built.untilMs <= replaced.filledMs && !hasPart && is !== 'invented' && is !== 'kept')
       return `${replaced.node} did not recover from some crashes before it had its copy, which an operator would make again`;
     if ((is === 'silent' || is === 'refused') && mayNeedOperator(this.stage.servers.driver))
@@ -146,7 +173,7 @@ export class Judge {
   }
 
   #leaveUnjudged(limit: string): undefined {
-    this.limits.add(limit);
+    this.findings.limits.add(limit);
     return undefined;
   }
 

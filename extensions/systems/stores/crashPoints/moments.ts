@@ -5,11 +5,10 @@
  */
 
 import { DriverError, problemOf } from '../../history/run.ts';
-import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { cannotRefill } from '../state/quorum.ts';
 import { canSpareFollower, catchesUp } from './design.ts';
-import type { Moment, Search } from './observations.ts';
+import type { Moment } from './observations.ts';
 import type { Servers } from './servers.ts';
 import type { Writer } from './writer.ts';
 
@@ -53,11 +52,19 @@ export async function startAndWrite({ servers, writer }: Stage, isFirstStart = f
   await writer.load(1, 2, 500);
 }
 
-async function compact({ servers }: Stage): Promise<void> {
+/** Has the store compact its data, if its driver can. That may fail, as it does beside a failed call. */
+export async function compact({ servers }: Stage): Promise<void> {
   const { driver, run } = servers;
-  const outcome = await run.within(5 * run.settleMs, () => asReplicated(driver)?.compact?.());
+  const outcome = await run.within(5 * run.settleMs, () => driver.compact?.());
   // It would go on into the next scenario.
   if (outcome.is === 'pending') run.isReusable = false;
+}
+
+/** Asks all nodes to shut down, and waits until they have or their time is up. */
+export async function shutDown({ servers }: Stage): Promise<undefined> {
+  const { ask, driver, run } = servers;
+  const endOne = (node: string) => driver.stopGracefully?.(node) ?? ask('terminate', node, run.settleMs);
+  await run.within(2 * run.settleMs, () => Promise.allSettled(driver.nodes.map(endOne)));
 }
 
 /**
@@ -112,6 +119,12 @@ export const scripts: Readonly<Record<Moment, Script>> = {
   },
   recovery: { title: 'the recovery from a power loss', delayMs: 5, appliesTo: always, play: briefLoad },
   'first-start': { title: 'the first start', delayMs: 5, appliesTo: always, play: briefLoad },
+  shutdown: {
+    title: 'a clean shutdown',
+    delayMs: 5,
+    appliesTo: always,
+    play: (stage) => briefLoad(stage).then(() => shutDown(stage)),
+  },
   compaction: {
     title: 'a longer load, with the rotation or compaction of logs',
     delayMs: 1,
@@ -134,7 +147,7 @@ export const scripts: Readonly<Record<Moment, Script>> = {
   snapshot: {
     title: 'a node that returns after the others have discarded their log',
     delayMs: 2,
-    appliesTo: (driver) => canSpareFollower(driver) && asReplicated(driver)?.compact !== undefined,
+    appliesTo: (driver) => canSpareFollower(driver) && driver.compact !== undefined,
     async play(stage, follower) {
       await rejoin(
         stage,
@@ -161,13 +174,3 @@ export const scripts: Readonly<Record<Moment, Script>> = {
     },
   },
 };
-
-/** What a search is about, in a few words. */
-export function titleOf(search: Search): string {
-  return search === 'failed-calls' ? 'failed writes and syncs' : scripts[search].title;
-}
-
-/** Whether a driver has the nodes and the methods for a search. */
-export function appliesTo(search: Search, driver: Store): boolean {
-  return search === 'failed-calls' || scripts[search].appliesTo(driver);
-}

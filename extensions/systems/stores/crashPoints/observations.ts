@@ -26,26 +26,45 @@ export const moments = [
   'snapshot',
   'replacement',
   'first-start',
+  'shutdown',
+] as const;
+
+/** What the store is doing while its calls fail. */
+export const failureSearches = [
+  'failed-calls',
+  'failed-compaction',
+  'failed-rotation',
+  'failed-recovery',
+  'failed-shutdown',
 ] as const;
 
 /** What a step searches: the crash states of a moment, or the calls that can fail. */
-export const searches = [...moments, 'failed-calls'] as const;
+export const searches = [...moments, ...failureSearches] as const;
 
 /** One of {@link moments}. */
 export type Moment = (typeof moments)[number];
 
+/** One of {@link failureSearches}. */
+export type FailureSearch = (typeof failureSearches)[number];
+
 /** One of {@link searches}. */
 export type Search = (typeof searches)[number];
+
+/** Whether a search fails calls, in place of trying the crash states of one recording. */
+export function failsCalls(search: Search): search is FailureSearch {
+  return failureSearches.some((each) => each === search);
+}
 
 /** What the store did when it was started on a state. */
 export interface Outcome {
   /**
-   * `lost`: a read lacks acknowledged ids or their values. `behind`: one node never gets them. `invented`: a read has
-   * what nobody wrote. `refused`: a server ended, also when it was started again. `silent`: no read was answered.
+   * `lost`: a read lacks acknowledged ids or their values. `garbled`: it has other values. `behind`: one node never
+   * gets them. `invented`: a read has what nobody wrote.
+   * `refused`: a server ended, also when it was started again. `silent`: no read was answered.
    */
-  readonly is: 'kept' | 'lost' | 'behind' | 'invented' | 'refused' | 'silent';
+  readonly is: 'kept' | 'lost' | 'garbled' | 'behind' | 'invented' | 'refused' | 'silent';
   readonly node?: string;
-  /** What is lacking or invented. */
+  /** What is lacking, garbled or invented. */
   readonly items?: readonly string[];
   /** The server's last words, what the read has thrown, or a remark on a state that was kept. */
   readonly text?: string;
@@ -79,7 +98,7 @@ const trial = open<Trial>({
   hasLostPage: flag,
   hasFailedCall: flag,
   outcome: open<Outcome>({
-    is: oneOf(['kept', 'lost', 'behind', 'invented', 'refused', 'silent']),
+    is: oneOf(['kept', 'lost', 'garbled', 'behind', 'invented', 'refused', 'silent']),
     node: optional(words),
     items: optional(texts),
     text: optional(words),

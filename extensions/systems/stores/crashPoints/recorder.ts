@@ -16,6 +16,9 @@ import { tryState } from './trial.ts';
 /** The systems whose data was shown to lie in their folders. */
 const located = new WeakSet<Run>();
 
+/** The store writes through `mmap`, which is recorded from now on. The search begins again. */
+export class MappingsFound extends Error {}
+
 /** A recording whose states can be built. */
 export interface Recorded extends Summary {
   /** The ids that were acknowledged before it began, and so must be in each of its states. */
@@ -75,6 +78,7 @@ export class Recorder {
   /**
    * Kills the nodes, and has the states enumerated.
    * @throws NotRecorded if the rebuilt last state is not what the folders hold.
+   * @throws MappingsFound
    */
   async finish(replaced?: Replacement): Promise<Recorded> {
     const { servers, writer } = this.stage;
@@ -91,6 +95,7 @@ export class Recorder {
       form: this.options.form,
     });
     if (typeof summary === 'string') throw new NotRecorded(summary);
+    if (summary.mustBeRepeated) throw new MappingsFound();
     return { ...summary, earlier: this.earlier, acknowledged, replaced };
   }
 

@@ -10,15 +10,17 @@
  * To fail calls, steps 2 and 3 are repeated from the saved folders, each time with another call failing.
  */
 
-import { MethodFailure, type Run } from '../../history/run.ts';
-import { asReplicated } from '../driver/design.ts';
+import { type Run, withCauses } from '../../history/run.ts';
+import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { Judge } from './judge.ts';
-import { NotRecorded, type Stage, startAndWrite } from './moments.ts';
-import { type Moment, observed, type Searched } from './observations.ts';
-import { acknowledgedBy, type Recorded, Recorder } from './recorder.ts';
-import { Servers } from './servers.ts';
+import { mayNeedOperator } from './design.ts';
+import { type Pace, perform, plots, rehearse } from './failedCalls.ts';
+import { Findings, Judge } from './judge.ts';
+import { NotRecorded, type Stage } from './moments.ts';
+import { type FailureSearch, failsCalls, type Moment, observed, type Searched } from './observations.ts';
+import { acknowledgedBy, MappingsFound, type Recorded, Recorder } from './recorder.ts';
+import { ClientRemembers, Servers, Unjudgeable } from './servers.ts';
 import type { SearchOptions } from './step.ts';
 import { Writer } from './writer.ts';
 
@@ -26,8 +28,8 @@ import { Writer } from './writer.ts';
 const LEAST_STATES = 3;
 /** Threads share their calls anew in each run, so a call may be missed. So many are aimed at until one is hit. */
 const MOST_MISSES = 20;
-/** The writes of a run in which a call fails, beside the first ones. */
-const WRITES_AROUND_A_FAILURE = 6;
+/** A search takes up to so many times its time, if it can then try each form once. */
+const OVERTIME = 6;
 /** Among so many states, one is chosen from which a recovery is recorded. */
 const STATES_TO_RECOVER_FROM = 20;
 
@@ -39,8 +41,8 @@ function extentOf({ operations, acknowledged, states, forms, withLostPage }: Rec
 }
 
 class CrashSearch {
-  readonly #recorder: Recorder;
-  readonly #limits = new Set<string>();
+  #recorder: Recorder;
+  readonly #findings = new Findings();
   readonly #formsTried = new Set<string>();
   #tried = 0;
 
@@ -58,8 +60,8 @@ class CrashSearch {
     if (obstacle !== undefined) return this.#giveUp(obstacle);
     const sentBefore = writer.sent.length;
     try {
-      const extent = await (search === 'failed-calls' ? this.#failCalls() : this.#crashDuring(search));
-      const tried = { tried: this.#tried, formsTried: this.#formsTried.size, limits: [...this.#limits] };
+      const extent = await this.#search();
+      const tried = { tried: this.#tried, formsTried: this.#formsTried.size, limits: [...this.#findings.limits] };
       observed.searched.record(servers.run, { search, ...extent, ...tried });
     } catch (error) {
       if (!(error instanceof NotRecorded)) throw error;
@@ -77,13 +79,33 @@ class CrashSearch {
   #giveUp(reason: string): void {
     const { run } = this.stage.servers;
     const { search, isOptional } = this.options;
-    if (isOptional) {
-      observed.unseen.record(run, { search, reason });
-      return;
+    if (!isOptional) throw new Unjudgeable(run, reason);
+    observed.unseen.record(run, { search, reason });
+  }
+
+  async #search(): Promise<Extent> {
+    const { search } = this.options;
+    try {
+      return await (failsCalls(search) ? this.#failCalls(search) : this.#crashDuring(search));
+    } catch (error) {
+      if (!(error instanceof MappingsFound)) throw error;
+      await this.stage.servers.ask('restore');
+      this.#recorder = new Recorder(this.stage, this.options);
+      return this.#search();
     }
-    const failure = new MethodFailure('crashPoints', reason);
-    failure.message = run.redact(`crash points cannot be judged: ${reason}`);
-    throw failure;
+  }
+
+  /**
+   * Gives the test of whether there is time for a further point.
+   * @param firstRound how many points have one of each form among them.
+   */
+  #clock(firstRound: number): (done: number) => boolean {
+    const beganMs = performance.now();
+    const { ms } = this.options;
+    return (done) => {
+      const spentMs = performance.now() - beganMs;
+      return spentMs <= ms || (done < firstRound && (spentMs * firstRound) / done <= OVERTIME * ms);
+    };
   }
 
   async #crashDuring(moment: Moment): Promise<Extent> {
@@ -91,9 +113,9 @@ class CrashSearch {
     if (moment === 'first-start') await this.#beginAnew();
     const recorded = await this.#recorder.record(moment);
     const judge = this.#judgeOf(recorded);
-    const endMs = performance.now() + this.options.ms;
+    const hasTime = this.#clock(recorded.firstRound);
     for (let nth = 0; nth < recorded.states; nth += 1) {
-      if (nth >= recorded.suspects + LEAST_STATES && performance.now() > endMs) break;
+      if (nth >= recorded.suspects + LEAST_STATES && !hasTime(nth)) break;
       const judged = await judge.judge({ nth });
       if (judged !== undefined) this.#count(judged.form);
     }
@@ -117,47 +139,41 @@ class CrashSearch {
     this.#recorder.earlier = [];
   }
 
-  async #failCalls(): Promise<Extent> {
-    const { servers, writer } = this.stage;
-    const beganMs = performance.now();
+  async #failCalls(search: FailureSearch): Promise<Extent> {
+    if (search === 'failed-recovery') await this.#beginAfterPowerLoss();
     await this.#recorder.begin({ delayMs: 0 });
-    await startAndWrite(this.stage);
-    await writer.load(1, WRITES_AROUND_A_FAILURE, 1000);
-    const usualMs = performance.now() - beganMs;
+    const pace = await rehearse(this.stage, search);
     await this.#recorder.findLeader();
     const clean = await this.#recorder.finish();
     await this.#recorder.expectDataInFolders(clean);
-    const forms = await servers.ask('planFailures');
-    const endMs = performance.now() + this.options.ms;
+    const forms = await this.stage.servers.ask('planFailures', plots[search].period(pace));
+    const distinct = new Set(forms);
+    const hasTime = this.#clock(forms.findLastIndex((form, point) => forms.indexOf(form) === point) + 1);
     for (const [point, form] of forms.entries()) {
-      if (performance.now() > endMs && (this.#tried > 0 || point >= MOST_MISSES)) break;
-      const recorded = await this.#recordFailure(point, clean.acknowledged.length, 1.5 * usualMs + 300);
+      if (!hasTime(point) && (this.#tried > 0 || point >= MOST_MISSES)) break;
+      const recorded = await this.#recordFailure(search, point, pace);
       if (recorded === undefined) continue;
       const judge = this.#judgeOf(recorded);
       for (let nth = 0; nth < recorded.suspects; nth += 1) await judge.judge({ nth }, form);
+      // A power loss would undo the damage that a store has done after the failure, and has not synced.
+      if (recorded.endsUnsynced) await judge.judge({ nth: 'last' }, form);
       if (await judge.judge({ nth: 'last', rule: 'everything' }, form)) this.#count(form);
     }
-    return { ...extentOf(clean), points: forms.length, forms: new Set(forms).size };
+    return { ...extentOf(clean), points: forms.length, forms: distinct.size };
   }
 
-  /** Runs the store from its saved folders with one call failing. Gives undefined if that call was not hit. */
-  async #recordFailure(point: number, writes: number, ms: number): Promise<Recorded | undefined> {
-    const { servers, writer } = this.stage;
-    const { nodes } = servers.driver;
-    const needed = nodes.filter((node) => nodes.length === 1 || node === asReplicated(servers.driver)?.fixedLeader);
-    const hasWrittenAll = async (): Promise<boolean> => (await writer.write()) && writer.acknowledged.length >= writes;
-    for (let attempt = 0; ; attempt += 1) {
-      await servers.ask('restore');
-      if (!(await this.#recorder.begin({ delayMs: 0, failure: { point, attempt } }))) return undefined;
-      await servers.start();
-      await servers.waitForService(hasWrittenAll, needed, ms);
+  /** Runs the store again with one call failing. Gives undefined if that call was not hit. */
+  async #recordFailure(search: FailureSearch, point: number, pace: Pace): Promise<Recorded | undefined> {
+    for (let attempt = 0; await this.#recorder.begin({ delayMs: 0, failure: { point, attempt } }); attempt += 1) {
+      await perform(this.stage, search, pace);
       const recorded = await this.#recorder.finish();
       if (recorded.failures.length > 0) return recorded;
     }
+    return undefined;
   }
 
   #judgeOf(recorded: Recorded): Judge {
-    return new Judge(this.stage, this.options, recorded, this.#limits);
+    return new Judge(this.stage, this.options, recorded, this.#findings);
   }
 
   #count(form: string): void {
@@ -183,4 +199,24 @@ export async function searchCrashPoints(
   await run.until(() => open.every(({ answer }) => answer !== undefined), run.settleMs / 4);
   await stopAll();
   await new CrashSearch({ servers: new Servers(driver, run), writer }, options).play();
+}
+
+/**
+ * Waits until a store serves again on the folders that a search has put back.
+ * @throws ClientRemembers if its servers run and no read is answered, of which the other checks would accuse the store.
+ */
+export async function expectService(driver: Store, run: Run): Promise<void> {
+  if (mayNeedOperator(driver) || replicationOf(driver).restoreQuorum !== undefined) return;
+  let refusal: string | undefined;
+  const answers = async (): Promise<boolean> => {
+    try {
+      await driver.read();
+      return true;
+    } catch (error) {
+      refusal = withCauses(error);
+      return false;
+    }
+  };
+  const { is } = await new Servers(driver, run).waitUntil(answers, driver.nodes, 2 * run.settleMs);
+  if (is === 'late') throw new ClientRemembers(run, refusal);
 }

@@ -3,7 +3,7 @@
  * by themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
  */
 
-import { DriverError, problemOf, type Run, withCauses } from '../../history/run.ts';
+import { DriverError, MethodFailure, problemOf, type Run, withCauses } from '../../history/run.ts';
 import type { CallCrashPoints } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
@@ -20,6 +20,24 @@ export interface Exit {
 
 /** How a wait has ended. */
 export type Waited = { readonly is: 'done' } | { readonly is: 'late' } | { readonly is: 'exited'; readonly exit: Exit };
+
+/** The search cannot go on, and claims nothing. The run goes on without the fault, or has no verdict if the user has named it. */
+export class Unjudgeable extends MethodFailure {
+  constructor(run: Run, reason: string) {
+    super('crashPoints', reason);
+    this.message = run.redact(`crash points cannot be judged: ${reason}`);
+  }
+}
+
+/** No real crash sets a store back, so a client may rightly refuse it. No further step may use such a system. */
+export class ClientRemembers extends Unjudgeable {
+  /** @param refusal what the read has thrown. */
+  constructor(run: Run, refusal: string | undefined) {
+    const advice = "let the driver's stop() make a new client once all nodes are down";
+    const seen = `the store answers no read on folders on which it has served before${refusal ? ` (${refusal})` : ''}`;
+    super(run, `${seen}, so its client seems to remember a later state, such as an election; ${advice}`);
+  }
+}
 
 /** The servers of one open store. */
 export class Servers {

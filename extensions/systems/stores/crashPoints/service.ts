@@ -1,5 +1,5 @@
 /*
- * Implements the calls of `protocol.ts` for the fault `crash-points`: it saves the servers' folders, records them with
+ * Implements the calls of `driver/crashPoints.ts` for the fault `crash-points`: it saves the servers' folders, records them with
  * strace, and rewrites them to crash states. It runs where the driver runs, which may be another process, so it takes
  * and gives only plain data. The kit stops the servers before it asks for a change of their folders.
  */
@@ -21,6 +21,7 @@ import type {
   Choice,
   CrashPointCalls,
   Ending,
+  Period,
   RecordingOptions,
   StateChoice,
   Summary,
@@ -53,6 +54,18 @@ function withoutFailedSyncs({ recording, rules }: DiskModel): DiskModel {
   return new DiskModel({ ...recording, operations }, rules);
 }
 
+function endsUnsynced(model: DiskModel): boolean {
+  return model.lostIn({ after: model.recording.operations.length, loss: { rule: 'everything' } }).length > 0;
+}
+
+/** Why the states of a trace would prove nothing, as a clause. */
+function problemOf(trace: Trace, rebuilt: Image = new Map(), real: Image = new Map()): string | undefined {
+  const [unwatched] = [...trace.writablyMapped].find(([, calls]) => calls.has('sync') || calls.has('syncfs')) ?? [];
+  return unwatched === undefined
+    ? unseenIn(trace, rebuilt, real).problem
+    : `${unwatched} is mapped, and the kit cannot see what a sync of the whole file system saves of it`;
+}
+
 /** The latest recording. */
 interface Recorded {
   readonly disks: readonly RecordedDisk[];
@@ -70,6 +83,10 @@ class CrashPointService implements CrashPointCalls {
   #built: readonly Image[] = [];
   #recorded: Recorded | undefined;
   #points: readonly FailurePoint[] = [];
+  /** The folders at the start of the latest recording in which no call was to fail. */
+  #rehearsed: readonly Image[] = [];
+  /** The calls with which the store has synced files that it maps for writing. Once there are any, its syncs are watched. */
+  readonly #syncsOfMappings = new Set<string>();
   #isPartial = false;
 
   constructor(
@@ -103,6 +120,7 @@ class CrashPointService implements CrashPointCalls {
     for (const name of this.#tracer.names) this.machine.member(name).disk?.sync();
     this.#saved = [];
     this.#built = [];
+    this.#rehearsed = [];
     this.#recorded = undefined;
     this.#points = [];
   }
@@ -116,13 +134,21 @@ class CrashPointService implements CrashPointCalls {
 
   record({ delayMs, failure }: RecordingOptions): boolean {
     const point = failure && this.#points[failure.point];
-    const injection = failure && point?.injections[failure.attempt];
-    if (failure && injection === undefined) return false;
-    this.#isPartial = injection?.path !== undefined;
+    const attempt = failure && point?.attempts[failure.attempt];
+    if (failure && attempt === undefined) return false;
+    // An injection would take the place of the stop that lets the kit see what these calls sync.
+    if (this.#syncsOfMappings.has(attempt?.injection?.call ?? '')) return false;
+    if (failure) this.#write(this.#rehearsed);
+    else this.#rehearsed = this.#read();
+    this.#isPartial = attempt?.injection?.path !== undefined;
     const { names } = this.#tracer;
     const files = Math.max(1, ...this.#saved.map(({ size }) => size));
-    const delaysMs = { fdatasync: delayMs, fsync: Math.min(delayMs, SLOW_START_MS / files) };
-    this.#tracer.begin((name) => (injection && names[point?.disk ?? 0] === name ? { injection } : { delaysMs }));
+    const usual = {
+      delaysMs: { fdatasync: delayMs, msync: delayMs, fsync: Math.min(delayMs, SLOW_START_MS / files) },
+      stopsAtSyncs: this.#syncsOfMappings.size > 0 && !this.#isPartial,
+    };
+    const isHit = (name: string, nth: number): boolean => names[point?.disk ?? -1] === name && nth === point?.program;
+    this.#tracer.begin((name, nth) => (isHit(name, nth) ? { ...usual, ...attempt } : usual));
     return true;
   }
 
@@ -131,16 +157,16 @@ class CrashPointService implements CrashPointCalls {
       const traces = [...this.#tracer.end()];
       const real = this.#read();
       const disks = traces.map(([name, trace]) => this.#diskOf(name, trace, ending.rules, ending.leader));
-      const unseen = traces.map(([name, trace], nth) => {
-        const rebuilt = this.#isPartial ? real[nth] : disks[nth]?.model.finalImage;
-        return { name, trace, ...unseenIn(trace, rebuilt ?? new Map(), real[nth] ?? new Map()) };
-      });
-      for (const { name, trace, problem } of unseen) {
+      const mappings = traces.flatMap(([, { writablyMapped }]) => [...writablyMapped]);
+      const wasWatched = this.#syncsOfMappings.size > 0;
+      for (const [, calls] of mappings) for (const call of calls) this.#syncsOfMappings.add(call);
+      for (const [nth, [name, trace]] of traces.entries()) {
+        const problem = this.#isPartial ? undefined : problemOf(trace, disks[nth]?.model.finalImage, real[nth]);
         if (problem !== undefined) return `in the folder of ${name}, ${problem}`;
         if (trace.syncedElsewhere[0]) return `${name} keeps data outside its folder, in ${trace.syncedElsewhere[0]}`;
       }
       const choice = { ...ending, sinceMs: this.#tracer.sinceMs };
-      const { states, forms, suspects } = clusterStates(disks, choice);
+      const { states, forms, suspects, firstRound } = clusterStates(disks, choice);
       this.#recorded = { disks, states, ending, choice, ...(this.#isPartial && { found: real }) };
       const failures = traces.flatMap(([name, { operations }]) =>
         operations.flatMap(({ kind, text }) => (kind === 'failure' ? this.#on(name, text) : [])),
@@ -149,16 +175,23 @@ class CrashPointService implements CrashPointCalls {
         operations: traces.reduce((sum, [, { operations }]) => sum + operations.length, 0),
         states: states.length,
         forms,
+        firstRound,
         suspects: this.#isPartial ? 0 : suspects,
         withLostPage: states.filter(hasLostPage).length,
         failures,
-        unsyncedMappings: unseen.flatMap(({ unsyncedMappings }) => unsyncedMappings),
+        endsUnsynced: !this.#isPartial && disks.some(({ model }) => endsUnsynced(model)),
+        mapped: mappings.map(([path]) => path),
+        mustBeRepeated: !wasWatched && this.#syncsOfMappings.size > 0,
       };
     });
   }
 
-  planFailures(): readonly string[] {
-    this.#points = this.#recorded ? failurePoints(this.#recorded.disks, this.#recorded.choice) : [];
+  hasFailed(): boolean {
+    return this.#tracer.hasSeenFailure;
+  }
+
+  planFailures(period: Period): readonly string[] {
+    this.#points = this.#recorded ? failurePoints(this.#recorded.disks, this.#recorded.choice, period) : [];
     return this.#points.map(({ form }) => form);
   }
 
@@ -221,6 +254,11 @@ class CrashPointService implements CrashPointCalls {
       return { name, folder, image: this.#built[nth] ?? new Map(), program: isAbsent ? undefined : program };
     });
     keepState(destination, servers, finding, acknowledged);
+  }
+
+  async terminate(node: string, ms: number): Promise<void> {
+    const own = this.#tracer.names.filter((name) => nodeOf(name, this.nodes) === node);
+    await Promise.all(own.map((name) => this.machine.member(name).processes.terminate(name, ms)));
   }
 
   exits(): ReturnType<CrashPointCalls['exits']> {

@@ -13,15 +13,16 @@ import {
   straceWords,
   type Trace,
   type TraceOptions,
+  Watcher,
 } from '../../../host/fileSystem/index.ts';
 import type { Machine } from '../../../host/machine.ts';
-import type { Program } from '../../../host/processes/host.ts';
 
 /** What is recorded of one folder. */
 interface Tape {
   readonly before: Image;
   /** One for each program that was started. */
   readonly files: string[];
+  readonly watchers: Watcher[];
 }
 
 /** The folders of some servers, by the names under which the driver starts them. */
@@ -31,11 +32,17 @@ export class Tracer {
   readonly #folders = new Map<string, Folder>();
   readonly #tapes = new Map<string, Tape>();
   #files: string[] = [];
+  readonly #watchers: Watcher[] = [];
 
   constructor(
     private readonly machine: Machine,
     readonly names: readonly string[],
   ) {}
+
+  /** Whether the call that is to fail has done so. */
+  get hasSeenFailure(): boolean {
+    return this.#watchers.some(({ hasSeenFailure }) => hasSeenFailure);
+  }
 
   /** A driver that replaces a node removes its folder. */
   folder(name: string): Folder {
@@ -45,20 +52,30 @@ export class Tracer {
     return folder;
   }
 
-  /** Records each program that is started from now on. No server may be running. */
-  begin(optionsFor: (name: string) => TraceOptions): void {
+  /**
+   * Records each program that is started from now on. No server may be running.
+   * @param optionsFor also gets how many programs were started in that folder before this one.
+   */
+  begin(optionsFor: (name: string, nth: number) => TraceOptions): void {
     this.discard();
     for (const name of this.names) this.#rewind(name);
-    this.machine.wrapperFor = (name, program) =>
-      this.names.includes(name) ? straceWords(this.#newFile(name, program), optionsFor(name)) : undefined;
+    this.machine.wrapperFor = (name, program) => {
+      if (!this.names.includes(name)) return undefined;
+      if (program.isServer) this.#rewind(name);
+      const options = optionsFor(name, this.#tapes.get(name)?.files.length ?? 0);
+      return straceWords(this.#newFile(name, options), options);
+    };
   }
 
   /** Ends the recording. No program may be running. */
   end(): ReadonlyMap<string, Trace> {
-    const traces = [...this.#tapes].map(([name, { before, files }]) => {
+    const traces = [...this.#tapes].map(([name, { before, files, watchers }]) => {
       const { path } = this.folder(name);
       const directory = realpathSync(path);
-      const trace = interpret(readCalls(files), { before, paths: [directory, path], directory });
+      const trace = interpret(readCalls(files), {
+        ...{ before, after: this.folder(name).read(), paths: [directory, path], directory },
+        snapshotAt: (call) => watchers.flatMap((watcher) => watcher.snapshotAt(call) ?? [])[0],
+      });
       // A server may open its own output again, as /dev/stderr.
       const isData = (file: string): boolean => !(file.endsWith('.log') && dirname(file) === dirname(directory));
       return [name, { ...trace, syncedElsewhere: trace.syncedElsewhere.filter(isData) }] as const;
@@ -71,18 +88,18 @@ export class Tracer {
   discard(): void {
     this.machine.wrapperFor = undefined;
     this.#tapes.clear();
+    for (const watcher of this.#watchers.splice(0)) watcher.close();
     for (const file of this.#files) rmSync(file, { force: true });
     this.#files = [];
   }
 
   /** What the driver has put into a folder before it starts the server counts as synced. */
   #rewind(name: string): void {
-    this.#tapes.set(name, { before: this.folder(name).read(), files: [] });
+    this.#tapes.set(name, { before: this.folder(name).read(), files: [], watchers: [] });
     this.sinceMs = Date.now();
   }
 
-  #newFile(name: string, { isServer }: Program): string {
-    if (isServer) this.#rewind(name);
+  #newFile(name: string, { stopsAtSyncs, injection, fileSizeLimit }: TraceOptions): string {
     const { path } = this.folder(name);
     const file = `${path}+trace${this.#files.length}`;
     // strace runs as the program's user, who cannot create files there.
@@ -91,6 +108,11 @@ export class Tracer {
     if (process.getuid?.() === 0) chownSync(file, uid, gid);
     this.#files.push(file);
     this.#tapes.get(name)?.files.push(file);
+    if (stopsAtSyncs || injection || fileSizeLimit !== undefined) {
+      const watcher = new Watcher(file, stopsAtSyncs ? realpathSync(path) : undefined);
+      this.#watchers.push(watcher);
+      this.#tapes.get(name)?.watchers.push(watcher);
+    }
     return file;
   }
 }

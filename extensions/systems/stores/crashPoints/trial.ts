@@ -26,6 +26,8 @@ export interface Demand {
 
 /** Of so many of the latest ids, the values are fetched too. A crash most likely tears those. */
 const VALUES = 16;
+/** Older values follow for this long. */
+const OLDER_VALUES_MS = 5;
 const KEPT: Outcome = { is: 'kept' };
 
 /** One start of the store. */
@@ -78,7 +80,7 @@ class Restart {
       ({ is }) => is !== 'silent',
     );
     const waited = await servers.waitForService(isAnswered, this.#running, this.demand.patienceMs);
-    if (waited.is !== 'done' || this.#seen.is !== 'lost') return waited;
+    if (waited.is !== 'done' || (this.#seen.is !== 'lost' && this.#seen.is !== 'garbled')) return waited;
     const mayLag = 'staleReads' in driver && driver.staleReads === true;
     const ms = mayLag ? this.demand.patienceMs : run.settleMs / 4;
     const lost = this.#seen;
@@ -126,19 +128,29 @@ class Restart {
       const invented = read.filter((id) => !this.demand.wasSent(id));
       if (invented.length > 0) return { is: 'invented', items: invented };
       if (lacking.length > 0) return { is: 'lost', items: lacking };
-      return node === undefined && driver.readValue ? await this.#readValues() : KEPT;
+      return node === undefined && driver.readValue ? await this.#readValues(read) : KEPT;
     } catch (error) {
       return { is: 'silent', text: withCauses(error) };
     }
   }
 
-  async #readValues(): Promise<Outcome> {
-    const latest = this.demand.acknowledged.slice(-VALUES);
-    const states = await Promise.all(latest.map((id) => fetchValue(this.stage.servers.driver, id)));
-    const items = latest.filter((_, nth) => states[nth] !== 'intact');
-    return items.length === 0
-      ? KEPT
-      : { is: 'lost', items, text: 'they are listed, but their values are absent or wrong' };
+  /** A write that was never acknowledged may be listed without a value, but not with another one. */
+  async #readValues(listed: readonly string[]): Promise<Outcome> {
+    const { driver } = this.stage.servers;
+    const acknowledged = new Set(this.demand.acknowledged);
+    const stateOf = (id: string) =>
+      acknowledged.has(id) ? fetchValue(driver, id) : fetchValue(driver, id).catch(() => 'absent');
+    const older = [...acknowledged];
+    const endMs = performance.now() + OLDER_VALUES_MS;
+    let batch = [...older.splice(-VALUES), ...listed.filter((id) => !acknowledged.has(id)).slice(-VALUES)];
+    for (; batch.length > 0; batch = performance.now() < endMs ? older.splice(-VALUES) : []) {
+      const states = await Promise.all(batch.map(stateOf));
+      const garbled = batch.filter((_, nth) => states[nth] === 'wrong');
+      const absent = batch.filter((id, nth) => states[nth] === 'absent' && acknowledged.has(id));
+      if (garbled.length > 0) return { is: 'garbled', items: garbled };
+      if (absent.length > 0) return { is: 'lost', items: absent, text: 'they are listed, but have no values' };
+    }
+    return KEPT;
   }
 
   #until(look: () => Promise<Outcome>, ms = this.demand.patienceMs): Promise<Waited> {

@@ -29,8 +29,18 @@ export interface Choice {
 export interface RecordingOptions {
   /** How long each sync is held up. */
   readonly delayMs: number;
-  /** The index of a point of `planFailures`, and which of the ways to hit it is taken. */
+  /** The index of a point of `planFailures`, and which of the ways to hit it is taken. The folders are set back to where that plan began. */
   readonly failure?: { readonly point: number; readonly attempt: number };
+}
+
+/** The part of a recording whose calls are to fail. */
+export interface Period {
+  /** Ends the forms of its calls, such as `in a compaction`. When absent, they say whether the store served already. */
+  readonly name?: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Leaves out the calls of which a like one came earlier. */
+  readonly isNewOnly?: boolean;
 }
 
 /** What the kit knows of a recording that has ended. */
@@ -44,14 +54,20 @@ export interface Summary {
   readonly operations: number;
   readonly states: number;
   readonly forms: number;
+  /** How many of the first states have one of each form among them. */
+  readonly firstRound: number;
   /** How many of the first states follow an acknowledgement that seems to have come too early. */
   readonly suspects: number;
   /** How many of the states have lost one page. */
   readonly withLostPage: number;
   /** The calls that were made to fail. */
   readonly failures: readonly string[];
-  /** The files whose changes through `mmap` are in no state, and were never synced. */
-  readonly unsyncedMappings: readonly string[];
+  /** Whether a power loss at the end leaves another state than a kill. */
+  readonly endsUnsynced: boolean;
+  /** The files that were written through `mmap`. A state has those writes only as of the latest sync of the file. */
+  readonly mapped: readonly string[];
+  /** Whether it lacks such writes although they were synced. From now on they are recorded, so it must be made again. */
+  readonly mustBeRepeated: boolean;
 }
 
 /** A state of the latest recording. */
@@ -75,7 +91,7 @@ export interface Built {
   readonly absent?: string;
 }
 
-/** Each call but `exits` needs all servers stopped. */
+/** Each call but `hasFailed`, `terminate` and `exits` needs all servers stopped. */
 export interface CrashPointCalls {
   /** Remembers the folders. Gives the reason if crash points cannot be tried on them. */
   save(): string | undefined;
@@ -87,10 +103,12 @@ export interface CrashPointCalls {
   restoreFirst(): boolean;
   /** Records the programs that are started from now on. False if there is no such way to hit the point. */
   record(options: RecordingOptions): boolean;
+  /** Whether the call that is to fail in this recording has done so. */
+  hasFailed(): boolean;
   /** Ends the recording, and enumerates its states. Gives a sentence instead if it has missed something. */
   finish(ending: Ending): Summary | string;
-  /** Makes the writes and syncs of the latest recording the points that can fail, and gives the form of each. */
-  planFailures(): readonly string[];
+  /** Makes the calls of the latest recording the points that can fail, and gives the form of each. */
+  planFailures(period: Period): readonly string[];
   /** Among the first so many states, one that has lost the end of something and no page amid it. */
   findPowerLoss(among: number): number | undefined;
   build(choice: StateChoice): Built;
@@ -99,6 +117,8 @@ export interface CrashPointCalls {
   copiesOf(ids: readonly string[], absent: string): readonly number[];
   /** Writes the state that was built last into a new folder, as it was before a server ran on it. */
   keep(destination: string, finding: readonly string[], acknowledged: readonly string[], absent?: string): void;
+  /** Asks the servers of a node to shut down, and waits for that up to `ms`. */
+  terminate(node: string, ms: number): Promise<void>;
   /** The nodes of which a server has ended by itself, each with its last words. */
   exits(): readonly { readonly node: string; readonly text: string }[];
 }
@@ -107,4 +127,4 @@ export interface CrashPointCalls {
 export type CallCrashPoints = <Name extends keyof CrashPointCalls>(
   name: Name,
   ...args: Parameters<CrashPointCalls[Name]>
-) => Promise<ReturnType<CrashPointCalls[Name]>>;
+) => Promise<Awaited<ReturnType<CrashPointCalls[Name]>>>;

@@ -63,6 +63,8 @@ export interface Store extends SystemDriver, MachineFaults {
   removeNode?(node: string): Promise<unknown>;
   /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
   repair?(): Promise<unknown>;
+  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. */
+  compact?(): Promise<unknown>;
   /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
   readonly crashPointsMs?: number;
   /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
@@ -100,8 +102,6 @@ export interface Replicated extends Store {
   leader?(): Promise<string | undefined>;
   /** What an operator does if all nodes were started and still no write succeeds, such as bootstrapping the newest. */
   restoreQuorum?(): Promise<unknown>;
-  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. */
-  compact?(): Promise<unknown>;
   /** How many full copies this node has received since the system was opened. */
   fullCopies?(node: string): Promise<number>;
 }

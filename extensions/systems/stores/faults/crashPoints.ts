@@ -10,9 +10,9 @@ import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
 import { wasSearched } from '../crashPoints/check.ts';
 import { mayNeedOperator } from '../crashPoints/design.ts';
-import { appliesTo, titleOf } from '../crashPoints/moments.ts';
-import { type Search, searches } from '../crashPoints/observations.ts';
-import { searchCrashPoints } from '../crashPoints/search.ts';
+import { failsCalls, type Search, searches } from '../crashPoints/observations.ts';
+import { expectService, searchCrashPoints } from '../crashPoints/search.ts';
+import { appliesTo, titleOf } from '../crashPoints/searches.ts';
 import { serviceOn } from '../crashPoints/service.ts';
 import { type CrashPointsStep, LARGEST_PICK, FAULT as name, type SearchParameters } from '../crashPoints/step.ts';
 import { asSharded, replicationOf } from '../driver/design.ts';
@@ -30,10 +30,15 @@ const thorough: readonly Search[] = [
   'writes',
   'failed-calls',
   'compaction',
+  'failed-compaction',
   'recovery',
   'catch-up',
   'replacement',
   'snapshot',
+  'shutdown',
+  'failed-recovery',
+  'failed-rotation',
+  'failed-shutdown',
   'first-start',
 ];
 
@@ -52,6 +57,7 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
     isOptional: step.optional ?? false,
   });
   await nodes.start(driver.nodes);
+  await expectService(driver, run);
 }
 
 const action: Action<SearchParameters> = {
@@ -72,7 +78,9 @@ const action: Action<SearchParameters> = {
     arbitrary: fc.constant({}),
   },
   describe: (_, { during = 'writes' }) =>
-    during === 'failed-calls' ? 'fail writes and syncs in turn' : `crash at the file operations of ${titleOf(during)}`,
+    failsCalls(during)
+      ? `fail the calls of ${titleOf(during)} in turn`
+      : `crash at the file operations of ${titleOf(during)}`,
   apply,
 };
 
@@ -82,7 +90,7 @@ function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
   const isOptional = during !== 'writes' && during !== 'failed-calls';
   const step = stepOf({ during, ...(isOptional && { optional: true }) });
   return {
-    properties: during === 'failed-calls' ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'],
+    properties: failsCalls(during) ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'],
     situation: wasSearched(during),
     isOptional,
     scenarios: [{ name: `crash points: ${during}`, steps: [step] }],

@@ -3,13 +3,15 @@
  * a store loses no write that it has acknowledged meanwhile.
  */
 
+import * as fc from 'fast-check';
+import { flag, optional } from '../../../../model/util/schema.ts';
 import type { Nodes } from '../cluster/nodes.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives, wasMet } from '../goals/goals.ts';
 import { heal, hold, rolesOf, type StoreGoal, stop, write, writers } from '../goals/shorthands.ts';
 import { isDynamic, toleratedOutages } from '../state/quorum.ts';
-import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
+import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'disk-full';
 
@@ -32,11 +34,35 @@ async function end(nodes: Nodes, among = nodes.members): Promise<void> {
   await Promise.all(nodes.ends(name, 'its disk has room', among).map((node) => fill(nodes, node, false)));
 }
 
-async function makeRoom(step: FaultStep, { nodes }: Cluster): Promise<void> {
+interface Pace {
+  /** Whether writes go on after the room has returned. They may land behind a part of a write that has failed. */
+  readonly patient?: boolean;
+}
+
+async function makeRoom(step: FaultStep & Pace, cluster: Cluster): Promise<void> {
+  const { nodes } = cluster;
   const hit = nodes.outages.under(name).filter((node) => step.nodes.includes(node));
+  if (step.patient && hit.length > 0) {
+    // The fault stays in force, since a server need take no write until it is restarted.
+    await Promise.all(hit.map((node) => fill(nodes, node, false)));
+    await cluster.write();
+  }
   await end(nodes, hit);
   await nodes.start(hit);
 }
+
+const makingRoom: Action<Pace> = {
+  name: 'make-room',
+  description: 'Crashes those of the nodes whose disks are full, makes room, and starts them.',
+  weight: 0,
+  hits: 'any',
+  parameters: {
+    schema: { patient: optional('Makes room first, and writes before the crash.', flag) },
+    arbitrary: fc.record({ patient: fc.boolean() }),
+  },
+  describe: (nodes, { patient }) => `make room${patient ? ', write, and restart' : ' on'} ${nodes}`,
+  apply: makeRoom,
+};
 
 const supply: Supply = {
   equipment: 'disks',
@@ -51,6 +77,7 @@ const supply: Supply = {
 };
 
 const full = stepsOf(name);
+const patientRoom = stepsOf<Pace>('make-room', { patient: true });
 const proof = [wasMet(name)];
 
 /** Followers may confirm what they could not store. That shows only if they have to go on without the others. */
@@ -85,20 +112,14 @@ export const diskFull: Fault = {
       describe: (nodes) => `fill the disk of ${nodes}`,
       apply,
     },
-    {
-      name: 'make-room',
-      description: 'Crashes those of the nodes whose disks are full, makes room, and starts them.',
-      weight: 0,
-      hits: 'any',
-      describe: (nodes) => `make room on ${nodes}`,
-      apply: makeRoom,
-    },
+    makingRoom,
   ],
   end,
   goals(driver) {
     // A server first uses up the files that it has allocated in advance.
     const wait = hold(driver, 1000);
-    const steps = [writers, full('leader'), wait, heal, full(...rolesOf(driver)), wait];
+    const all = rolesOf(driver);
+    const steps = [writers, full('leader'), wait, heal, full(...all), wait, patientRoom(...all)];
     return [{ ...survives(name, 'disks are full', ...steps), proof }, ...withoutTheOthers(driver)];
   },
 };

@@ -1,0 +1,85 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { straceObstacle } from '../../host/fileSystem/index.ts';
+import { withNemesis } from '../drivers/withFaults.ts';
+import { Instance } from '../runner/instance.ts';
+import type { Step } from '../scenarios/check.ts';
+import { propertiesOf } from '../scenarios/kind.ts';
+import type { CrashPointsStep } from '../stores/crashPoints/step.ts';
+import type { StoreFile } from './file.ts';
+import { commandStore } from './open.ts';
+
+/** Plays steps on the store of a file with these keys. Its commands begin in `$DATA`. */
+async function play(store: StoreFile, ...steps: readonly Step[]) {
+  const path = join(tempFolder(), 'store.yaml');
+  const inData = (command: string): string => `cd "$DATA"; ${command}`;
+  writeFileSync(path, JSON.stringify({ ...store, write: inData(store.write), read: inData(store.read) }));
+  const system = await Instance.open(withNemesis(commandStore(path), undefined), () => false);
+  const checked = propertiesOf(system.kind).map(({ id }) => id);
+  return system
+    .play({ system: system.kind.name, steps }, { checked, slack: 1, isOver: () => false })
+    .finally(() => system.close());
+}
+
+const eachLine = (body: string): string => `while read -r id value; do ${body} && echo $id; done`;
+const SAVE = 'echo "$id $value" >.new && sync .new && mv .new $id && sync .';
+const sound = { write: eachLine(SAVE), read: 'set -- [wk]*; [ ! -e "$1" ] || cat "$@"', settleSeconds: 4 };
+
+const crashPoints = (ms: number): CrashPointsStep => ({ do: 'crash-points', nodes: ['node1'], ms });
+const kill = { do: 'restart', nodes: ['node1'] };
+const write = { do: 'write' };
+
+describe.skipIf(await straceObstacle())('a store of two commands', () => {
+  test('that is sound keeps its values, overwrites and deletions', async () => {
+    const store = { ...sound, write: eachLine(`if [ "$value" ]; then ${SAVE}; else rm $id && sync .; fi`) };
+    const steps = [{ do: 'startWriters' }, kill, write, crashPoints(0)];
+    const { violations, obstacle, checks } = await play({ ...store, valueBytes: 5000, overwrites: true }, ...steps);
+    expect([violations, obstacle]).toEqual([[], undefined]);
+    expect([...checks.keys()]).toEqual(expect.arrayContaining(['DU-1', 'DK-1', 'DK-2']));
+  });
+
+  test('is caught if it ignores a deletion', async () => {
+    const store = { ...sound, write: eachLine(`if [ "$value" ]; then ${SAVE}; fi`), valueBytes: 20, overwrites: true };
+    expect((await play({ ...store, settleSeconds: 1 })).violations).toMatchObject([{ property: 'DU-1' }]);
+  });
+
+  test('is caught by a kill if it saves only when its input ends', async () => {
+    const hoarding = 'while read -r id; do all="$all $id"; echo $id; done; for id in $all; do echo $id >$id; done';
+    const { violations } = await play({ ...sound, write: hoarding, settleSeconds: 1 }, write, kill);
+    expect(violations).toMatchObject([{ property: 'DU-1' }]);
+  });
+
+  test('runs once for each id with $ID, and is caught if it does not sync', async () => {
+    const store = { ...sound, setup: 'touch "$DATA/ids"', write: 'echo $ID >>ids', read: 'cat ids' };
+    const { violations } = await play({ ...store, settleSeconds: 1 }, crashPoints(60_000));
+    expect(violations).toMatchObject([
+      { property: 'DK-1', message: expect.stringContaining('before its data was synced') },
+    ]);
+  });
+
+  test('is said to garble its data if a read has a part of a value', async () => {
+    const inPlace = eachLine('echo "$id $value" >$id && sync $id .');
+    const store = { write: inPlace, read: 'grep -ah ^w w*', valueBytes: 4200, settleSeconds: 4 };
+    const { violations } = await play(store, crashPoints(60_000));
+    expect(violations).toMatchObject([{ property: 'DK-1', kind: 'data is garbled' }]);
+  });
+
+  test.each<[string, Partial<StoreFile>, RegExp]>([
+    [
+      'buffers',
+      { write: `${sound.write} | sort`, settleSeconds: 1 },
+      /`write` printed w1 only after its input was closed/,
+    ],
+    ['prints something else', { write: eachLine('echo saved') }, /`write` printed "saved" in place of the id w1/],
+    ['prints nothing', { write: 'true' }, /`write` ended without printing an id/],
+    ['fails', { write: 'echo no such module >&2; exit 3' }, /exit code 3: no such module/],
+    ['never ends', { write: `${sound.write}; sleep 60`, settleSeconds: 1 }, /`write` did not end within 1 s/],
+    ['keeps nothing in $DATA', { write: eachLine('true') }, /`write` has left no file in \$DATA/],
+    ['reads more than ids', { read: 'echo "(w1,)"' }, /`read` printed "\(w1,\)", but each line must be one id/],
+    ['cannot be set up', { setup: 'exit 2' }, /`setup` ended with exit code 2/],
+  ])('gets a message if it %s', async (_, keys, message) => {
+    await expect(play({ ...sound, ...keys })).rejects.toThrow(message);
+  });
+});
