@@ -64,8 +64,9 @@ describe.runIf(await allowsFence())('a job in a fence', { tags: 'long' }, () => 
   });
 
   test('has the devices that programs need, and a system log that goes nowhere', async () => {
-    const script = `head -c 3 /dev/urandom | wc -c; cat <(echo a) /dev/null; echo b >/dev/shm/b && cat /dev/shm/b
-      logger --socket-errors=on --socket "$(readlink /dev/log | grep tabletproof-)" done && echo logged`;
+    const script = `head -c 3 /dev/urandom | wc -c; cat <(echo a) /dev/null
+      own=$(mktemp -p /dev/shm) && echo b >$own && cat $own && rm $own
+      log=$(readlink /dev/log | grep tabletproof-) && logger --socket-errors=on --socket "$log" done && echo logged`;
     expect(await outputOf(script)).toBe('3\na\nb\nlogged\n');
   });
 
@@ -73,6 +74,13 @@ describe.runIf(await allowsFence())('a job in a fence', { tags: 'long' }, () => 
     const settings = '/proc/sys/vm/drop_caches /proc/sysrq-trigger /proc/irq/default_smp_affinity /sys/power/state';
     const script = `for each in ${settings} /sys/fs/cgroup/* /sys/block/*/uevent; do [ ! -w $each ] || echo $each; done`;
     expect(await outputOf(script)).toBe('');
+  });
+
+  test('keeps its mounts to itself, and may not reboot', async () => {
+    const folder = tempFolder();
+    const script = `mount -t tmpfs own ${folder} && echo mounted; setpriv --dump | grep bounding | grep -c sys_boot; :`;
+    expect(await outputOf(script)).toBe('mounted\n0\n');
+    expect(readFileSync('/proc/self/mountinfo', 'utf8')).not.toContain(folder);
   });
 
   test('has a host name and System V objects of its own', async () => {
