@@ -25,7 +25,16 @@ export {
 } from './cases/result.ts';
 export { searchCases } from './cases/searchCases.ts';
 export * from './cases/summary.ts';
-export type { BatchTarget, CaseFailure, CaseTarget, Checked, Goal, RunOptions, StrayRun } from './cases/target.ts';
+export type {
+  BatchTarget,
+  CaseFailure,
+  CaseTarget,
+  Checked,
+  FailureCause,
+  Goal,
+  RunOptions,
+  StrayRun,
+} from './cases/target.ts';
 export { type CaseProperty, type CaseVerdict, caseVerdict } from './cases/verdict.ts';
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';

@@ -3,6 +3,7 @@ import {
   type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
+  type FailureCause,
   findingStatuses,
   replayOutcomes,
 } from '../../engine/search/index.ts';
@@ -75,7 +76,7 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     const fixture = kind.fixture.write(scenario, found);
     return {
       ...rest,
-      failure: { ...found, message: failure.message, known: failure.known },
+      failure: { ...found, message: failure.message, known: failure.known, cause: failure.cause },
       scenario: { ...kind.describe(scenario, failure), size: opened.sizeOf(scenario), fixture },
     };
   });
@@ -98,6 +99,7 @@ const finding = open<CaseFinding<DescribedCase>>({
     kind: words,
     message: words,
     known: optional(words),
+    cause: optional(open<FailureCause>({ name: words, gravity: number, explainedBy: optional(texts) })),
   }),
   scenario: open<DescribedCase>({
     steps: listOf(texts),
@@ -113,6 +115,7 @@ const finding = open<CaseFinding<DescribedCase>>({
   }),
   run: count,
   source: optional(words),
+  alsoBreaks: optional(texts),
   repetition: optional(record({ runs: count, failures: count })),
   status: oneOf(findingStatuses),
   times: count,

@@ -213,7 +213,7 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
       ...finding,
       folder,
       path,
-      heading: `${labels[status]}: ${failure.known ?? failure.kind} (${failure.property})`,
+      heading: `${labels[status]}: ${failure.known ?? failure.kind} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
       about: originText(finding, noun),
       command: kitCommand(

@@ -85,7 +85,7 @@ function checkViews({ properties, findings, verdict, verdictLine }: CaseReport):
 function checkView(property: CaseProperty, findings: readonly ReportedFinding[]): CheckView {
   const { id, title, verdict, tolerated, reason = '' } = property;
   const [name, message] = [plain(`${id}: ${title}`), plain(reason)];
-  const own = findings.filter(({ failure }) => failure.property === id);
+  const own = findings.filter(({ failure, alsoBreaks }) => failure.property === id || alsoBreaks?.includes(id));
   const details = own.map(findingText).join('\n\n');
   if (tolerated) return { name, status: 'skipped', output: details || message };
   if (verdict === 'fail') return { name, status: 'failed', type: 'violation', message, details };

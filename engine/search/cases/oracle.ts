@@ -2,7 +2,17 @@ import type * as fc from 'fast-check';
 import type { Oracle } from '../interfaces.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
-import { addChecked, addSummaries, type CaseFinding, type FindingStatus, isSameKind, precedenceOf } from './result.ts';
+import {
+  addChecked,
+  addSummaries,
+  breaking,
+  byCause,
+  type CaseFinding,
+  type FindingStatus,
+  isSameKind,
+  precedenceOf,
+  propertiesBrokenBy,
+} from './result.ts';
 import type { CaseFailure, Checked } from './target.ts';
 import type { CaseTrial } from './workload.ts';
 
@@ -28,11 +38,7 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
       result.runs += Number(first > 0);
       addChecked(result, { ...checked, steps: checked.steps ?? target.sizeOf(value.value) });
       addSummaries(result, checked);
-      const distinct = this.#telling(checked, wasCutShort).filter(
-        (one, place, all) => all.findIndex((each) => isSameKind(each, one)) === place,
-      );
-      // A target may give the same object for several runs.
-      for (const failure of distinct) this.#add({ ...failure }, value, first + nth, source);
+      this.#addAll(this.#telling(checked, wasCutShort), value, first + nth, source);
       onChecked?.(checked);
     }
   }
@@ -80,7 +86,10 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   keep(finding: CaseFinding<Case, F>): void {
     const { result, budget } = this.#context;
     const place = result.findings.findIndex(({ failure }) => isSameKind(failure, finding.failure));
-    result.findings[place < 0 ? result.findings.length : place] = finding;
+    const before = result.findings[place];
+    const broken = before?.status === finding.status ? propertiesBrokenBy(before) : [];
+    result.findings[place < 0 ? result.findings.length : place] = breaking(finding, broken);
+    result.findings.splice(0, result.findings.length, ...byCause(result.findings));
     if (finding.status === 'violation') budget.noteViolation();
   }
 
@@ -93,10 +102,28 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   /** A finding that is decided stays as it is, since it may be being shrunk. */
   #addUnsought(scenario: Case, checked: Checked<F>): void {
     addSummaries(this.#context.result, checked);
-    for (const failure of checked.failures) {
-      const { status = 'untried' } = this.findingOf(failure) ?? {};
-      if (status === 'untried' || status === 'unconfirmed')
-        this.#add({ ...failure }, withoutContext(scenario), 0, undefined);
+    const isOpen = (failure: F): boolean =>
+      ['untried', 'unconfirmed'].includes(this.findingOf(failure)?.status ?? 'untried');
+    this.#addAll(checked.failures.filter(isOpen), withoutContext(scenario), 0, undefined);
+  }
+
+  /** Of the failures of one kind in a run, the one that takes precedence stands for all. */
+  #addAll(failures: readonly F[], value: fc.Value<Case>, run: number, source: string | undefined): void {
+    for (const failure of failures) {
+      const alike = failures.filter((each) => isSameKind(each, failure));
+      const isAhead = (one: F, other: F): boolean =>
+        one.cause !== undefined && (one.precedence ?? 0) < (other.precedence ?? 0);
+      if (alike.reduce((one, other) => (isAhead(other, one) ? other : one)) !== failure) continue;
+      // A target may give the same object for several runs.
+      this.#add({ ...failure }, value, run, source);
+      const kept = this.findingOf(failure);
+      if (kept && alike.length > 1)
+        this.keep(
+          breaking(
+            kept,
+            alike.map(({ property }) => property),
+          ),
+        );
     }
   }
 
@@ -111,7 +138,12 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     const found = { failure, scenario, ...origin, status: this.#statusOf(failure), times, shrinkExecutions: 0 };
     const replay = target.withEarlier && { replay: 'not finished' as const };
     if (run > 0 && target.batch === undefined) this.generated.set(failure, value);
-    this.keep(kept === undefined || this.#isBetter(found, kept) ? { ...found, ...replay } : { ...kept, times });
+    const isNew = kept === undefined || this.#isBetter(found, kept);
+    this.keep(
+      isNew
+        ? { ...found, ...replay }
+        : breaking({ ...kept, times }, kept.status === found.status ? [failure.property] : []),
+    );
   }
 
   #statusOf({ isNote, known, mustRecur }: F): FindingStatus {

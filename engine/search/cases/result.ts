@@ -24,6 +24,8 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
   /** The size of the case before it was shrunk. */
   readonly foundSize: number;
   readonly shrinkExecutions: number;
+  /** The other properties that its cause has broken. */
+  readonly alsoBreaks?: readonly string[] | undefined;
   /** Absent where cases share no state. */
   readonly replay?: (typeof replayOutcomes)[number];
 }
@@ -94,7 +96,34 @@ export function emptyResult<Case, F extends CaseFailure>(): CaseResult<Case, F> 
 
 /** Whether two failures belong to one finding. A known bug must not hide another failure of its kind. */
 export function isSameKind(one: CaseFailure, other: CaseFailure): boolean {
-  return findingKey(one) === findingKey(other) && one.known === other.known;
+  const keyOf = (failure: CaseFailure): string => failure.cause?.name ?? findingKey(failure);
+  return keyOf(one) === keyOf(other) && one.known === other.known;
+}
+
+/** All the properties that a finding has broken. */
+export function propertiesBrokenBy({ failure, alsoBreaks = [] }: CaseFinding): readonly string[] {
+  return [failure.property, ...alsoBreaks];
+}
+
+/** A finding that has also broken these properties. */
+export function breaking<Found extends CaseFinding>(finding: Found, properties: readonly string[]): Found {
+  const alsoBreaks = [...new Set([...propertiesBrokenBy(finding), ...properties])].filter(
+    (id) => id !== finding.failure.property,
+  );
+  return alsoBreaks.length === 0 && finding.alsoBreaks === undefined ? finding : { ...finding, alsoBreaks };
+}
+
+/** The findings without those that another explains, the gravest first. Those without causes stay as they are. */
+export function byCause<Found extends CaseFinding>(findings: readonly Found[]): readonly Found[] {
+  const explains = (one: Found, other: Found): boolean =>
+    one.status === other.status &&
+    other.failure.cause?.explainedBy?.some((name) => name === one.failure.cause?.name) === true;
+  const roots = findings.filter((each) => !findings.some((other) => explains(other, each)));
+  // What only an explained finding explains is kept, so no violation is ever dropped without another in its place.
+  return findings
+    .filter((each) => !roots.some((root) => explains(root, each)))
+    .map((kept) => breaking(kept, findings.filter((each) => explains(kept, each)).flatMap(propertiesBrokenBy)))
+    .sort((one, other) => (one.failure.cause?.gravity ?? 0) - (other.failure.cause?.gravity ?? 0));
 }
 
 /** Adds figures to those of the same names. */
@@ -148,8 +177,9 @@ export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseR
     );
   for (const finding of all) {
     const alike = all.filter(({ failure }) => isSameKind(failure, finding.failure));
-    if (alike[0] === finding)
-      sum.findings.push({ ...finding, times: alike.reduce((total, { times }) => total + times, 0) });
+    if (alike[0] !== finding) continue;
+    const broken = alike.filter(({ status }) => status === finding.status).flatMap(propertiesBrokenBy);
+    sum.findings.push({ ...breaking(finding, broken), times: alike.reduce((total, { times }) => total + times, 0) });
   }
-  return sum;
+  return { ...sum, findings: [...byCause(sum.findings)] };
 }

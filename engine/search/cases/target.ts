@@ -4,6 +4,15 @@ import type { Failure, Finding, Repetition } from '../finding.ts';
 import type { EndMs } from '../pacing/timeLimit.ts';
 import type { Evidence, Purpose, RunSummary } from './summary.ts';
 
+/** Why a target has failed, where it can tell. */
+export interface FailureCause {
+  readonly name: string;
+  /** Findings with lower numbers come first. */
+  readonly gravity: number;
+  /** The names of causes that would show in the same way. If one of them has a finding, that stands for this one too. */
+  readonly explainedBy?: readonly string[] | undefined;
+}
+
 /** A failure, with what decides whether it counts. A target may extend it by plain JSON for its reports. */
 export interface CaseFailure extends Failure {
   /** It may be an accident of timing, so it counts only if it recurs on a fresh target. */
@@ -14,6 +23,8 @@ export interface CaseFailure extends Failure {
   readonly isNote?: boolean | undefined;
   /** Of two failures of one kind, the one with the lower number is reported, whatever the sizes of their cases. */
   readonly precedence?: number | undefined;
+  /** Failures with one cause are of one kind, whatever their properties. */
+  readonly cause?: FailureCause | undefined;
 }
 
 /** What the check of one run has shown. */

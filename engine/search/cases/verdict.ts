@@ -1,6 +1,6 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { type Claim, factsOf, type UnprovenClaim, unseenIn } from './facts.ts';
-import { type CaseGoalResult, type CaseResult, type FindingStatus, failedFirst } from './result.ts';
+import { type CaseGoalResult, type CaseResult, type FindingStatus, failedFirst, propertiesBrokenBy } from './result.ts';
 import type { CaseTarget } from './target.ts';
 
 /** What a search says of one property. */
@@ -43,7 +43,7 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
 
 function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict' | 'reason' | 'tolerated'> {
   const messageOf = (...statuses: readonly FindingStatus[]): string | undefined =>
-    result.findings.find(({ failure, status }) => failure.property === id && statuses.includes(status))?.failure
+    result.findings.find((each) => propertiesBrokenBy(each).includes(id) && statuses.includes(each.status))?.failure
       .message;
   const [violation, untried, excused] = [messageOf('violation'), messageOf('untried'), messageOf('known', 'old')];
   // A tolerated failure excuses only the goals whose cases it has ended.

@@ -167,11 +167,16 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     return performance.now() + meanMs + generatedMs < budget.searchEndMs;
   }
 
-  /** Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed. */
+  /**
+   * Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed.
+   * That does not hold where the target tells causes apart, since those cases may show another cause.
+   */
   #reasonToSkip({ decides, isOptional, situation, outlastsFailure }: Goal<Case>): string | undefined {
     if (outlastsFailure) return undefined;
     const { findings, goals } = this.#context.result;
-    const violated = findings.flatMap(({ status, failure }) => (status === 'violation' ? failure.property : []));
+    const violated = findings.flatMap(({ status, failure }) =>
+      status === 'violation' && !failure.cause ? failure.property : [],
+    );
     const obstacles = decides.filter((id) => violated.includes(id)).map(failedFirst);
     if (isOptional) return obstacles[0];
     if (obstacles.length < decides.length) return undefined;

@@ -3,7 +3,7 @@
  * through which it reports. A checker has no clock and calls no driver, so a stored history gives the same results.
  */
 
-import type { Cost, GridCell, Hit } from '../../../engine/search/index.ts';
+import type { Cost, FailureCause, GridCell, Hit } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** A broken promise. */
@@ -24,6 +24,8 @@ export interface Violation {
   readonly step?: number;
   /** Of two violations of one kind, the one with the lower number names its cause better, and is reported. */
   readonly precedence?: number;
+  /** Violations with one cause make one finding, whatever their properties. */
+  readonly cause?: FailureCause;
   /** Where a step tries many faults in turn: the steps that try only the one that has failed. */
   readonly steps?: readonly { readonly do: string }[];
 }
