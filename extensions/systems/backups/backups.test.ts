@@ -63,7 +63,7 @@ test.for(mutants)(
 test.for(subtleMutants)('a job that %s breaks %s: %s', { tags: 'long' }, async ([flaw, property, words, ...traits]) => {
   const open = () => memoryBackups(flaw, 'controlled', ...traits);
   const { findings } = await check(open, { bail: true });
-  const found = findings.find(({ failure }) => failure.property === property);
+  const found = findings.find(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks].includes(property));
   expect(found).toMatchObject({ status: 'violation', failure: { message: expect.stringContaining(words) } });
   expect(found?.scenario.steps.map((step) => step.do)).not.toContain('sweep');
 });

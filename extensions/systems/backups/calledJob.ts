@@ -11,7 +11,7 @@ import { Runs } from './checks/runs.ts';
 import type { Backups } from './driver.ts';
 import { Interception } from './interception.ts';
 import { observed, type SeenRequest, waits } from './observations.ts';
-import { type BackupStep, type Disturbance, faultNameOf, type Interrupt } from './steps.ts';
+import { type BackupStep, type Disturbance, faultNameOf, type Interrupt, isAtPrograms } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
 /** Lets a job run, and has its store listed. */
@@ -37,6 +37,8 @@ export class CalledJob implements Job {
   isProcess: boolean;
   /** Those of the last run that met no fault. */
   cleanRequests: readonly SeenRequest[] = [];
+  /** Whether runs without a fault show the starts of their programs. */
+  showsPrograms = false;
   readonly #run: Run;
   readonly #driver: Backups;
   #cleanRunMs = 0;
@@ -68,6 +70,18 @@ export class CalledJob implements Job {
     const { retention } = this.store.repository;
     await this.#beginDay(Math.max(IDLE_DAYS, retention.outageDays(this.runs.today)), { do: 'restoreLate' });
     this.#driver.restoreAgain?.();
+    await this.store.listAtRest();
+  }
+
+  /** Lists and restores all backups on a new machine. */
+  async loseMachine(): Promise<void> {
+    const run = this.#run;
+    const step = { do: 'loseMachine' } as const;
+    observed.run.record(run, { days: 0, version: this.runs.today, disturbance: step });
+    this.#mark('begins', step);
+    const ms = 4 * run.settleMs * (this.store.repository.restorable.length + 2);
+    observed.newMachine.record(run, (await run.call('loseMachine', () => this.#driver.loseMachine?.(), ms)) === true);
+    this.#mark('ends', step);
     await this.store.listAtRest();
   }
 
@@ -117,12 +131,14 @@ export class CalledJob implements Job {
     const driver = this.#driver;
     const limitTemp = (bytes?: number) => run.call('limitTemporaryFiles', () => driver.limitTemporaryFiles?.(bytes));
     if (disturbance.do === 'fillTemp') await limitTemp(disturbance.bytes);
-    this.#mark('begins', disturbance);
+    const isCertain = disturbance.do !== 'breakSource' || driver.hasSourceFaultStruck?.() !== false;
+    if (isCertain) this.#mark('begins', disturbance);
     await work();
-    this.#mark('ends', disturbance);
+    const hasStruck = isCertain || driver.hasSourceFaultStruck?.() === true;
+    if (hasStruck && !isCertain) this.#mark('begins', disturbance);
+    if (hasStruck) this.#mark('ends', disturbance);
+    else observed.spared.record(run, true);
     if (disturbance.do === 'fillTemp') await limitTemp();
-    if (disturbance.do === 'breakSource' && driver.hasSourceFaultStruck?.() === false)
-      observed.spared.record(run, true);
   }
 
   async #withPowerCut(step: Interrupt, work: () => Promise<void>): Promise<void> {
@@ -132,13 +148,11 @@ export class CalledJob implements Job {
     await work();
     const crash = await run.call('crashDisk', () => driver.crashDisk?.(step.state ?? 0));
     if (crash === undefined) return;
-    // A cut at a request is marked there.
-    if (!this.runs.latest.hit && crash.states > 0)
-      for (const edge of ['begins', 'ends'] as const) this.#mark(edge, step);
+    if (crash.states > 0) for (const edge of ['begins', 'ends'] as const) this.#mark(edge, step);
     observed.crash.record(run, crash);
   }
 
-  #mark(edge: 'begins' | 'ends', step: Disturbance): void {
+  #mark(edge: 'begins' | 'ends', step: BackupStep): void {
     const fault = faultNameOf(step) ?? step.do;
     this.#run.record({
       type: 'fault',
@@ -165,11 +179,13 @@ export class CalledJob implements Job {
       return requests.take(request);
     });
     driver.intercept?.(take);
+    if (this.showsPrograms || isAtPrograms(disturbance)) driver.interceptPrograms?.(take);
     this.#started = [this.#start()];
     if (isDisturbed && !(await this.#ends(requests, this.#run.settleMs))) await this.#relent(requests);
     await this.#awaitEnd(requests);
     requests.lift();
     driver.intercept?.();
+    driver.interceptPrograms?.();
     if (isDisturbed || this.runs.latest.failure !== undefined) return;
     [this.#cleanRunMs, this.cleanRequests] = [performance.now() - beganMs, this.runs.latest.requests];
   }

@@ -4,6 +4,7 @@
  */
 
 import type { SystemDriver } from '../scenarios/driver.ts';
+import type { Change, DataSort } from './data.ts';
 
 /** The requests that a store can deny. */
 export type StoreRequest = 'put' | 'delete';
@@ -32,7 +33,8 @@ export interface Served {
 export interface JobRequest {
   /** Such as `DELETE b1/manifest`. */
   readonly text: string;
-  readonly kind: StoreRequest | 'read' | 'list';
+  /** `start` is no request to the store, but the start of one of the job's programs. */
+  readonly kind: StoreRequest | 'read' | 'list' | 'start';
   /** It is a file operation that a full disk refuses. */
   readonly needsRoom?: boolean;
   /** Carries it out or refuses it. `shorten` gives a listing only one entry, and `fill` leaves the disk no room. */
@@ -79,6 +81,9 @@ export const faultNames = [
   'neighbour',
   'full-tmp',
   'late-restore',
+  'failed-restore',
+  'lost-machine',
+  'varied-data',
 ] as const;
 
 /** One of {@link faultNames}. */
@@ -114,7 +119,19 @@ export interface RetentionPromise {
 export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
   renewSource(days: number, fault?: SourceFault): Promise<number>;
-  /** What the job has done to its source since then. */
+  /** Has the next version, and those after it, differ by these changes. */
+  changeData(changes: readonly Change[]): void;
+  /** The kind of source, as a job file names it. */
+  readonly source: string;
+  /** Whether the user has given data of their own, which the change `sample` adds. */
+  readonly hasSample: boolean;
+  /** Hands each start of a program to the kit, until it is called without an argument. File operations are not seen meanwhile. */
+  interceptPrograms(interceptor?: Interceptor): void;
+  /** Restores a backup, and hands the kit each of its requests, each read of the store and each write to its disk. */
+  restoreThrough(id: string, interceptor: Interceptor): Promise<TriedRestore>;
+  /** Gives all later commands a new machine. Says whether the job had to be set up again there. */
+  loseMachine(): Promise<boolean>;
+  /** What the job has done to its source since `renewSource`. */
   sourceDamage(): string | undefined | Promise<string | undefined>;
   /** Whether the fault of the source has taken effect since then. Some strike only when the job reads certain data. */
   hasSourceFaultStruck(): boolean;
@@ -138,7 +155,7 @@ export interface JobControls {
   readonly firstDay: number;
   /** The faults that apply to this source and this store. When absent, those of files that are saved into a bucket. */
   readonly faults: readonly FaultName[];
-  /** What cannot or shall not be tried, with the reasons: faults by their names, `clock`, `fence` and `leftovers`. */
+  /** What cannot or shall not be tried, with the reasons: faults by their names, `clock`, `fence`, `programs` and `leftovers`. */
   readonly without: Readonly<Record<string, string>>;
 }
 
@@ -160,7 +177,14 @@ export interface ComparedSnapshot extends Snapshot {
   readonly version?: number;
   /** A restore gives all of that version but the file that could not be read, of which it may give an earlier version. */
   readonly lacksUnreadable?: boolean;
+  /** A restore gives the plain data of that version, but not all that `changeData` has added or deleted. */
+  readonly isIncomplete?: boolean;
+  /** The sorts of data that a restore has not given, and that the job does not promise. */
+  readonly notRestored?: readonly DataSort[];
 }
+
+/** What a restore has given, or why it has reported failure. */
+export type TriedRestore = Omit<ComparedSnapshot, 'id'> | { readonly failure: string };
 
 /** A backup job that keeps its newest snapshots. It has either `backup` or `intervalMs`. */
 export interface Backups

@@ -4,6 +4,7 @@
  */
 
 import type { FixedGoal } from '../scenarios/check.ts';
+import { fixedChanges } from './data.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
 import { type BackupStep, describeStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
@@ -25,6 +26,9 @@ export const situations = {
   changing: 'the source changed when the job had read a part of it',
   fillTemp: 'the job ran while the disk for its temporary files was full',
   restoreLate: 'a backup was restored after months without a run',
+  loseMachine: 'the backups were restored on a new machine',
+  restore: 'a request or file operation of a restore failed',
+  changeData: 'the job saved data as people have it',
   pages: 'a listing came in several pages',
   neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
   source: 'the source was compared after a run',
@@ -71,6 +75,20 @@ function firstTries(): readonly Goal[] {
     const situation = ofFault ? situations[ofFault] : situations.met(fault);
     return { properties: ofSnapshots, situation, isOptional: true, scenarios: only(describeStep(step), step) };
   });
+}
+
+/** What a job can get wrong on every night, without any fault. */
+function completeness({ source = 'folder', hasSample }: Backups): readonly Goal[] {
+  const goal = (name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
+    properties: step.do === 'changeData' ? ofSnapshots : ['SN-2', 'SP-3'],
+    situation: situations[step.do],
+    scenarios: only(name, step),
+  });
+  return [
+    goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source) }),
+    ...(hasSample ? [goal('the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })] : []),
+    goal('the machine is lost', { do: 'loseMachine' }),
+  ];
 }
 
 function withoutFaults(driver: Backups): readonly Goal[] {
@@ -163,6 +181,12 @@ function surroundings(driver: Backups): readonly Goal[] {
       scenarios: only('a restore comes months late', { do: 'restoreLate' }),
     },
     {
+      properties: ['SP-3'],
+      situation: situations.restore,
+      isOptional: true,
+      scenarios: only(describeStep({ do: 'sweepRestore' }), { do: 'sweepRestore' }),
+    },
+    {
       properties: ['SN-2', 'SP-3'],
       situation: situations.pages,
       isOptional: true,
@@ -190,7 +214,14 @@ function sweeps(driver: Backups): readonly Goal[] {
   // Only a run shows whether the job of a driver is a process that the kit can reach, and whether its disk can be recorded.
   const isOptional = (fault: RequestFault): boolean =>
     fault === 'power' || ((fault === 'kill' || fault === 'overlap') && !driver.killRun);
-  return sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault)));
+  const ofJobFiles = [
+    sweep('kill', { do: 'sweep', fault: 'kill', times: 2 }, true),
+    sweep('overlap', { do: 'sweep', fault: 'overlap', of: 'programs' }, true),
+  ];
+  return [
+    ...sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault))),
+    ...(driver.killRun ? ofJobFiles : []),
+  ];
 }
 
 /** The properties about clean-up, if they cannot be decided for a job. */
@@ -199,11 +230,12 @@ function undecidableFor(driver: Backups): readonly string[] {
   return driver.keepsAll || cannotAge ? ['SN-4', 'SN-5'] : [];
 }
 
-/** The goals for a job, in the order of their importance. Runs without a fault come last. */
+/** The goals for a job, in the order of their importance. Plain nights without a fault come last. */
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
   const all = [
+    ...completeness(driver),
     ...firstTries(),
     outage(driver),
     ...sweeps(driver),

@@ -9,11 +9,12 @@ import type { Backups } from './driver.ts';
 import { faultOf, goalsOf, isIntercepted } from './goals.ts';
 import { daysToExpiry } from './retention.ts';
 import { BackupSession } from './session.ts';
-import { type BackupStep, describeStep, lackingFor, randomStep, stepSchema } from './steps.ts';
+import { type BackupStep, describeStep, lackingFor, randomStep, simplerSteps, stepSchema } from './steps.ts';
 
 const omissions = new Map([
   ['clock', "the passing of time, and so expiry by age: the job's clock is not moved"],
   ['fence', "keeping the job from this machine's network and files"],
+  ['programs', 'a second run between two programs of the first, and a full disk during a restore'],
   ['leftovers', 'the clean-up of remains that belong to no listed snapshot'],
 ]);
 
@@ -51,6 +52,12 @@ export const backups: Kind<Backups, BackupStep> = {
     overlaps: 'boolean?',
     sweepMs: 'count?',
     renewSource: 'function?',
+    changeData: 'function?',
+    source: 'string?',
+    hasSample: 'boolean?',
+    interceptPrograms: 'function?',
+    restoreThrough: 'function?',
+    loseMachine: 'function?',
     sourceDamage: 'function?',
     neighbour: 'function?',
     killRun: 'function?',
@@ -83,6 +90,7 @@ export const backups: Kind<Backups, BackupStep> = {
   goals: goalsOf,
   faultOf,
   steps: randomStep,
+  simpler: simplerSteps,
   describe: describeStep,
   notTried,
   attach: (driver, run) => new BackupSession(driver, run),

@@ -5,6 +5,7 @@
 
 import { flag, listOf, natural, oneOf, open, optional, record, texts, words } from '../../../model/util/schema.ts';
 import { observation } from '../history/observation.ts';
+import { dataSorts } from './data.ts';
 import {
   type ComparedSnapshot,
   type DiskCrash,
@@ -13,7 +14,7 @@ import {
   requestFaults,
   type Served,
 } from './driver.ts';
-import { type BackupStep, describeStep, stepSchema } from './steps.ts';
+import { type BackupStep, describeStep, type FailRestore, restoreFaults, stepSchema } from './steps.ts';
 
 /** A run of the job is about to begin. */
 export interface RunBegins {
@@ -29,6 +30,16 @@ export interface SeenRequest extends Served, Omit<JobRequest, 'serve'> {
   /** In the order of arrival, from 1. */
   readonly number: number;
   readonly fault?: RequestFault;
+}
+
+/** A restore that has met a fault. */
+export interface FaultyRestore extends Pick<FailRestore, 'fault'> {
+  readonly id: string;
+  /** The request or file operation at which the fault began. */
+  readonly text: string;
+  readonly hasFailed: boolean;
+  /** What it has not given, although it has reported success. */
+  readonly problem?: string;
 }
 
 /** A listing in words. */
@@ -49,6 +60,8 @@ const snapshotsSchema = listOf(
     problem: optional(words),
     version: optional(natural),
     lacksUnreadable: optional(flag),
+    isIncomplete: optional(flag),
+    notRestored: optional(listOf(oneOf(dataSorts))),
   }),
 );
 
@@ -59,14 +72,15 @@ export const observed = {
   run: observation(
     'run',
     open<RunBegins>({ version: optional(natural), days: natural, disturbance: optional(stepSchema) }),
-    ({ disturbance }) => describeStep(disturbance ?? { do: 'backup' }),
+    ({ days, disturbance }) =>
+      `${days > 1 ? `after ${days} days without a run, ` : ''}${describeStep(disturbance ?? { do: 'backup' })}`,
   ),
   request: observation(
     'request',
     open<SeenRequest>({
       number: natural,
       text: words,
-      kind: oneOf(['put', 'delete', 'read', 'list']),
+      kind: oneOf(['put', 'delete', 'read', 'list', 'start']),
       needsRoom: optional(flag),
       status: natural,
       changed: texts,
@@ -93,6 +107,24 @@ export const observed = {
   crash: observation('crash', open<DiskCrash>({ states: natural, text: words }), ({ text }) => text),
   /** The keys or files that restores have deleted, before the listing that follows. */
   deletedByRestores: observation('deletedByRestores', texts, (names) => `a restore has deleted ${names.join(', ')}`),
+  restore: observation(
+    'restore',
+    open<FaultyRestore>({
+      id: words,
+      fault: oneOf(restoreFaults),
+      text: words,
+      hasFailed: flag,
+      problem: optional(words),
+    }),
+    ({ id, text, hasFailed }) =>
+      `\`${text}\` fails, and the restore of ${id} reports ${hasFailed ? 'failure' : 'success'}`,
+  ),
+  /** Whether the job was set up again on the new machine. */
+  newMachine: observation(
+    'newMachine',
+    flag,
+    (isSetUp) => `the machine is new${isSetUp ? ', and `setup` has run on it' : ''}`,
+  ),
   /** The steps that do what follows, on a store that has filled up. */
   standsFor: observation('standsFor', listOf(stepSchema)),
   /** All the points of a sweep. */

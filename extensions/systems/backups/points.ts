@@ -9,6 +9,9 @@ import { formOf } from './interception.ts';
 import type { SeenRequest } from './observations.ts';
 import { END } from './steps.ts';
 
+/** A job whose requests have random names has as many forms as requests. */
+const MOST_CERTAIN_FORMS = 60;
+
 /** A request of a clean run. */
 export interface Point extends Pick<SeenRequest, 'text' | 'kind' | 'needsRoom'> {
   readonly row: number;
@@ -18,7 +21,9 @@ export interface Point extends Pick<SeenRequest, 'text' | 'kind' | 'needsRoom'> 
 }
 
 /** The requests of a run as points, in their order. */
-export function pointsOf(requests: readonly SeenRequest[]): readonly Point[] {
+export function pointsOf(
+  requests: readonly Pick<SeenRequest, 'number' | 'text' | 'kind' | 'needsRoom'>[],
+): readonly Point[] {
   const counts = new Map<string, number>();
   return requests
     .toSorted((one, other) => one.number - other.number)
@@ -47,10 +52,13 @@ export function mostTelling(points: readonly Point[]): Point | undefined {
 }
 
 /**
- * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
- * where a flaw most likely shows. Then comes one request of each form, then a second; changes before reads, and late before early.
+ * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, those
+ * where a flaw most likely shows, and the fault's share of the forms. Then comes one request of each form, then a second;
+ * changes before reads, and late before early.
+ *
+ * @param sharing the faults that take the forms in turns, so that each form meets one of them.
  */
-export function byPriority(points: readonly Point[], fault: RequestFault) {
+export function byPriority(points: readonly Point[], fault: RequestFault, sharing: readonly RequestFault[]) {
   const isChange = ({ kind }: Point): boolean => kind === 'put' || kind === 'delete';
   const lastOfForm = new Map(points.map((point) => [point.like, point]));
   const forms = [...lastOfForm.values()].sort(
@@ -60,7 +68,8 @@ export function byPriority(points: readonly Point[], fault: RequestFault) {
     fault === 'refuse'
       ? forms.slice(0, 8)
       : forms.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
-  const certain = new Set([...points.slice(-2), ...likely]);
+  const share = forms.slice(0, MOST_CERTAIN_FORMS).filter((_, nth) => sharing[nth % sharing.length] === fault);
+  const certain = new Set([...points.slice(-2), ...likely, ...share]);
   return { certain, all: new Set([...certain, ...forms, ...eachFormFirst(points, ({ like }) => like)]) };
 }
 

@@ -8,18 +8,28 @@ import type { Session } from '../scenarios/kind.ts';
 import { Calendar } from './calendar.ts';
 import { CalledJob, type Job } from './calledJob.ts';
 import { Runs } from './checks/runs.ts';
+import type { NightlyChanges } from './data.ts';
 import type { Backups } from './driver.ts';
 import { isFatal } from './interception.ts';
 import { observed } from './observations.ts';
+import { RestoreSweeps } from './restoreSweeps.ts';
 import { ScheduledJob } from './scheduledJob.ts';
 import { type BackupStep, type Disturbance, type FirstFault, isSourceFault } from './steps.ts';
 import { WatchedStore } from './store.ts';
 import { RequestSweeps, sweepObjects } from './sweeps.ts';
 
 /** The steps after which the job has nothing to recover from. */
-const harmless: readonly BackupStep['do'][] = ['backup', 'allow', 'neighbour', 'nights', 'calendar'];
+const harmless: readonly BackupStep['do'][] = [
+  'backup',
+  'allow',
+  'neighbour',
+  'nights',
+  'calendar',
+  'changeData',
+  'loseMachine',
+];
 
-/** Plays scenarios on a backup job. Each step but `once` finds a store that holds all the snapshots that the job keeps. */
+/** Plays scenarios on a backup job. Each step but `once` and `changeData` finds a store that holds all the snapshots that the job keeps. */
 export class BackupSession implements Session<BackupStep> {
   readonly #store: WatchedStore;
   readonly #job: Job;
@@ -44,7 +54,7 @@ export class BackupSession implements Session<BackupStep> {
 
   async apply(step: BackupStep): Promise<void> {
     this.#isFirstTry = step.do === 'once';
-    if (!this.#isFirstTry) await this.#fill();
+    if (!this.#isFirstTry && step.do !== 'changeData') await this.#fill();
     this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
       case 'backup':
@@ -63,10 +73,18 @@ export class BackupSession implements Session<BackupStep> {
       case 'interruptAfter':
         return this.#sweeps?.interruptAfter(step.fault, step.percent);
       case 'sweep':
-        await this.#sweeps?.sweep(step.fault);
+        await this.#sweeps?.sweep(step);
         return step.fault === 'refuse' ? this.#failPartsOfBatches() : undefined;
       case 'sweepObjects':
         return sweepObjects(this.#store, step.request, (steps) => this.#play(steps));
+      case 'failRestore':
+        return void (await new RestoreSweeps(this.#store).interrupt(step));
+      case 'sweepRestore':
+        return new RestoreSweeps(this.#store).sweep();
+      case 'loseMachine':
+        return this.#loseMachine();
+      case 'changeData':
+        return this.#changeData(step.nights);
       case 'neighbour':
         return this.#setNeighbour(true);
       case 'nights':
@@ -122,6 +140,21 @@ export class BackupSession implements Session<BackupStep> {
     if (!isSourceFault(fault)) return this.#sweeps?.once(fault);
     observed.standsFor.record(this.run, [{ do: 'breakSource', fault }]);
     return this.#job.runOnce({ do: 'breakSource', fault });
+  }
+
+  /** More data would make later sweeps longer, and a job that loses some would fail in all of them. So they get a fresh system. */
+  async #changeData(nights: NightlyChanges): Promise<void> {
+    this.run.isReusable = false;
+    for (const changes of nights) {
+      await this.run.call('changeData', () => this.driver.changeData?.(changes));
+      await this.#recover(1);
+    }
+  }
+
+  async #loseMachine(): Promise<void> {
+    this.run.isReusable = false;
+    if (this.#isRecovering) await this.#recover();
+    if (this.#job instanceof CalledJob) await this.#job.loseMachine();
   }
 
   /** A sweep refuses a batch of deletions as a whole, but S3 may also fail some of its keys. */

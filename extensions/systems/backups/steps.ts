@@ -4,8 +4,9 @@
  */
 
 import * as fc from 'fast-check';
-import { between, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
+import { between, listOf, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
 import { counted } from '../../../model/util/words.ts';
+import { changeSchema, describeChange, fewerChanges, type NightlyChanges, randomChanges } from './data.ts';
 import {
   type Backups,
   type FaultName,
@@ -23,6 +24,22 @@ export interface Interrupt {
   readonly at: number;
   readonly like?: string;
   readonly state?: number;
+}
+
+/** One restore with a fault at one of its requests or file operations. */
+export interface FailRestore {
+  readonly do: 'failRestore';
+  readonly fault: (typeof restoreFaults)[number];
+  readonly like: string;
+  readonly at: number;
+}
+
+/** Tries a fault at one point after the other. */
+export interface Sweep {
+  readonly do: 'sweep';
+  readonly fault: RequestFault;
+  readonly times?: number;
+  readonly of?: 'programs';
 }
 
 /** A change of what the store denies. */
@@ -51,10 +68,17 @@ export type BackupStep =
   | { readonly do: 'restoreLate' }
   | { readonly do: 'once'; readonly fault: FirstFault }
   | { readonly do: 'interruptAfter'; readonly fault: RequestFault; readonly percent: number }
-  | { readonly do: 'sweep'; readonly fault: RequestFault }
+  | Sweep
+  | FailRestore
+  | { readonly do: 'sweepRestore' }
+  | { readonly do: 'loseMachine' }
+  | { readonly do: 'changeData'; readonly nights: NightlyChanges }
   | { readonly do: 'sweepObjects'; readonly request: StoreRequest };
 
 export const storeRequests = ['put', 'delete'] as const;
+export const restoreFaults = ['refuse-retries', 'full-disk'] as const;
+/** What the text of a point begins with if a program starts there. */
+export const START = 'start ';
 export const nouns = { put: 'upload', delete: 'deletion' };
 
 const request = oneOf(storeRequests);
@@ -80,7 +104,24 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
     },
   ],
   interruptAfter: ['The same after a share of the requests of a clean run.', { fault, percent: between(0, 99) }],
-  sweep: ['Tries a fault at each request in turn, and lets the job recover from each.', { fault }],
+  sweep: [
+    'Tries a fault at each request in turn, and lets the job recover from each.',
+    {
+      fault,
+      times: optional('How many runs in a row get the fault; 1 when absent.', between(1, 9)),
+      of: optional('The points are the starts of programs, and not the requests.', oneOf(['programs'])),
+    },
+  ],
+  failRestore: [
+    'Restores the newest backup with a fault at the request or file operation with the number `at` among those of its form.',
+    { fault: oneOf(restoreFaults), like: text(2000), at: positive },
+  ],
+  sweepRestore: ['The same for each request and file operation of a restore in turn.', {}],
+  loseMachine: ['Lists and restores the backups on a new machine.', {}],
+  changeData: [
+    'For each night, changes the source and runs the job. It does not first let the store fill up.',
+    { nights: listOf(listOf(changeSchema, 200), 20) },
+  ],
   sweepObjects: ['Denies such requests for each object in turn, and from each on.', { request }],
   breakSource: ['Runs the job while its source has a fault.', { fault: oneOf(sourceFaults), times }],
   shortPages: ['Runs the job while each page of a listing has one entry.', { times }],
@@ -90,7 +131,7 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
   ],
   restoreLate: ['Lets months pass without a run, and restores a backup.', {}],
   once: [
-    'Tries a fault in one run. Unlike all other steps, it does not first let the store fill up.',
+    'Tries a fault in one run. It does not first let the store fill up.',
     { fault: oneOf([...requestFaults, ...sourceFaults, 'outage']) },
   ],
   calendar: ['Runs the job each night for some weeks, and then twice a month until the longest tier has passed.', {}],
@@ -117,6 +158,10 @@ const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
   fillTemp: ['backup', 'limitTemporaryFiles'],
   restoreLate: ['backup', 'renewSource', 'restoreAgain'],
   neighbour: ['neighbour'],
+  failRestore: ['backup', 'restoreThrough'],
+  sweepRestore: ['backup', 'restoreThrough'],
+  loseMachine: ['backup', 'loseMachine'],
+  changeData: ['backup', 'changeData'],
 };
 
 /** Those of a driver that does not list its own. */
@@ -138,17 +183,29 @@ const faultsOfSteps: Partial<Record<BackupStep['do'], FaultName>> = {
   neighbour: 'neighbour',
   fillTemp: 'full-tmp',
   restoreLate: 'late-restore',
+  failRestore: 'failed-restore',
+  sweepRestore: 'failed-restore',
+  loseMachine: 'lost-machine',
+  changeData: 'varied-data',
 };
 
 /** The fault of a step, if it has one that a job can declare to be out of its scope. */
 export function faultNameOf(step: BackupStep): FaultName | undefined {
-  if (!('fault' in step)) return faultsOfSteps[step.do];
+  if (!('fault' in step) || step.do === 'failRestore') return faultsOfSteps[step.do];
   return step.fault === 'outage' ? undefined : step.fault;
+}
+
+/** Whether the fault of a step comes at the start of a program. */
+export function isAtPrograms(step: BackupStep | undefined): boolean {
+  return step?.do === 'sweep'
+    ? step.of === 'programs'
+    : step?.do === 'interrupt' && step.like?.startsWith(START) === true;
 }
 
 /** What a driver lacks for a step: members, or a source or store to which its fault applies. */
 export function lackingFor(step: BackupStep, driver: Backups): readonly string[] {
-  const members = needs[step.do]?.filter((name) => driver[name] === undefined) ?? [];
+  const needed = [...(needs[step.do] ?? []), ...(isAtPrograms(step) ? (['interceptPrograms'] as const) : [])];
+  const members = needed.filter((name) => driver[name] === undefined);
   const name = faultNameOf(step);
   const applies = name === undefined || (driver.faults ?? usualFaults).includes(name);
   return applies || members.length > 0 ? members : [`the fault ${name}`];
@@ -175,6 +232,10 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
   const breaks = sourceFaults
     .filter((fault) => fault !== 'empty')
     .map((fault) => ({ do: 'breakSource', fault }) as const);
+  const changes = fc.record({
+    do: fc.constant('changeData' as const),
+    nights: randomChanges(driver.source ?? 'folder'),
+  });
   const any: fc.Arbitrary<BackupStep> = fc.oneof(
     { weight: 3, arbitrary: fc.constant({ do: 'backup' } as const) },
     { weight: 9, arbitrary: interrupt },
@@ -182,8 +243,14 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
     fc.record(some),
     fc.record({ ...some, count: fc.integer({ min: 1, max: 2 }) }),
     fc.constantFrom<BackupStep>({ do: 'shortPages' }, { do: 'neighbour' }, { do: 'fillTemp', bytes: 4096 }, ...breaks),
+    ...(driver.changeData ? [{ weight: 5, arbitrary: changes }] : []),
   );
   return any.filter((step) => isOffered(step, driver));
+}
+
+/** What shrinking tries in the place of a step. */
+export function simplerSteps(step: BackupStep): readonly BackupStep[] {
+  return step.do === 'changeData' ? fewerChanges(step.nights).map((nights) => ({ ...step, nights })) : [];
 }
 
 /** What each fault does at a request, or at a file operation. */
@@ -218,7 +285,8 @@ export const isSourceFault = (fault: string): fault is SourceFault => sourceFaul
 /** The power can also fail when the job has ended. No request has this form. */
 export const END = 'the end of the run';
 
-function pointWords({ at, like }: Interrupt): string {
+function pointWords({ at, like }: Interrupt | FailRestore): string {
+  if (like?.startsWith(START)) return `start ${at} of \`${like.slice(START.length)}\``;
   return like === END ? END : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
 }
 
@@ -238,7 +306,15 @@ export function describeStep(step: BackupStep): string {
         ? `${run} once while ${sourceWords[step.fault]}`
         : actions[step.fault]('one request');
     case 'sweep':
-      return `in turn, ${step.fault === 'kill' ? 'kill the job after each request' : actions[step.fault]('each request')}`;
+      return `in turn, ${describeSweep(step)}`;
+    case 'failRestore':
+      return `restore the newest backup, and ${actions[step.fault](pointWords(step))}`;
+    case 'sweepRestore':
+      return 'in turn, fail each operation of a restore';
+    case 'loseMachine':
+      return 'lose the machine, and restore the backups on a new one';
+    case 'changeData':
+      return describeNights(step.nights);
     case 'sweepObjects':
       return `in turn, deny each ${nouns[step.request]}`;
     case 'breakSource':
@@ -258,6 +334,20 @@ export function describeStep(step: BackupStep): string {
     default:
       return describeDenial(step);
   }
+}
+
+function describeSweep({ fault: own, times: runs = 1, of }: Sweep): string {
+  const point = of === 'programs' ? 'the start of each program' : 'each request';
+  if (runs > 1) return `in ${runs} runs in a row, ${actions[own](`one ${of === 'programs' ? 'program' : 'request'}`)}`;
+  return own === 'kill' ? `kill the job after ${point}` : actions[own](point);
+}
+
+const MOST_CHANGES_TOLD = 6;
+
+function describeNights(nights: NightlyChanges): string {
+  const { length } = nights.flat();
+  if (length > MOST_CHANGES_TOLD) return `make ${length} changes of the data over ${counted(nights.length, 'run')}`;
+  return nights.map((changes) => [...changes.map(describeChange), 'run the backup job'].join(', ')).join('; ');
 }
 
 function describeDenial(step: Denial): string {

@@ -9,7 +9,7 @@ import { formOf } from './interception.ts';
 import { observed, type SeenRequest } from './observations.ts';
 import { byPriority, mostTelling, type Point, pointsFor, pointsOf, withoutTimes } from './points.ts';
 import { daysToExpiry } from './retention.ts';
-import { type BackupStep, END, type Interrupt, isOffered, nouns } from './steps.ts';
+import { type BackupStep, END, type Interrupt, isOffered, nouns, START, type Sweep } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
 const MOST_OBJECTS = 100_000;
@@ -19,7 +19,7 @@ const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 
  * How long each fault is tried. A job with few requests gets more time, since that may suffice for all of them.
  * A job that writes to a folder is quick, and has more faults.
  */
-function sweepMsOf({ sweepMs, storesFiles }: Backups, points: number): number {
+export function sweepMsOf({ sweepMs, storesFiles }: Backups, points: number): number {
   return sweepMs ?? (storesFiles ? 15_000 : points <= 30 ? 40_000 : 20_000);
 }
 
@@ -70,21 +70,42 @@ export class RequestSweeps {
     if (point) await this.job.runOnce({ do: 'interrupt', fault, at: point.row });
   }
 
-  async sweep(fault: RequestFault): Promise<void> {
+  async sweep({ fault, times = 1, of }: Sweep): Promise<void> {
     const { run, driver } = this.job.store;
     this.#points ??= await this.#record();
     this.#announce(this.#points, fault);
-    const { certain, all } = byPriority(this.#open(this.#points, fault), fault);
-    const endMs = performance.now() + sweepMsOf(driver, all.size);
+    const points =
+      of === 'programs' ? await this.#programs(this.#points.length, fault) : this.#open(this.#points, fault);
+    const isPlain = times === 1 && of === undefined;
+    const { certain, all } = byPriority(points, fault, isPlain ? sharingForms(driver) : []);
+    const endMs = performance.now() + sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
     const tries = [...all].map((point) => ({ point, state: 0 }));
     for (const { point, state } of tries) {
       if (performance.now() > endMs && (state > 0 || !certain.has(point))) continue;
-      const states = await this.#try(point, fault, state);
+      const states = await this.#try(point, fault, state, times);
       // A disk that was recorded in part once will be so again.
       if (states === 0) return;
       if (state + 1 < states) tries.push({ point, state: state + 1 });
     }
     observed.swept.record(run, fault);
+  }
+
+  /** The starts of the programs of a clean run, without that of the shell itself. Their rows follow those of the requests. */
+  async #programs(requests: number, fault: RequestFault): Promise<readonly Point[]> {
+    const { job } = this;
+    const { cleanRequests } = job;
+    job.showsPrograms = true;
+    await this.recover();
+    job.showsPrograms = false;
+    const starts = pointsOf(job.cleanRequests.filter(({ kind }) => kind === 'start')).slice(1);
+    job.cleanRequests = cleanRequests;
+    // The row after the last request is that of the end of the run.
+    const points = starts.map((point, nth) => ({ ...point, row: requests + 2 + nth }));
+    observed.points.record(
+      job.store.run,
+      points.map((point) => cellOf(point, fault)),
+    );
+    return points;
   }
 
   /** Records the points of all faults, so that a run that ends early does not count only those of its own sweeps. */
@@ -94,9 +115,7 @@ export class RequestSweeps {
     const isSwept = (fault: RequestFault) => fault !== 'refuse-retries' && isOffered({ do: 'sweep', fault }, driver);
     const cells = requestFaults
       .filter((fault) => fault === own || isSwept(fault))
-      .flatMap((fault) =>
-        pointsFor(fault, points).map(({ row, like, text }) => ({ row, request: like, example: text, fault })),
-      );
+      .flatMap((fault) => pointsFor(fault, points).map((point) => cellOf(point, fault)));
     observed.points.record(run, cells);
   }
 
@@ -121,12 +140,15 @@ export class RequestSweeps {
   }
 
   /** Gives the number of states that the fault can leave at this point, of which it has tried one. */
-  async #try(point: Point, fault: RequestFault, state = 0): Promise<number> {
-    const { row, like } = point;
+  async #try(point: Point, fault: RequestFault, state = 0, times = 1): Promise<number> {
+    const { like } = point;
     const { run, repository, driver } = this.job.store;
     for (const step of stepsAt(point, fault, state)) {
-      observed.point.record(run, { point: { row, request: like, example: point.text, fault }, steps: [step] });
-      if (await this.interrupt(step)) break;
+      const steps = Array.from({ length: times }, () => step);
+      observed.point.record(run, { point: cellOf(point, fault), steps });
+      if (!(await this.interrupt(step))) continue;
+      for (const again of steps.slice(1)) await this.interrupt(again);
+      break;
     }
     const { hit, crash, requests, failure } = this.job.runs.latest;
     const countOf = (all: readonly SeenRequest[]) => all.filter(({ text }) => formOf(text) === like).length;
@@ -140,9 +162,16 @@ export class RequestSweeps {
   }
 }
 
+const cellOf = ({ row, like, text }: Point, fault: RequestFault) => ({ row, request: like, example: text, fault });
+
+/** The faults that fit every point, and that share the forms among them however slow the job is. */
+function sharingForms(driver: Backups): readonly RequestFault[] {
+  return (['kill', 'refuse', 'refuse-rest'] as const).filter((fault) => isOffered({ do: 'sweep', fault }, driver));
+}
+
 /** The ways to find a point again. Keys with random letters have no form that lasts, so its row comes second. */
 function stepsAt({ row, like, at }: Point, fault: RequestFault, state = 0): readonly Interrupt[] {
-  return [{ like, at }, { at: row }].map((place) => ({
+  return [{ like, at }, ...(like.startsWith(START) ? [] : [{ at: row }])].map((place) => ({
     do: 'interrupt',
     fault,
     ...place,

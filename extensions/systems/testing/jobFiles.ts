@@ -38,6 +38,17 @@ export async function outcomeOf(keys: object, scenario: string): Promise<string>
   return findings[0]?.failure.message ?? interrupted?.message ?? verdict;
 }
 
+/** A sound job that keeps one archive in a folder. `save` writes the file `.new` there. */
+export function archiveJob(save = 'tar -cf .new -C $SOURCE .') {
+  return {
+    store: 'folder',
+    keep: 1,
+    backup: `set -eo pipefail; cd $BACKUP_DIR; exec 9<. && flock 9; ${save}; sync .new; mv .new $RUN; ls | sort -n | head -n -1 | xargs -r rm`,
+    list: 'ls $BACKUP_DIR',
+    restore: 'tar -xmf $BACKUP_DIR/$SNAPSHOT -C $DESTINATION',
+  };
+}
+
 /** Whether this machine lets the tests have namespaces. */
 export async function allowsFence(): Promise<boolean> {
   const scope = new Scope();

@@ -4,7 +4,7 @@ set -euo pipefail
 
 cd "$BACKUP_DIR"
 exec 9<. && flock 9
-mysqldump --single-transaction "$MYSQL_DATABASE" | gzip >.unfinished
+mysqldump --single-transaction --routines --events "$MYSQL_DATABASE" | gzip >.unfinished
 sync .unfinished
 mv .unfinished "$(date +%Y%m%d-%H%M%S).sql.gz"
 

@@ -34,6 +34,7 @@ class Coverage {
     if (swept && point && cause) context.saw(situations.swept(swept), cause.line);
     if (foreign) this.#neighbour = foreign.length > 0 ? line : undefined;
     if (observed.source.in(event) !== undefined) context.saw(situations.source);
+    if (observed.restore.in(event)) context.saw(situations.restore);
     if (refusals) this.#refused(refusals);
     if (listing) this.#listed(line);
     if (listing?.isAtRest) this.#ran();
@@ -67,7 +68,8 @@ class Coverage {
     const { line, disturbance, requests, hit, crash, wasDenied, wasSpared } = this.#runs.latest;
     if (disturbance?.do === 'breakSource') context.saw(situations.faced(disturbance.fault), line);
     if (disturbance?.do === 'breakSource' && !wasSpared) context.saw(situations[disturbance.fault], line);
-    if (disturbance?.do === 'fillTemp' || disturbance?.do === 'restoreLate')
+    if (this.#runs.hasVariedData && this.#repository.hasLatest) context.saw(situations.changeData, line);
+    if (disturbance?.do === 'fillTemp' || disturbance?.do === 'restoreLate' || disturbance?.do === 'loseMachine')
       context.saw(situations[disturbance.do], line);
     if (disturbance?.do === 'interrupt' && (crash ? crash.states > 0 : hit))
       context.saw(situations.met(disturbance.fault), line);

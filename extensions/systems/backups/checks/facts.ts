@@ -74,6 +74,10 @@ class Facts {
   /** A later scenario says more of the same fault. */
   #isFirstTry = false;
   #neighbours = { keys: new Set<string>(), line: 0 };
+  #restores: { readonly hasFailed: boolean; readonly line: number }[] = [];
+  #isSetUpAgain = false;
+  /** Whether the sweep of this scenario gives its fault to several runs in a row. */
+  #isInRow = false;
 
   constructor(private readonly context: CheckContext) {
     this.#runs = context.view(Runs);
@@ -86,6 +90,9 @@ class Facts {
     if (points)
       this.#points = new Map([...grouped(points, ({ fault }) => fault)].map(([fault, own]) => [fault, own.length]));
     if (foreign?.length) this.#neighbours = { keys: new Set(foreign), line };
+    const restore = observed.restore.in(event);
+    if (restore) this.#restores.push({ hasFailed: restore.hasFailed, line });
+    this.#isSetUpAgain = observed.newMachine.in(event) ?? this.#isSetUpAgain;
     this.#refusals += observed.refusals.in(event) ?? 0;
     if (observed.listing.in(event)?.isAtRest) this.#judge(line);
     if (event.type === 'scenario') this.#begin(event.steps);
@@ -96,7 +103,9 @@ class Facts {
 
   #begin(steps: readonly Step[]): void {
     this.#isFirstTry = steps[0]?.do === 'once';
+    this.#isInRow = steps.some((step) => step.do === 'sweep' && 'times' in step);
     this.#judged = [];
+    this.#restores = [];
     this.#refusals = 0;
     this.#neighbours = { keys: new Set(), line: 0 };
     this.#finishedBefore = this.#repository.finished;
@@ -129,21 +138,38 @@ class Facts {
       const { disturbance, days, crash } = each.run;
       if (disturbance?.do === 'restoreLate')
         this.#say(`a backup was restored after ${days} days without a run, and ${aftermath([each])}`, [each]);
+      if (disturbance?.do === 'loseMachine') {
+        const setUp = this.#isSetUpAgain ? ' once `setup` had run there' : '';
+        this.#say(`on a new machine, ${counted(each.restorable, 'backup')} could be restored${setUp}`, [each]);
+      }
       if (crash?.states === 0) this.#say(`the power was not cut, since ${crash.text}`, [each]);
     }
     this.#stateCalm(this.#judged.filter(({ run }) => !run.disturbance && !run.wasDenied));
     this.#stateNeighbours();
+    this.#stateRestores();
+  }
+
+  #stateRestores(): void {
+    const all = this.#restores;
+    const failed = all.filter(({ hasFailed }) => hasFailed).length;
+    const outcome = `${failed} reported failure${failed < all.length ? ', and the others gave the whole backup' : ''}`;
+    const ends = [...all.slice(0, 1), ...all.slice(-1)].map(({ line }) => line);
+    if (all.length > 0) this.context.state(`of ${counted(all.length, 'restore')} with a fault, ${outcome}`, ...ends);
   }
 
   #stateInterrupted(fault: RequestFault, runs: readonly Judged[]): void {
     const { unit } = this.#runs;
     const rows = new Set(runs.flatMap(({ row }) => row ?? []));
     const total = this.#points.get(fault);
-    const noun = fault === 'power' ? 'moment' : unit;
+    const isAtPrograms = runs.some(({ run }) => run.hit?.kind === 'start');
+    const noun = fault === 'power' ? 'moment' : isAtPrograms ? 'program' : unit;
     const some =
       total === undefined ? counted(rows.size || runs.length, noun) : `${rows.size} of ${counted(total, noun)}`;
     const states = fault === 'power' ? `, which left the disk in ${counted(runs.length, 'state')}` : '';
-    this.#say(`${events[fault]} ${some}${states}, and ${aftermath(runs)}`, runs);
+    this.#say(
+      `${events[fault]} ${some}${states}${this.#isInRow ? `, in ${counted(runs.length, 'run')}` : ''}, and ${aftermath(runs)}`,
+      runs,
+    );
   }
 
   #stateCalm(runs: readonly Judged[]): void {

@@ -6,10 +6,11 @@ import type { Check, Exemption, SystemProperty } from '../../scenarios/check.ts'
 import type { Backups } from '../driver.ts';
 import { goalsOf } from '../goals.ts';
 import type { BackupStep } from '../steps.ts';
+import { costs } from './costs.ts';
 import { coverage } from './coverage.ts';
 import { facts } from './facts.ts';
 import { cleanUp, progress } from './progress.ts';
-import { ownership, readability, safety, success } from './safety.ts';
+import { ownership, readability, restores, safety, success } from './safety.ts';
 
 const property = (id: string, title: string): SystemProperty => ({ id, title, subjects: ['retention'] });
 
@@ -31,6 +32,7 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
     exemption,
   },
   { properties: [], checker: () => readability },
+  { properties: [], checker: () => restores },
   {
     properties: [property('SN-25', 'a run that reports success has made a snapshot that can be restored')],
     checker: () => success,
@@ -57,4 +59,5 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
     exemption,
   },
   { properties: [], checker: () => facts },
+  { properties: [], checker: () => costs },
 ];

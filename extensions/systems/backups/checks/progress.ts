@@ -9,6 +9,7 @@ import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
 import { Retention } from '../retention.ts';
+import { Findings } from './findings.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -18,9 +19,10 @@ const CERTAIN_FAILURES = 10;
 /** SN-1: new snapshots are finished. */
 export const progress: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  const findings = context.view(Findings);
   const fail = (how: string, isLate: boolean, ...lines: number[]): void => {
     const message = `no new snapshot is finished although the store works${how}`;
-    runs.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, lines });
+    findings.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, lines });
   };
   let failures = 0;
   return (event, line) => {
@@ -48,6 +50,7 @@ export const cleanUp =
   (promises: Backups): Checker =>
   (context) => {
     const [runs, repository] = [context.view(Runs), context.view(Repository)];
+    const findings = context.view(Findings);
     const { atMost, days, isTiered, horizonDays } = new Retention(promises);
     const wanted = `at most ${counted(atMost, 'snapshot')}${days && !isTiered ? `, or those of ${counted(days, 'day')}` : ''}`;
     let isAfterFault = false;
@@ -60,6 +63,6 @@ export const cleanUp =
       if (!repository.needsCleanUp) return;
       const { failure } = runs.latest;
       const message = `the job should keep ${wanted}, but the store still holds ${repository.contents}${failure ? `; the job fails: ${failure}` : ''}`;
-      runs.fail({ property, kind, message, isLate: event.isLate, lines: [repository.line, line] });
+      findings.fail({ property, kind, message, isLate: event.isLate, lines: [repository.line, line] });
     };
   };

@@ -41,6 +41,8 @@ export class Repository implements View {
   hasChanged = false;
   /** Whether a snapshot has gone when it was allowed to. */
   hasExpired = false;
+  /** The same for the last listing alone. */
+  hasJustExpired = false;
   /** Those of all finished snapshots, in their order. */
   readonly ids: string[] = [];
   /** Whether the job has saved an empty source, and may still list that snapshot. */
@@ -83,10 +85,11 @@ export class Repository implements View {
     this.hasEmptySnapshots ||= disturbance?.do === 'breakSource' && disturbance.fault === 'empty';
     this.hasEmptySnapshots &&= this.#last.some(({ restorable, partial }) => !restorable && !partial);
     for (const snapshot of this.restorable) this.#add(snapshot);
+    this.hasJustExpired = false;
     for (const [identity, gone] of this.#gone()) {
       if (this.#whyOwed(gone) !== undefined) continue;
       this.#owed.delete(identity);
-      this.hasExpired = true;
+      this.hasExpired = this.hasJustExpired = true;
     }
     this.hasChanged = this.contents !== before;
     if (this.hasChanged) this.context.note('store', `holds ${this.contents}`);
@@ -99,6 +102,48 @@ export class Repository implements View {
 
   get restorable(): readonly ComparedSnapshot[] {
     return this.#last.filter(({ restorable, partial }) => restorable && !partial);
+  }
+
+  /** Those that give their plain data, though they may lack some of the rest. */
+  get offered(): readonly ComparedSnapshot[] {
+    return this.#last.filter(({ restorable, isIncomplete, partial }) => (restorable || isIncomplete) && !partial);
+  }
+
+  /** Whether the last listing has nothing. */
+  get isEmpty(): boolean {
+    return this.#last.length === 0;
+  }
+
+  /** Whether a snapshot is gone that must stay. */
+  get hasLost(): boolean {
+    return this.#gone().length > 0;
+  }
+
+  /** Whether one of those is newer than all that can be restored. */
+  get hasLostNewest(): boolean {
+    return this.#gone().some(([, { rank }]) => this.restorable.every((each) => this.#rankOf(each) < rank));
+  }
+
+  /** Whether the id of one of those now gives the data of another night. */
+  get hasChangedInPlace(): boolean {
+    return this.#gone().some(([, { id, rank }]) =>
+      this.offered.some((each) => each.id === id && each.version !== rank),
+    );
+  }
+
+  /**
+   * A snapshot that is listed, but cannot be restored. A job may save an empty source, and what it can read if it reports
+   * the failure. Such a snapshot replaces no other.
+   */
+  get damaged(): ComparedSnapshot | undefined {
+    const isAdmitted = ({ lacksUnreadable, version }: ComparedSnapshot) =>
+      version === undefined ? this.hasEmptySnapshots : lacksUnreadable && this.#admitted.has(version);
+    return this.#last.find((each) => !each.restorable && !each.partial && !isAdmitted(each));
+  }
+
+  /** Whether a snapshot with this id could once be restored. */
+  wasFinished(id: string): boolean {
+    return this.ids.includes(id);
   }
 
   /** Whether the latest run has left a snapshot of its data. */
@@ -131,7 +176,7 @@ export class Repository implements View {
 
   /** What must not be so at any moment. */
   violations(): readonly Violation[] {
-    return [...this.#lost(), ...this.#damaged()].filter(({ property }) => this.context.isChecked(property));
+    return [...this.#lost(), ...this.#damage()].filter(({ property }) => this.context.isChecked(property));
   }
 
   #add(snapshot: ComparedSnapshot): void {
@@ -185,19 +230,18 @@ export class Repository implements View {
       this.restorable.length === 0
         ? `no backup can be restored: snapshot ${gone.id} was lost`
         : `snapshot ${gone.id} was lost ${this.#whyOwed(gone)}`;
-    const message = `${loss}, and the store holds ${this.contents}`;
+    const problem = this.#last.find(({ id }) => id === gone.id)?.problem;
+    const message = `${loss}, and the store holds ${this.contents}${problem ? `: ${problem}` : ''}`;
     return [{ property: 'SN-2', kind: 'snapshot lost too early', message, lines: [gone.line, this.line] }];
   }
 
-  /** A job may save an empty source, and what it can read if it reports the failure. Such a snapshot replaces no other. */
-  #damaged(): readonly Violation[] {
-    const isAdmitted = ({ lacksUnreadable, version }: ComparedSnapshot) =>
-      version === undefined ? this.hasEmptySnapshots : lacksUnreadable && this.#admitted.has(version);
-    const damaged = this.#last.find((each) => !each.restorable && !each.partial && !isAdmitted(each));
+  #damage(): readonly Violation[] {
+    const { damaged } = this;
     if (damaged === undefined) return [];
     const once = [...this.#finished.values()].findLast(({ id }) => id === damaged.id);
     const how = once ? 'can no longer' : 'cannot';
-    const message = `snapshot ${damaged.id} is listed, but ${how} be restored${damaged.problem ? `: ${damaged.problem}` : ''}`;
+    const state = damaged.isIncomplete ? 'differs from its source' : `is listed, but ${how} be restored`;
+    const message = `snapshot ${damaged.id} ${state}${damaged.problem ? `: ${damaged.problem}` : ''}`;
     const lines = [...(once ? [once.line] : []), this.line];
     return [{ property: 'SP-3', kind: `listed snapshot ${how} be restored`, message, lines }];
   }

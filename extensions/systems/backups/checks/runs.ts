@@ -1,14 +1,15 @@
 /**
- * Tracks, from a history, the runs of a backup job with their requests, faults and results. Checkers report their
- * violations through it, so that each message names the fault that has led to the violation.
+ * Tracks, from a history, the runs of a backup job with their requests, faults and results. It knows the fault that has
+ * led to a violation, and the steps that bring that fault about again.
  */
 
 import type { GridCell } from '../../../../engine/search/index.ts';
-import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
+import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
+import type { Step } from '../../scenarios/check.ts';
 import type { DiskCrash, RequestFault } from '../driver.ts';
-import { observed, type RunBegins, type SeenRequest } from '../observations.ts';
-import { type BackupStep, faultNameOf, sourceWords, tempWords } from '../steps.ts';
+import { type FaultyRestore, observed, type RunBegins, type SeenRequest } from '../observations.ts';
+import { type BackupStep, faultNameOf, START, sourceWords, tempWords } from '../steps.ts';
 
 /** The latest run of the job, together with a second one that overlaps it. */
 export interface JobRun extends RunBegins {
@@ -56,15 +57,8 @@ const causesInFolder: Readonly<Record<RequestFault, string>> = {
   kill: 'killed before',
 };
 
-/** What a job may have forgotten to do or to declare, by the fault that has shown it. */
-const advice = new Map([
-  ['overlap', 'if the scheduler forbids overlaps, declare `overlaps: false`'],
-  [
-    'power',
-    'sync a backup before it gets its name, and before older ones go; or declare `notPromised: {power: REASON}`',
-  ],
-  ['empty', 'let the job fail on an empty source, or declare `notPromised: {empty: REASON}`'],
-]);
+/** A message tells the latest pauses. The timeline has all. */
+const MOST_PAUSES = 4;
 
 /** The runs of the job and the faults that they have met, by which a violation is explained. */
 export class Runs implements View {
@@ -76,6 +70,10 @@ export class Runs implements View {
   cause: Cause | undefined;
   /** The point of a sweep whose fault the job has met last. */
   point: Omit<GridCell, 'outcome'> | undefined;
+  /** The steps of the scenario under way. */
+  scenario: readonly Step[] = [];
+  /** Whether the source has more than its plain data. */
+  hasVariedData = false;
   #next: Partial<ReturnType<typeof observed.point.in>>;
   /** The steps that do what a sweep did last. */
   #steps: readonly BackupStep[] | undefined;
@@ -83,6 +81,10 @@ export class Runs implements View {
   /** Whether this scenario has no faults, and only lets days pass. */
   #isCalm = false;
   #denial = '';
+  /** The line of the run before the latest. */
+  #before = 0;
+  /** Each for the runs in a row before which the kit has let the same number of days pass. */
+  readonly #pauses: { readonly days: number; readonly first: number; last: number }[] = [];
 
   constructor(private readonly context: CheckContext) {}
 
@@ -99,51 +101,41 @@ export class Runs implements View {
   readonly follow: Follower = (event, line, call) => {
     if (event.type === 'scenario') {
       this.cause = this.point = this.#next = this.#steps = undefined;
+      this.scenario = event.steps;
       this.#isNightly = event.steps.length === 1 && event.steps[0]?.do === 'nights';
       this.#isCalm = event.steps.every((step) => ['nights', 'calendar', 'backup'].includes(step.do));
     } else if (event.type === 'fault') this.#deny(event);
+    else if (event.type === 'call' && event.method === 'changeData') this.hasVariedData = true;
     else if (event.type === 'answer' && call?.method === 'backup') this.#end(event.error, line);
     else this.#observe(event, line);
   };
 
-  /** Reports a violation together with the fault that has led to it. */
-  fail(violation: Violation): void {
-    const { cause, point, context } = this;
-    if (!context.isChecked(violation.property)) return;
-    const nights: readonly BackupStep[] = [{ do: 'nights', until: this.count }];
-    const steps = this.#isNightly ? nights : this.#steps;
-    const lines = [...(cause ? [cause.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
-    const message = cause
-      ? `${cause.text}; ${violation.message}${this.#advice(violation)}`
-      : `${violation.message}${this.#clockAdvice(violation)}`;
-    if (point) context.cell({ ...point, outcome: 'fails', detail: `${violation.property}: ${message}` });
-    context.fail({ ...violation, message, lines, precedence: this.#precedence(), ...(steps && { steps }) });
+  /** The steps that stand for this scenario in a finding, if it has tried many things in turn. */
+  get steps(): readonly BackupStep[] | undefined {
+    return this.#isNightly ? [{ do: 'nights', until: this.count }] : this.#steps;
+  }
+
+  /** The times without a run that the kit has inserted, in words; empty if the job has run each night. */
+  get pauses(): string {
+    const told = this.#pauses
+      .slice(-MOST_PAUSES)
+      .map(
+        ({ days, first, last }) =>
+          `${days} days before ${first === last ? `run ${first}` : `each of runs ${first} to ${last}`}`,
+      );
+    const more = this.#pauses.length > MOST_PAUSES ? ', and others earlier' : '';
+    return told.length === 0 ? '' : `the kit inserted pauses of ${told.join(', ')}${more}`;
   }
 
   /**
    * A flaw that needs no fault also shows in the runs around a fault, so a finding without one explains it better.
    * Hardly any script is safe from a power loss or an empty source, so those must not hide a rarer flaw.
    */
-  #precedence(): number {
+  get precedence(): number {
     const { cause } = this;
     if (cause === undefined) return this.#isCalm ? 0 : 3;
     if (cause.fault === 'power' || cause.fault === 'empty') return 4;
     return cause.run === this.latest.line ? 1 : 2;
-  }
-
-  #advice({ message }: Violation): string {
-    const isLocked = /\block(ed)?\b/i.test(message) && !this.context.header.methods.includes('unlock');
-    const ofLocks = isLocked ? 'if a command removes stale locks, declare it as `unlock`' : undefined;
-    const words =
-      this.cause?.fault === 'overlap' ? advice.get('overlap') : (ofLocks ?? advice.get(this.cause?.fault ?? ''));
-    return words === undefined ? '' : ` (${words})`;
-  }
-
-  /** A program that reads the real clock takes all runs for those of one day. */
-  #clockAdvice({ property }: Violation): string {
-    const { keepDaily, keepWeekly, keepMonthly } = this.context.header.driver;
-    const isTiered = property === 'SN-2' && Boolean(keepDaily || keepWeekly || keepMonthly);
-    return isTiered ? ' (if the job takes its dates neither from `date` nor from $NOW, it sees no day pass)' : '';
   }
 
   #observe(event: HistoryEvent, line: number): void {
@@ -151,12 +143,14 @@ export class Runs implements View {
     const request = observed.request.in(event);
     const crash = observed.crash.in(event);
     const deleted = observed.deletedByRestores.in(event);
+    const restore = observed.restore.in(event);
     const steps = observed.standsFor.in(event);
     this.#next = observed.point.in(event) ?? (steps ? { steps } : this.#next);
     if (begun) this.#begin(begun, line);
     if (request) this.#request(request, line);
     if (crash) this.#crash(crash, line);
     if (deleted) this.#meet(`a restore deleted ${deleted.join(', ')}`, line);
+    if (restore) this.#restored(restore, line);
     if (observed.spared.in(event)) this.latest.wasSpared = true;
     if (!observed.refusals.in(event)) return;
     this.latest.wasDenied = true;
@@ -166,38 +160,64 @@ export class Runs implements View {
 
   #begin(begun: RunBegins, line: number): void {
     const { disturbance } = begun;
-    if (disturbance?.do !== 'restoreLate') this.count += 1;
+    const isRun = disturbance?.do !== 'restoreLate' && disturbance?.do !== 'loseMachine';
+    if (isRun) this.count += 1;
+    this.#before = this.latest.line;
     this.latest = { ...begun, line, requests: [] };
+    // Before the first run there is no backup that could age.
+    if (isRun && begun.days > 1 && begun.version !== undefined && this.count > 1) this.#pause(begun.days);
+    if (disturbance?.do === 'loseMachine') this.#meet('the machine was lost', line);
     if (disturbance?.do === 'breakSource') this.#meet(sourceWords[disturbance.fault], line);
     if (disturbance?.do === 'fillTemp') this.#meet(tempWords(disturbance.bytes), line);
     if (disturbance?.do === 'restoreLate') this.#meet(`no run came for ${begun.days} days`, line);
   }
 
+  #pause(days: number): void {
+    const last = this.#pauses.at(-1);
+    if (last?.days === days && last.last === this.count - 1) last.last = this.count;
+    else this.#pauses.push({ days, first: this.count, last: this.count });
+    this.context.note('client', `${days} days pass without a run`);
+  }
+
+  #restored({ fault, text, hasFailed }: FaultyRestore, line: number): void {
+    const words = fault === 'full-disk' ? 'the disk of a restore was full from' : 'a restore got an error at';
+    this.#meet(`${words} \`${text}\``, line, 'failed-restore');
+    this.context.note('client', `the restore reports ${hasFailed ? 'failure' : 'success'}`);
+  }
+
   #request(request: SeenRequest, line: number): void {
-    const { number, text, fault, status, isTruncated } = request;
+    const { number, text, kind, fault, status, isTruncated } = request;
     const { latest, context } = this;
     const { storesFiles } = context.header.driver;
     latest.requests.push(request);
     if (latest.disturbance || this.denying.size > 0) {
-      const outcome = storesFiles ? `${status === 0 ? '' : ': fails'}` : `: ${status}`;
+      const outcome = storesFiles || kind === 'start' ? `${status === 0 ? '' : ': fails'}` : `: ${status}`;
       context.note('store', `${number}. ${text}${outcome}${fault ? ` (${fault})` : ''}`);
     }
     if (isTruncated && latest.disturbance?.do === 'shortPages') this.#meet('listings came in short pages', line);
     if (fault === undefined || latest.hit) return;
     latest.hit = request;
-    this.#meet(`${(storesFiles ? causesInFolder : causes)[fault]} ${this.unit} ${number}, \`${text}\``, line);
+    const point =
+      kind === 'start' ? `the start of \`${text.slice(START.length)}\`` : `${this.unit} ${number}, \`${text}\``;
+    const twice = this.cause?.fault === fault && this.cause.run === this.#before ? 'for the second run in a row, ' : '';
+    this.#meet(`${twice}${(storesFiles ? causesInFolder : causes)[fault]} ${point}`, line);
   }
 
   #crash(crash: DiskCrash, line: number): void {
     this.latest.crash = crash;
-    if (crash.states === 0) this.point = undefined;
-    else this.#meet(crash.text, line);
+    if (crash.states > 0) this.#meet(crash.text, line);
+    else {
+      this.point = undefined;
+      // The disk has lost nothing, so the job was only killed.
+      if (this.cause?.fault === 'power')
+        this.cause = { ...this.cause, text: this.cause.text.replace('power lost', 'killed'), fault: 'kill' };
+    }
     this.context.note('store', crash.text);
   }
 
-  #meet(text: string, line: number): void {
+  #meet(text: string, line: number, fault?: string): void {
     const { disturbance, line: run } = this.latest;
-    this.cause = { text, line, run, fault: disturbance && faultNameOf(disturbance) };
+    this.cause = { text, line, run, fault: fault ?? (disturbance && faultNameOf(disturbance)) };
     this.point = this.#next?.point;
     this.#steps = this.#next?.steps;
   }

@@ -8,6 +8,7 @@ import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
+import { Findings, RESTORE_KIND } from './findings.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -18,7 +19,7 @@ const CERTAIN_LISTINGS = 4;
 export const safety =
   ({ intervalMs }: Backups): Checker =>
   (context) => {
-    const [runs, repository] = [context.view(Runs), context.view(Repository)];
+    const [findings, repository] = [context.view(Findings), context.view(Repository)];
     let flawedListings = 0;
     return (event) => {
       const listing = observed.listing.in(event);
@@ -30,13 +31,13 @@ export const safety =
       if (listing?.isAtRest === false) return;
       // A called job is listed in motion only while it is stuck, and its fault may hinder a restore too.
       const isLate = hasLasted && (intervalMs === undefined || flawedListings < CERTAIN_LISTINGS);
-      for (const violation of violations) runs.fail({ ...violation, ...(isLate && { isLate }) });
+      for (const violation of violations) findings.fail({ ...violation, ...(isLate && { isLate }) });
     };
   };
 
 /** SN-2: a repository that had a snapshot can still be read. */
 export const readability: Checker = (context) => {
-  const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  const [findings, repository] = [context.view(Findings), context.view(Repository)];
   let last: { readonly isAnswered: boolean; readonly error?: string | undefined } = { isAnswered: true };
   return (event, line, call) => {
     if (event.type === 'call' && event.method === 'list') last = { isAnswered: false };
@@ -44,7 +45,7 @@ export const readability: Checker = (context) => {
     if (event.type !== 'waited' || event.for !== waits.listing || repository.finished === 0) return;
     if (last.isAnswered && last.error === undefined) return;
     const message = `no backup can be restored: for ${seconds(event.ms)}, the listing ${last.isAnswered ? `failed: ${last.error}` : 'did not end'}`;
-    runs.fail({
+    findings.fail({
       property: 'SN-2',
       kind: 'repository cannot be read',
       message,
@@ -54,23 +55,37 @@ export const readability: Checker = (context) => {
   };
 };
 
+/** SP-3: a restore that reports success has given the whole backup, also after a fault. */
+export const restores: Checker = (context) => {
+  const findings = context.view(Findings);
+  return (event, line) => {
+    const { id, problem } = observed.restore.in(event) ?? {};
+    if (id !== undefined) context.checked('SP-3');
+    if (problem === undefined) return;
+    const message = `the restore of ${id} reports success, but ${problem}`;
+    findings.fail({ property: 'SP-3', kind: RESTORE_KIND, message, lines: [line] });
+  };
+};
+
 /** SN-25: success means a snapshot. */
 export const success: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  const findings = context.view(Findings);
   return (event, line) => {
     const { success: reported, hit, crash, disturbance } = runs.latest;
     if (!observed.listing.in(event)?.isAtRest || reported === undefined || hit?.fault === 'kill' || crash) return;
     if (disturbance?.do === 'breakSource' && disturbance.fault === 'empty') return;
     context.checked('SN-25');
     if (repository.hasLatest) return;
-    const message = `run ${runs.count} reports success, but has left no snapshot that can be restored; the store holds ${repository.contents}`;
-    runs.fail({ property: 'SN-25', kind: 'success without a snapshot', message, lines: [reported, line] });
+    const problem = repository.damaged?.problem;
+    const message = `run ${runs.count} reports success, but has left no snapshot that can be restored; the store holds ${repository.contents}${problem ? `: ${problem}` : ''}`;
+    findings.fail({ property: 'SN-25', kind: 'success without a snapshot', message, lines: [reported, line] });
   };
 };
 
 /** SP-10: the job changes neither its source nor the objects of others. */
 export const ownership: Checker = (context) => {
-  const runs = context.view(Runs);
+  const findings = context.view(Findings);
   let foreign = { keys: new Set<string>(), line: 0 };
   return (event, line) => {
     const [keys, request, damage] = [
@@ -81,7 +96,7 @@ export const ownership: Checker = (context) => {
     if (keys) foreign = { keys: new Set(keys), line };
     if (damage !== undefined) context.checked('SP-10');
     if (damage)
-      runs.fail({
+      findings.fail({
         property: 'SP-10',
         kind: 'source changed',
         message: `the job has changed its source: ${damage}`,
@@ -90,6 +105,6 @@ export const ownership: Checker = (context) => {
     const touched = request?.changed.find((key) => foreign.keys.has(key));
     if (request === undefined || touched === undefined) return;
     const message = `request ${request.number} ${request.kind === 'put' ? 'overwrites' : 'deletes'} ${touched}, which belongs to a neighbour`;
-    runs.fail({ property: 'SP-10', kind: "neighbour's object changed", message, lines: [foreign.line, line] });
+    findings.fail({ property: 'SP-10', kind: "neighbour's object changed", message, lines: [foreign.line, line] });
   };
 };

@@ -41,7 +41,7 @@ export class JobCommands {
       if (this.#hasWorked) throw error;
       const given = more.SNAPSHOT === undefined ? '' : ` and with SNAPSHOT="${more.SNAPSHOT}"`;
       throw new JobError(
-        `without any fault${given}, ${messageOf(error)}${this.#hints([name], more)}${this.#serviceHint(error)}`,
+        `without any fault${given}, ${messageOf(error)}${this.#hints([name], more)}${this.#hintFor(error)}`,
       );
     }
   }
@@ -69,6 +69,8 @@ export class JobCommands {
       const hints = this.#hints(['backup', name], name === 'restore' ? this.#ofRestore() : {});
       return new JobError(`after the first run, ${name} (${this.loaded.placeOf(name)}) ${what}${hints}`);
     };
+    // A job that deletes what it has just saved is set up rightly, and shows a flaw.
+    if (first === undefined && this.store.isEmptied) return;
     if (this.store.names.length === 0) throw mistake('backup', `has stored nothing in ${this.store.description}`);
     if (first === undefined) throw mistake('list', 'prints nothing');
     // A restore that gives a part of the source is set up rightly, and shows a flaw.
@@ -83,7 +85,9 @@ export class JobCommands {
     return hasDatabase(this.loaded.job) ? { SNAPSHOT: '' } : { SNAPSHOT: '', DESTINATION: '' };
   }
 
-  #serviceHint(error: unknown): string {
+  #hintFor(error: unknown): string {
+    if (this.loaded.job.source === 'file' && messageOf(error).includes('not a database'))
+      return '. For a live SQLite database, say `source: sqlite`';
     if (this.place.overlay === undefined || !OF_A_SERVICE.test(messageOf(error))) return '';
     return '. In its fence, the job reaches no service of this machine. Replace the command, as by `paths: {/usr/bin/systemctl: /bin/true}`';
   }

@@ -20,6 +20,9 @@ test.each([
   ['keep: 1\npaths: {/a: $HOME}', 5, /\$HOME is unknown/],
   ['keep: 1\npaths: {/a: $SOURCE, /b: $SOURCE}', 5, /second path/],
   ['keep: 1\nstore: folder\nhttps: true', 6, /https is for a bucket/],
+  ['keep: 1\nsource: file\nsample: a', 6, /a folder or a database/],
+  ['keep: 1\nrestores: [owners]', 5, /modes/],
+  ['keep: 1\nrestores: [modes]\nnotPromised: {modes: no}', 6, /also under restores/],
   ['keep: 1\nwriter: flock l $CHANGE', 5, /consistent: true/],
 ])('%j is one mistake, in line %i', (lines, line, words) => {
   const checked = read(lines);

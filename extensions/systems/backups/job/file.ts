@@ -15,6 +15,7 @@ import {
   described,
   either,
   flag,
+  listOf,
   mapOf,
   matching,
   number,
@@ -24,6 +25,7 @@ import {
   text,
 } from '../../../../model/util/schema.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
+import { dataSorts, optionalSorts } from '../data.ts';
 import { faultNames } from '../driver.ts';
 import { backups } from '../kind.ts';
 
@@ -43,7 +45,10 @@ export interface JobFile {
   readonly leftovers?: string;
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   readonly overlaps?: boolean;
-  readonly source?: 'folder' | 'file' | 'postgres' | 'mysql';
+  readonly source?: 'folder' | 'file' | 'postgres' | 'mysql' | 'sqlite';
+  readonly sample?: string;
+  readonly restores?: readonly (typeof optionalSorts)[number][];
+  readonly keptElsewhere?: readonly string[];
   readonly consistent?: boolean;
   readonly writer?: string;
   readonly sourceMegabytes?: number;
@@ -106,8 +111,17 @@ export const jobSchema = closed<JobFile>({
   ),
   overlaps: optional('False if the scheduler never starts a run beside another.', flag),
   source: optional(
-    'A folder when absent. For a database, the kit starts a server and sets the usual variables.',
-    oneOf(['folder', 'file', 'postgres', 'mysql']),
+    'A folder when absent. For PostgreSQL and MySQL, the kit starts a server and sets the usual variables.',
+    oneOf(['folder', 'file', 'postgres', 'mysql', 'sqlite']),
+  ),
+  sample: optional(
+    'A folder or an SQL file of your own, a copy of which one scenario adds to the source.',
+    text(4096, 1),
+  ),
+  restores: optional('What a restore gives back beside the content.', listOf(oneOf(optionalSorts))),
+  keptElsewhere: optional(
+    'Files or folders, such as a key, that you still have when the machine is lost.',
+    listOf(text(4096, 1), 100),
   ),
   consistent: optional('True if a backup has the source as it was at one instant, even while it changes.', flag),
   writer: optional('Runs the program $CHANGE as your application writes, such as under its lock.', command),
@@ -137,7 +151,10 @@ export const jobSchema = closed<JobFile>({
     between(1, 16),
   ),
   serverVersion: optional('The release of the tool, for the certificate.', text(200, 1)),
-  notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
+  notPromised: optional(
+    'Properties, faults and sorts of data that are left out, each with its reason.',
+    mapOf(text(500, 1)),
+  ),
 });
 
 const checkForm = checkOfWritten<JobFile>(jobSchema.json);
@@ -196,23 +213,42 @@ function* pathFlaws(job: JobFile): Generator<Flaw> {
     if (isOwn && seen.has(target)) yield flaw(`${target} has a second path`, 'one path for it');
     if (!isOwn && target.includes('$')) yield flaw(`${target} is unknown`, '$SOURCE, $BACKUP_DIR, scratch or a path');
     if (target === pathRoles.store && job.store !== 'folder') yield flaw('the store is a bucket', '`store: folder`');
-    if (target === pathRoles.source && (job.source ?? 'folder') !== 'folder')
-      yield flaw(`the source is no folder`, '$SOURCE only with `source: folder`');
+    if (target === pathRoles.source && !['folder', 'sqlite'].includes(job.source ?? 'folder'))
+      yield flaw(`the source is no folder`, '$SOURCE only with `source: folder` or `source: sqlite`');
     seen.add(target);
   }
 }
 
 function* flawsIn(job: JobFile): Generator<Flaw> {
-  const known = [...propertiesOf(backups).map(({ id }) => id), ...faultNames];
+  const known = [...propertiesOf(backups).map(({ id }) => id), ...faultNames, ...dataSorts];
   yield* retentionFlaws(job);
   yield* pathFlaws(job);
   for (const key of Object.keys(job.env ?? {}).filter((name) => reserved.test(name)))
     yield { pointer: '/env', key, found: `the kit sets ${key}`, expected: 'another variable' };
   for (const key of Object.keys(job.notPromised ?? {}).filter((name) => !known.includes(name)))
-    yield { pointer: '/notPromised', key, found: 'no such property or fault', expected: `one of ${known.join(', ')}` };
+    yield {
+      pointer: '/notPromised',
+      key,
+      found: 'no such property or fault, and no sort of data',
+      expected: `one of ${known.join(', ')}`,
+    };
   for (const key of job.store === 'folder' ? bucketKeys.filter((name) => job[name] !== undefined) : [])
     yield { pointer: '', key, found: `${key} is for a bucket`, expected: 'it only without `store: folder`' };
-  if (job.writer !== undefined && (hasDatabase(job) || !job.consistent))
+  if (job.sample !== undefined && job.source === 'file')
+    yield {
+      pointer: '',
+      key: 'sample',
+      found: 'sample has no use',
+      expected: 'it with a folder or a database as the source',
+    };
+  for (const sort of (job.restores ?? []).filter((each) => job.notPromised?.[each] !== undefined))
+    yield {
+      pointer: '/notPromised',
+      key: sort,
+      found: `${sort} is also under restores`,
+      expected: 'only one of the two',
+    };
+  if (job.writer !== undefined && (hasDatabase(job) || job.source === 'sqlite' || !job.consistent))
     yield {
       pointer: '',
       key: 'writer',

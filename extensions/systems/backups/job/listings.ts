@@ -10,8 +10,8 @@ import type { JobCommands } from './commands.ts';
 import { JobError } from './errors.ts';
 import type { Workplace } from './fence/workplace.ts';
 import { type Restored, Restores } from './restores.ts';
-import type { JobSource, Variables } from './sources/source.ts';
-import type { JobStore } from './stores/store.ts';
+import type { Comparison, JobSource, Variables } from './sources/source.ts';
+import type { JobStore, Launch } from './stores/store.ts';
 
 const MOST_SNAPSHOTS = 1000;
 
@@ -47,6 +47,29 @@ export class Listings {
     this.#restores.repeatOne();
     this.#last = undefined;
   };
+
+  /** Whether each backup of an earlier listing that could be restored still can. */
+  async stillRestore(before: readonly ComparedSnapshot[]): Promise<boolean> {
+    const after = await this.list().catch(() => []);
+    return before.every(({ id, restorable }) => !restorable || after.some((each) => each.id === id && each.restorable));
+  }
+
+  /** Has the next listing restore all snapshots. */
+  forget(): void {
+    this.#restores.repeatAll();
+    this.#last = undefined;
+  }
+
+  /**
+   * Restores a backup once more, and remembers nothing of that. Rejects as the restore does.
+   * @param launch gets a function that runs the command with some words before it.
+   */
+  restoreBy(id: string, launch: (command: Launch<unknown>) => Promise<unknown>): Promise<Comparison> {
+    return this.source.restoreWith((place) => {
+      const variables = { ...this.#withoutCache(), ...place, SNAPSHOT: id };
+      return launch((words) => this.commands.run('restore', variables, words));
+    });
+  }
 
   async #listIfChanged(): Promise<readonly ComparedSnapshot[]> {
     this.deleted = [];
@@ -108,9 +131,8 @@ export class Listings {
   async #restore(id: string): Promise<Restored> {
     let prefixes: readonly string[] = [];
     try {
-      const result = await this.source.restoreWith(async (place) => {
-        const variables = { ...this.#withoutCache(), ...place, SNAPSHOT: id };
-        prefixes = await this.store.watchReads((words) => this.commands.run('restore', variables, words));
+      const result = await this.restoreBy(id, async (command) => {
+        prefixes = await this.store.watchReads(command);
       });
       return { result, prefixes };
     } catch (error) {

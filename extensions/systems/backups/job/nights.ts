@@ -3,10 +3,15 @@
  * days and writes a new version of the data to be saved, and the second runs the job's `backup` command.
  */
 
+import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SourceFault } from '../driver.ts';
+import type { Interceptor, SourceFault } from '../driver.ts';
+import { START } from '../steps.ts';
+import { type Call, CallGate } from './calls/gate.ts';
 import { DAY_MS, type JobClock } from './clock.ts';
 import type { JobCommands } from './commands.ts';
+import { entryAt } from './fence/layout.ts';
+import type { Workplace } from './fence/workplace.ts';
 import type { JobShell } from './shell.ts';
 import type { JobSource } from './sources/source.ts';
 import type { JobStore } from './stores/store.ts';
@@ -18,6 +23,7 @@ export interface Surroundings {
   readonly clock: JobClock;
   readonly source: JobSource;
   readonly store: JobStore;
+  readonly place: Workplace;
 }
 
 /** The driver's `renewSource` and `backup`. */
@@ -25,6 +31,8 @@ export class Nights {
   #underWay = 0;
   #fault: SourceFault | undefined;
   #lastRequestMs = 0;
+  #ofPrograms: Interceptor | undefined;
+  #programsGate: CallGate | undefined;
 
   constructor(private readonly its: Surroundings) {
     its.store.onRequest = () => {
@@ -43,6 +51,10 @@ export class Nights {
     return clock.day;
   };
 
+  readonly interceptPrograms = (interceptor?: Interceptor): void => {
+    this.#ofPrograms = interceptor;
+  };
+
   readonly backup = async (): Promise<void> => {
     const { clock, commands, shell, source, store } = this.its;
     commands.runs += 1;
@@ -54,15 +66,32 @@ export class Nights {
     }
     this.#underWay += 1;
     try {
-      const ofSource = source.wordsForRun();
-      // A command can have only one gate, and a source that changes needs its own.
-      const hasOwnGate = this.#fault === 'changing' && ofSource.length > 0;
-      await store.backUp((ofStore) => commands.run('backup', {}, hasOwnGate ? ofSource : [...ofSource, ...ofStore]));
+      const own = [...source.wordsForRun(), ...this.#wordsForPrograms()];
+      // A command can have only one gate. A source that changes needs its own, and so do the starts of programs.
+      const hasOwnGate = (this.#fault === 'changing' || this.#ofPrograms !== undefined) && own.length > 0;
+      await store.backUp((ofStore) => commands.run('backup', {}, hasOwnGate ? own : [...own, ...ofStore]));
     } finally {
       this.#underWay -= 1;
       await source.endRun();
     }
   };
+
+  #wordsForPrograms(): readonly string[] {
+    if (this.#ofPrograms === undefined) return [];
+    this.#programsGate ??= new CallGate(this.its.place, 'programs', { calls: ['execve'] }, (call) =>
+      this.#beforeStart(call),
+    );
+    return this.#programsGate.words;
+  }
+
+  async #beforeStart(call: Call): Promise<undefined> {
+    const { path } = call.pathOf(0, undefined, 'kept');
+    // A search of the PATH tries each of its folders.
+    if (entryAt(this.its.place.outside(path)) === undefined) return;
+    this.#lastRequestMs = Date.now();
+    const serve = async () => ({ status: 0, changed: [] });
+    await this.#ofPrograms?.({ text: `${START}${basename(path)}`, kind: 'start', serve });
+  }
 
   /** Where the names of backups come from the real clock, each run gets a second of its own. */
   async #nextSecond(): Promise<void> {

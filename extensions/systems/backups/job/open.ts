@@ -8,18 +8,24 @@ import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
 import { Processes } from '../../../host/processes/processes.ts';
 import type { OpenSystem } from '../../scenarios/driver.ts';
+import { propertiesOf } from '../../scenarios/kind.ts';
 import { type Backups, faultNames, type RetentionPromise } from '../driver.ts';
+import { backups } from '../kind.ts';
 import { Retention } from '../retention.ts';
 import { JobClock } from './clock.ts';
 import { JobCommands } from './commands.ts';
 import { JobError } from './errors.ts';
+import { FailingRestores } from './failingRestores.ts';
 import { Workplace } from './fence/workplace.ts';
 import { hasDatabase, type JobFile, jobFile, type LoadedJob } from './file.ts';
 import { Listings } from './listings.ts';
+import { loseMachine } from './lostMachine.ts';
 import { Nights } from './nights.ts';
 import { JobShell } from './shell.ts';
 import { DatabaseSource } from './sources/database.ts';
 import { FileSource } from './sources/files.ts';
+import type { JobSource } from './sources/source.ts';
+import { SqliteSource } from './sources/sqlite.ts';
 import { BucketStore } from './stores/bucketStore.ts';
 import { FolderStore } from './stores/folderStore.ts';
 import { installTimePrograms } from './timePrograms.ts';
@@ -55,23 +61,37 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
   place.warnings.forEach(warn);
   if (clock.isMoved) await installTimePrograms(place, job.store === 'folder');
   const shell = new JobShell(loaded, processes, place, clock);
-  const without = { ...(whyUnmoved && { clock: whyUnmoved }), ...(await limitsOf(loaded, place, shell)) };
+  const noGate = await shell.gateObstacle();
+  const without = { ...(whyUnmoved && { clock: whyUnmoved }), ...(await limitsOf(loaded, place, shell, noGate)) };
   const store = await (job.store === 'folder'
     ? FolderStore.start(place, clock)
     : BucketStore.start(job, place, processes, clock));
-  const source = hasDatabase(job)
-    ? await DatabaseSource.start(job, place, processes)
-    : new FileSource(job, place, shell);
+  const source = await openSource(loaded, place, shell, processes);
   shell.set({ ...store.variables, ...source.variables });
   const commands = new JobCommands(loaded, shell, place, store);
-  const nights = new Nights({ commands, shell, clock, source, store });
+  const surroundings = { commands, shell, clock, source, store, place };
+  const nights = new Nights(surroundings);
   const listings = new Listings(commands, source, store, place);
   await nights.renewSource(0);
   await commands.run('setup');
   return {
     ...promisesOf(job, place, { ...without, ...store.without }),
     ...store.members,
-    faults: [...store.faults, ...source.faults, 'full-tmp', 'late-restore'],
+    faults: [
+      ...store.faults,
+      ...source.faults,
+      'full-tmp',
+      'late-restore',
+      'failed-restore',
+      'lost-machine',
+      'varied-data',
+    ],
+    source: job.source ?? 'folder',
+    ...(job.sample !== undefined && { hasSample: true }),
+    ...(job.source !== 'file' && { changeData: (changes) => source.change(changes) }),
+    ...(noGate === undefined && { interceptPrograms: nights.interceptPrograms }),
+    restoreThrough: new FailingRestores(surroundings, listings, noGate === undefined).restore,
+    loseMachine: () => loseMachine(job, surroundings, listings),
     firstDay: clock.firstDay,
     renewSource: nights.renewSource,
     backup: nights.backup,
@@ -90,6 +110,18 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
   };
 }
 
+async function openSource(
+  loaded: LoadedJob,
+  place: Workplace,
+  shell: JobShell,
+  processes: Processes,
+): Promise<JobSource> {
+  if (hasDatabase(loaded.job)) return await DatabaseSource.start(loaded, place, processes);
+  return loaded.job.source === 'sqlite'
+    ? new SqliteSource(loaded, place, processes)
+    : new FileSource(loaded, place, shell);
+}
+
 async function clockProblem({ clock }: JobFile, processes: Processes): Promise<string | undefined> {
   if (clock === 'real') return 'the file says `clock: real`';
   return processes.run('date', ['-d', '1 day ago']).then(
@@ -102,18 +134,23 @@ async function clockProblem({ clock }: JobFile, processes: Processes): Promise<s
  * What the job file or the machine keeps from being tried, with the reasons.
  * @throws JobError if the machine cannot watch a folder.
  */
-async function limitsOf({ job, placeOf }: LoadedJob, place: Workplace, shell: JobShell): Promise<Reasons> {
+async function limitsOf(
+  { job, placeOf }: LoadedJob,
+  place: Workplace,
+  shell: JobShell,
+  noGate: string | undefined,
+): Promise<Reasons> {
   const changesFiles = job.consistent === true && !hasDatabase(job);
-  const noGate = job.store === 'folder' || changesFiles ? await shell.gateObstacle() : undefined;
   if (noGate && job.store === 'folder')
     throw new JobError(`\`store: folder\` (${placeOf('store')}) cannot be had: ${noGate}`);
   const canRestrict = hasDatabase(job) || (await shell.canRestrict());
   return {
     ...(place.fenceProblem && { fence: place.fenceProblem }),
-    ...(place.overlayProblem && { 'full-tmp': place.overlayProblem }),
+    ...(place.overlayProblem && { 'full-tmp': place.overlayProblem, 'lost-machine': place.overlayProblem }),
     ...(!job.leftovers && { leftovers: 'add the command `leftovers`' }),
     ...(!job.consistent && { changing: 'if the job promises a consistent copy, say `consistent: true`' }),
-    ...(noGate && { changing: noGate }),
+    ...(noGate && changesFiles && { changing: noGate }),
+    ...(noGate && { programs: noGate }),
     ...(!canRestrict && { unreadable: 'root reads every file, and setpriv does not work here' }),
   };
 }
@@ -138,10 +175,8 @@ function usualJobs({ overlay, sockets }: Workplace): number {
 
 function promisesOf(job: JobFile, place: Workplace, without: Reasons) {
   const { overlaps = true, settleSeconds = 30, sweepSeconds, jobs = usualJobs(place) } = job;
-  const declared = (areFaults: boolean) =>
-    Object.fromEntries(
-      Object.entries(job.notPromised ?? {}).filter(([name]) => faultNames.some((each) => each === name) === areFaults),
-    );
+  const declared = (names: readonly string[]) =>
+    Object.fromEntries(Object.entries(job.notPromised ?? {}).filter(([name]) => names.includes(name)));
   return {
     ...retentionOf(job),
     overlaps,
@@ -149,7 +184,7 @@ function promisesOf(job: JobFile, place: Workplace, without: Reasons) {
     settleMs: 1000 * settleSeconds,
     ...(sweepSeconds && { sweepMs: 1000 * sweepSeconds }),
     ...(job.serverVersion && { serverVersion: job.serverVersion }),
-    notPromised: declared(false),
-    without: { ...without, ...declared(true) },
+    notPromised: declared(propertiesOf(backups).map(({ id }) => id)),
+    without: { ...without, ...declared(faultNames) },
   };
 }

@@ -34,6 +34,11 @@ export class Restores {
     return this.#good.has(id);
   }
 
+  /** Has all snapshots restored again. */
+  repeatAll(): void {
+    this.#good.clear();
+  }
+
   /** Has the snapshot restored again that has waited longest. */
   repeatOne(): void {
     const [longest = ''] = this.#good.keys();

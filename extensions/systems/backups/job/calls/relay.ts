@@ -43,6 +43,7 @@ const numbers = {
   splice: [275, 76],
   io_uring_setup: [425, 425],
   ioctl: [16, 29],
+  execve: [59, 221],
   clone: [56, 220],
   prctl: [157, 167],
   seccomp: [317, 277],

@@ -79,7 +79,7 @@ export class Fence {
     const problems: string[] = [];
     // A user namespace also takes root's power over the machine from the job. Root can do without one.
     for (const hasOwnUsers of [true, false]) {
-      const holder = startHolder(hasOwnUsers);
+      const holder = startHolder([...(hasOwnUsers ? ['--user'] : []), '--net', '--uts', '--ipc']);
       try {
         await nextMessage(holder);
         if (hasOwnUsers) mapUsers(holder);
@@ -92,6 +92,13 @@ export class Fence {
       }
     }
     return `no network namespace: ${problems[0]}`;
+  }
+
+  /** Another fence in the same network, which begins with the machine's mounts again. It ends with the scope. */
+  async another(): Promise<Fence> {
+    const holder = startHolder(['--uts', '--ipc'], this.#wordsToEnter([]));
+    await nextMessage(holder);
+    return new Fence(holder, this.hasOwnUsers);
   }
 
   /** Creates the namespace of processes, in which all later scripts of the kit run. */
@@ -171,9 +178,10 @@ export class Fence {
   }
 }
 
-function startHolder(hasOwnUsers: boolean): ChildProcess {
-  const namespaces = [...(hasOwnUsers ? ['--user'] : []), '--net', '--uts', '--ipc', '--mount'];
-  const holder = spawn('unshare', [...namespaces, '--propagation=unchanged', process.execPath, '-e', HOLDER], {
+/** @param before the words that enter the namespaces which the holder shares with another. */
+function startHolder(namespaces: readonly string[], before: readonly string[] = []): ChildProcess {
+  const [program = '', ...words] = [...before, 'unshare', ...namespaces, '--mount', '--propagation=unchanged'];
+  const holder = spawn(program, [...words, process.execPath, '-e', HOLDER], {
     env: { PATH: process.env.PATH },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,

@@ -56,7 +56,13 @@ export class Overlay {
   /** False where the machine allows no new `/proc`, without which programs could not find their own processes. */
   readonly hasOwnProcesses: boolean;
 
-  private constructor(private readonly fence: Fence) {
+  /** The scripts by which the kit has changed the view since it was built. */
+  readonly #furnishings: string[] = [];
+
+  private constructor(
+    private readonly fence: Fence,
+    private readonly plan: OverlayPlan,
+  ) {
     // The kit finds itself only in the machine's `/proc`.
     this.hasOwnProcesses = !existsSync(this.outside('/proc/self'));
   }
@@ -80,7 +86,20 @@ export class Overlay {
         `umount -l ${OLD_ROOT}; rmdir ${OLD_ROOT}`,
       ].join('\n'),
     );
-    return new Overlay(fence);
+    return new Overlay(fence, plan);
+  }
+
+  /** A view like this one in another fence, with all that the kit has put into it, and nothing that the job has written. */
+  async rebuiltIn(fence: Fence): Promise<Overlay> {
+    const overlay = await Overlay.build(fence, this.plan);
+    await overlay.furnish(this.#furnishings.join('\n'));
+    return overlay;
+  }
+
+  /** Changes the view by a script of the kit. */
+  furnish(script: string): Promise<void> {
+    this.#furnishings.push(script);
+    return this.fence.administer(script);
   }
 
   /** The words that go before a command, so that it runs in the fence and has this view. */
@@ -98,26 +117,26 @@ export class Overlay {
     const folder = command('mkdir', '-p', to);
     const file = `${command('mkdir', '-p', dirname(to))}; ${command('test', '-e', to)} || ${command('touch', to)}`;
     const place = `if ${command('test', '-d', from)}; then ${folder}; else ${file}; fi`;
-    return this.fence.administer(`${place}\n${command('mount', '--bind', from, to)}`);
+    return this.furnish(`${place}\n${command('mount', '--bind', from, to)}`);
   }
 
   /** Undoes `attach` for a hidden folder, and leaves that empty or removes it. */
   detach(path: string, leaving: 'empty' | 'nothing'): Promise<void> {
     const removal = leaving === 'nothing' ? command('rm', '-rf', path) : '';
-    return this.fence.administer(`${command('umount', '-l', path)}\n${removal}`);
+    return this.furnish(`${command('umount', '-l', path)}\n${removal}`);
   }
 
   /** Makes symbolic links with one target. A place at which none can be made is skipped. */
   link(target: string, places: readonly string[]): Promise<void> {
     const linkAt = (place: string): string =>
       `${command('mkdir', '-p', dirname(place))} && ${command('ln', '-sfn', target, place)} || :`;
-    return this.fence.administer(places.map(linkAt).join('\n'));
+    return this.furnish(places.map(linkAt).join('\n'));
   }
 
   /** Puts copies of files in the places of others. A file that cannot be replaced stays. */
   replace(files: readonly { readonly path: string; readonly by: string }[]): Promise<void> {
     const copies = files.map(({ path, by }) => `${command('cp', '--remove-destination', by, path)} || :`);
-    return this.fence.administer(copies.join('\n'));
+    return this.furnish(copies.join('\n'));
   }
 
   /** Leaves so many bytes for all that the job writes outside the shared folder. Without a number, there is room again. */

@@ -4,7 +4,7 @@
  * otherwise the user gets a warning.
  */
 
-import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';
 import { listen } from '../../../../../adapters/loopback.ts';
@@ -14,6 +14,7 @@ import { Scope } from '../../../../host/processes/scope.ts';
 import { JobError } from '../errors.ts';
 import { hasDatabase, type LoadedJob, pathRoles } from '../file.ts';
 import { FENCE_REMEDY, Fence } from './fence.ts';
+import { command } from './kernelFolders.ts';
 import { entryAt } from './layout.ts';
 import { mirror } from './mirror.ts';
 import { Overlay } from './overlay.ts';
@@ -100,6 +101,39 @@ export class Workplace {
     return this.fence?.listen(server, port) ?? listen(server, port);
   }
 
+  /** Gives the job a file that only it can read, also on a new machine. It needs an overlay. */
+  async provide(path: string, content: string): Promise<void> {
+    const original = join(this.folder('provided'), basename(path));
+    writeFileSync(original, content, { mode: 0o600 });
+    await this.overlay?.furnish(command('cp', original, path));
+  }
+
+  /**
+   * Moves all later commands to a machine that has nothing that the job has written outside its store.
+   * @param kept paths of the job file that are copied from the old machine.
+   * @throws JobError if one of them does not exist.
+   */
+  async replaceMachine(kept: readonly string[]): Promise<void> {
+    const { fence, overlay } = this;
+    if (fence === undefined || overlay === undefined)
+      throw new JobError(`a new machine needs an overlay (${this.overlayProblem})`);
+    const copies = kept.map((given, nth) => ({
+      given,
+      path: this.#resolved(given),
+      copy: join(this.folder('kept'), `${nth}`),
+    }));
+    for (const { given, path, copy } of copies)
+      await fence.administer(command('cp', '-aT', path, copy)).catch((error: unknown) => {
+        throw new JobError(
+          `keptElsewhere (${this.loaded.placeOf('keptElsewhere')}) names ${given}: ${messageOf(error)}`,
+        );
+      });
+    this.fence = await fence.another();
+    this.overlay = await overlay.rebuiltIn(this.fence);
+    for (const { path, copy } of copies)
+      await this.fence.administer(`${command('mkdir', '-p', dirname(path))}; ${command('cp', '-RTp', copy, path)}`);
+  }
+
   /** The path at which the job file wants the source or the store, if it names one. */
   fixedPathOf(role: string): string | undefined {
     return this.#paths().find(({ target }) => target === role)?.path;
@@ -107,9 +141,13 @@ export class Workplace {
 
   #paths(): readonly { readonly path: string; readonly target: string }[] {
     return Object.entries(this.loaded.job.paths ?? {}).map(([path, target]) => ({
-      path: withoutLinks(resolve(this.cwd, path.replace(/^(~|\$HOME)(?=\/)/, this.home))),
+      path: this.#resolved(path),
       target,
     }));
+  }
+
+  #resolved(path: string): string {
+    return withoutLinks(resolve(this.cwd, path.replace(/^(~|\$HOME)(?=\/)/, this.home)));
   }
 
   async #buildFence(): Promise<void> {
@@ -122,7 +160,7 @@ export class Workplace {
       return;
     }
     this.fence = fence;
-    const source = this.fixedPathOf(pathRoles.source);
+    const source = this.loaded.job.source === 'sqlite' ? undefined : this.fixedPathOf(pathRoles.source);
     try {
       this.overlay = await Overlay.build(fence, {
         workshop: realpathSync(this.processes.folder('overlay')),
@@ -168,7 +206,7 @@ export class Workplace {
     for (const [nth, { path, target }] of this.#paths().entries()) {
       if (target === pathRoles.source || target === pathRoles.store) continue;
       const from = target === pathRoles.scratch ? join(this.tmp, `../fixed-${nth}`) : resolve(this.cwd, target);
-      if (target === pathRoles.scratch) mkdirSync(overlay.outside(from));
+      if (target === pathRoles.scratch) await overlay.furnish(command('mkdir', from));
       else if (!existsSync(from))
         throw new JobError(`paths (${this.loaded.placeOf('paths')}) names ${target}, but there is no ${from}`);
       await overlay.attach(from, path);

@@ -1,7 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
-import { allowsFence, jobOf, opened } from '../../../testing/jobFiles.ts';
+import { allowsFence, archiveJob, jobOf, opened, outcomeOf } from '../../../testing/jobFiles.ts';
+import { fixedChanges } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
 import { serverProgram } from './databaseServer.ts';
 
@@ -23,6 +25,9 @@ const servers = [
     dump: 'PGHOST= pg_dump -U backup shop',
     careless: 'pg_dump -t accounts; pg_dump -t orders',
     load: 'psql -q',
+    whole: 'pg_dump',
+    poor: "pg_dump -t 'tabletproof*' -t '*_text' -t '*_data' -t '*_values' -t watched",
+    lost: ['empty-tables', 'sequences', 'views', 'routines', 'schemas', 'the table own is missing'],
   },
   {
     source: 'mysql',
@@ -31,6 +36,9 @@ const servers = [
     dump: 'mysqldump -h localhost --single-transaction --databases shop',
     careless: 'mysqldump --skip-lock-tables shop',
     load: 'mysql shop',
+    whole: 'mysqldump --routines shop',
+    poor: 'mysqldump --skip-triggers --default-character-set=utf8 --ignore-table=shop.own shop',
+    lost: ['four-byte-text', 'triggers', 'routines', 'the table own is missing'],
   },
 ];
 
@@ -64,6 +72,65 @@ for (const { source, program, env, dump, careless, load } of servers)
       });
     },
   );
+
+for (const { source, program, env, whole, poor, load, lost } of servers)
+  test.runIf(hasFence && isInstalled(program))(
+    `a dump of ${source} must have all sorts of data, and the sample`,
+    { tags: 'long' },
+    async () => {
+      const sample = join(tempFolder(), 'own.sql');
+      writeFileSync(
+        sample,
+        "CREATE TABLE own (name text); INSERT INTO own VALUES ('a'); CREATE TABLE orders (id integer);",
+      );
+      const backup = `if [ $RUN = 1 ]; then ${whole}; else ${poor}; fi >$BACKUP_DIR/$RUN`;
+      const restore = `${load} <$BACKUP_DIR/$SNAPSHOT`;
+      const job = await opened(
+        jobOf({ source, store: 'folder', keep: 2, env, sample, backup, list: 'ls $BACKUP_DIR', restore }),
+      );
+      job.changeData?.([...fixedChanges(source).flat(), { is: 'sample' }]);
+      for (const _ of [whole, poor]) {
+        await job.renewSource?.(1);
+        await job.backup?.();
+      }
+      const [first, second] = await job.list();
+      expect(first).toEqual({
+        id: '1',
+        restorable: true,
+        version: 1,
+        ...(source === 'mysql' && { notRestored: ['databases'] }),
+      });
+      for (const words of lost)
+        expect(second).toMatchObject({ isIncomplete: true, problem: expect.stringContaining(words) });
+    },
+  );
+
+describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { tags: 'long' }, () => {
+  const keysWith = (save: string) => ({
+    ...archiveJob(save),
+    source: 'sqlite',
+    restore: 'cp $BACKUP_DIR/$SNAPSHOT $DESTINATION',
+  });
+  const sound = keysWith('sqlite3 -readonly $SOURCE ".backup .new"');
+  const withLog = {
+    ...keysWith('tar -cf .new -C $(dirname $SOURCE) app.db app.db-wal || :'),
+    restore: 'mkdir $DESTINATION; tar -xmf $BACKUP_DIR/$SNAPSHOT -C $DESTINATION',
+  };
+
+  test.each([
+    ['as people have it', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
+    ['the source is missing', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
+    ['the source changes', { ...sound, consistent: true }, /^conforms$/],
+    ['a rotation', withLog, /^conforms$/],
+    ['the source changes', { ...withLog, consistent: true }, /^the source changes during the run; /],
+    ['a rotation', keysWith('cp $SOURCE .new'), /latest rows are in the write-ahead log/],
+    ['the source is missing', keysWith('sqlite3 $SOURCE ".backup .new"'), /no backup can be restored.*-readonly/],
+    ['as people have it', keysWith('sqlite3 $SOURCE ".dump accounts orders" | sqlite3 .new'), /some_view is missing/],
+    ['a rotation', { ...sound, source: 'file' }, /say `source: sqlite`/],
+  ])('in "%s" (%#)', async (scenario, keys, outcome) => {
+    expect(await outcomeOf(keys, scenario)).toMatch(outcome);
+  });
+});
 
 describe('a server that is not installed', () => {
   test('gets a message that says what to install', () => {

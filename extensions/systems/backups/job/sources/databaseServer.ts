@@ -11,7 +11,9 @@ import type { Processes } from '../../../../host/processes/processes.ts';
 import type { SqlClient } from '../../../clients/sql.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
+import type { Dialect, Query } from './dialect.ts';
 import type { Variables } from './source.ts';
+import type { Database } from './tables.ts';
 
 /** The names under which a job finds its database. */
 export interface Login {
@@ -20,11 +22,8 @@ export interface Login {
   readonly password: string;
 }
 
-/** Runs a statement, and gives the rows that it selects. */
-export type Query = (statement: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
-
 /** A running server. */
-export interface DatabaseServer {
+export interface DatabaseServer extends Database {
   readonly port: number;
   /** The Unix socket on which the server itself listens. The job reaches it only through the kit's proxy. */
   readonly socket: string;
@@ -32,14 +31,9 @@ export interface DatabaseServer {
   readonly usualSockets: readonly string[];
   /** The variables that client programs and container images read. */
   readonly variables: Variables;
-  /** The type of a column for long texts. */
-  readonly textType: string;
-  /** Runs statements in the job's database. No connection stays, since a restore may drop that database. */
-  use<Result>(work: (query: Query) => Promise<Result>): Promise<Result>;
-  /** Leaves the job's database there, but without tables. */
+  readonly dialect: Dialect;
+  /** Leaves the job's database there, but empty. */
   clear(): Promise<void>;
-  /** One statement that appends a text to the column `tag` of two tables. */
-  appending(text: string, tables: readonly [string, string]): string;
 }
 
 /** Starts a server with the variables that the job file sets. */
@@ -80,6 +74,19 @@ export class ServerHost {
     return this.processes.run(program, words, { env: this.#environment });
   }
 
+  /** Runs a client program in the fence, with a file as its input. */
+  async feed(file: string, variables: Variables, ...command: readonly string[]): Promise<void> {
+    const [program = '', ...words] = [
+      ...this.place.enter,
+      '/bin/sh',
+      '-c',
+      'exec "$@" <"$0" >/dev/null',
+      file,
+      ...command,
+    ];
+    await this.processes.run(program, words, { env: variables });
+  }
+
   /** Creates the folder `data` by a program. That takes seconds, so later servers of this process get a copy of its result. */
   async install(program: string, ...options: readonly string[]): Promise<void> {
     const data = join(this.folder, 'data');
@@ -117,7 +124,7 @@ export function serverProgram(programs: readonly string[], folders: readonly str
       // The next name may be installed.
     }
   }
-  throw new JobError(`${programs.join(' or ')} is not on the PATH. Install the server: ${advice}`);
+  throw new JobError(`${programs.join(' or ')} is not on the PATH. Install it: ${advice}`);
 }
 
 /** The folders `bin` of the releases that are installed side by side in a folder, the newest first. */

@@ -3,19 +3,23 @@
  * As faults, it makes that data unreadable, missing or empty, or changes it while the job reads it.
  */
 
-import { chmodSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { quote } from 'shell-quote';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import { within } from '../../../history/run.ts';
+import type { Change, DataSort } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
 import { type Call, CallGate } from '../calls/gate.ts';
 import { openedBy, openingCalls, readingCalls } from '../calls/operations.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
-import { type JobFile, pathRoles } from '../file.ts';
+import { type LoadedJob, pathRoles } from '../file.ts';
 import type { JobShell } from '../shell.ts';
+import { comparisonWith, excusedSorts } from './differences.ts';
+import { sampleTree } from './sample.ts';
 import { type Comparison, type JobSource, type Variables, WRITER_PATIENCE_MS } from './source.ts';
+import { VariedFiles, writeInPlace } from './variedFiles.ts';
 import { type Files, filesIn, names, Versions } from './versions.ts';
 
 /** Writes each version as files, and compares the files that a restore gives. */
@@ -24,6 +28,8 @@ export class FileSource implements JobSource {
   readonly faults: readonly SourceFault[];
   hasFaultStruck = false;
   readonly #versions: Versions;
+  readonly #varied: VariedFiles;
+  readonly #excused: readonly DataSort[];
   /** Where the kit keeps the source, and where the job finds it. */
   readonly #path: string;
   readonly #shownPath: string;
@@ -34,17 +40,32 @@ export class FileSource implements JobSource {
   #firstRead: string | undefined;
   #change: Promise<unknown> | undefined;
 
+  /** @throws JobError if the sample cannot be used. */
   constructor(
-    job: JobFile,
+    loaded: LoadedJob,
     private readonly place: Workplace,
     private readonly shell: JobShell,
   ) {
-    this.#versions = new Versions(job);
+    this.#versions = new Versions(loaded.job);
+    this.#varied = new VariedFiles(sampleTree(loaded));
+    this.#excused = excusedSorts(loaded.job);
     this.#path = join(place.folder('data'), 'source');
     this.#shownPath = place.fixedPathOf(pathRoles.source) ?? this.#path;
     this.variables = { SOURCE: this.#shownPath };
     // A failed mount leaves a folder empty, but a file missing.
     this.faults = ['unreadable', 'missing', ...(this.#versions.isFile ? [] : ['empty' as const]), 'changing'];
+  }
+
+  change(changes: readonly Change[]): void {
+    if (!this.#versions.isFile) this.#varied.change(changes);
+  }
+
+  /** The files are overwritten first, so that a hard link to them keeps nothing. */
+  async lose(): Promise<void> {
+    for (const name of filesIn(this.#path).keys())
+      writeInPlace(join(this.#path, name), Buffer.from('lost'), new Date());
+    rmSync(this.#path, { recursive: true, force: true });
+    if (!this.#versions.isFile) mkdirSync(this.#path);
   }
 
   async write(version: number, now: Date, fault?: SourceFault): Promise<void> {
@@ -53,6 +74,7 @@ export class FileSource implements JobSource {
     this.hasFaultStruck = fault !== 'changing';
     if (fault === 'missing' || fault === 'empty') return this.#takeAway(fault);
     writeChanged(this.#path, this.#versions.add(version), now);
+    this.#varied.write(this.#path, version, now);
     if (fault === 'unreadable') chmodSync(join(this.#path, this.#versions.isFile ? '' : names.data), 0);
     if (this.#shownPath === this.#path || this.#isAttached) return;
     await this.place.overlay?.attach(this.#path, this.#shownPath);
@@ -79,7 +101,8 @@ export class FileSource implements JobSource {
   }
 
   async damage(): Promise<string | undefined> {
-    return this.#fault ? undefined : this.#versions.firstDifference(filesIn(this.#path));
+    if (this.#fault) return undefined;
+    return this.#versions.firstDifference(filesIn(this.#path)) ?? this.#varied.differences(this.#path)[0]?.text;
   }
 
   async restoreWith(restore: (variables: Variables) => Promise<unknown>): Promise<Comparison> {
@@ -87,7 +110,11 @@ export class FileSource implements JobSource {
     rmSync(destination, { recursive: true, force: true });
     if (!this.#versions.isFile) mkdirSync(destination);
     await restore({ DESTINATION: destination });
-    return this.#versions.compare(filesIn(destination));
+    const found = filesIn(destination);
+    const plain = this.#versions.compare(found);
+    if (!plain.restorable || plain.version === undefined) return plain;
+    const root = join(destination, this.#versions.rootIn(found) ?? '');
+    return comparisonWith(plain.version, this.#varied.differences(root, plain.version), this.#excused);
   }
 
   /** A source at a fixed path is a mount, and a job may ask whether it is there. So that mount really goes. */
@@ -132,14 +159,6 @@ export class FileSource implements JobSource {
   }
 }
 
-/** Times change with the content, since tools look at those first. */
 function writeChanged(root: string, files: Files, now: Date): void {
-  for (const [name, content] of files) {
-    const file = join(root, name);
-    if (filesIn(file).get('')?.equals(content)) continue;
-    mkdirSync(dirname(file), { recursive: true });
-    rmSync(file, { force: true });
-    writeFileSync(file, content);
-    utimesSync(file, now, now);
-  }
+  for (const [name, content] of files) writeInPlace(join(root, name), content, now);
 }

@@ -3,7 +3,7 @@
  * the `.my.cnf` with which to log in.
  */
 
-import { realpathSync, writeFileSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { retry } from '../../../../host/processes/attempts.ts';
 import { mysqlClient } from '../../../clients/mysql.ts';
@@ -16,6 +16,7 @@ import {
   USUAL_PASSWORD,
   withClient,
 } from './databaseServer.ts';
+import { mysqlDialect, SECOND_DATABASE } from './dialect.ts';
 import type { Variables } from './source.ts';
 
 const PORT = 3306;
@@ -74,7 +75,8 @@ export const startMysql: StartServer = async (host, given) => {
   };
   const { escape: literal, escapeId } = await import('mysql2/promise');
   const socket = join(host.folder, 'mysqld.sock');
-  const clientWith = (password: string) => mysqlClient({ nodes: [SERVER], addresses: { [SERVER]: socket }, password });
+  const clientWith = (password: string, user = 'root') =>
+    mysqlClient({ nodes: [SERVER], addresses: { [SERVER]: socket }, user, password });
   host.start(...(await install(host)), `--socket=${socket}`);
   await withClient(clientWith(''), async (query) => {
     await retry(() => query('SELECT 1'));
@@ -84,22 +86,27 @@ export const startMysql: StartServer = async (host, given) => {
     await query(`ALTER USER root@localhost IDENTIFIED BY ${literal(login.password)}`);
   });
   const options = `[client]\nuser=${login.user}\npassword=${JSON.stringify(login.password)}\nsocket=${USUAL_SOCKET}\n`;
-  writeFileSync(host.place.outside(join(host.place.home, '.my.cnf')), options, { mode: 0o600 });
+  await host.place.provide(join(host.place.home, '.my.cnf'), options);
   const database = escapeId(login.database, true);
   return {
     port: PORT,
     socket,
     usualSockets: [USUAL_SOCKET, '/tmp/mysql.sock'],
     variables: variablesFor(login),
-    textType: 'MEDIUMTEXT',
+    dialect: mysqlDialect,
+    // MySQL lets a user log in without TLS only after a login through its socket, which this is.
     // Calls that follow each other share one connection.
-    use: (work) => withClient(clientWith(login.password), (query) => query(`USE ${database}`).then(() => work(query))),
+    use: (work) =>
+      withClient(clientWith(login.password, login.user), (query) => query(`USE ${database}`).then(() => work(query))),
     clear: () =>
       withClient(clientWith(login.password), async (query) => {
-        await query(`DROP DATABASE IF EXISTS ${database}`);
+        for (const name of [database, SECOND_DATABASE]) await query(`DROP DATABASE IF EXISTS ${name}`);
         await query(`CREATE DATABASE ${database}`);
       }),
-    appending: (text, [one, other]) =>
-      `UPDATE ${one} JOIN ${other} USING (id) SET ${one}.tag = CONCAT(${one}.tag, '${text}'), ${other}.tag = CONCAT(${other}.tag, '${text}')`,
+    load(file) {
+      const client = serverProgram(['mariadb', 'mysql'], [], 'apt-get install mariadb-client');
+      const options = ['--no-defaults', '--default-character-set=utf8mb4', `--socket=${socket}`, '--user=root'];
+      return host.feed(file, { MYSQL_PWD: login.password }, client, ...options, login.database);
+    },
   };
 };

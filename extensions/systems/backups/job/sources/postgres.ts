@@ -17,13 +17,12 @@ import {
   USUAL_PASSWORD,
   withClient,
 } from './databaseServer.ts';
+import { identifier, postgresDialect, type Query, USER_SCHEMAS } from './dialect.ts';
 import type { Variables } from './source.ts';
 
 const PORT = 5432;
 const SOCKET = `.s.PGSQL.${PORT}`;
 const settings = ['listen_addresses=', 'fsync=off', 'autovacuum=off', 'shared_buffers=16MB', 'jit=off'];
-
-const identifier = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 function variablesFor({ database, user, password }: Login): Variables {
   const host = '127.0.0.1';
@@ -42,6 +41,12 @@ function variablesFor({ database, user, password }: Login): Variables {
     POSTGRES_DATABASE: database,
     DATABASE_URL: `postgresql://${encodeURIComponent(user)}@${host}:${port}/${encodeURIComponent(database)}`,
   };
+}
+
+async function dropSchemas(query: Query): Promise<void> {
+  const schemas = await query(`SELECT nspname FROM pg_namespace WHERE ${USER_SCHEMAS}`);
+  const drops = schemas.map(({ nspname }) => `DROP SCHEMA ${identifier(nspname)} CASCADE`);
+  await query([...drops, 'CREATE SCHEMA public'].join('; '));
 }
 
 /** Starts a server that trusts every connection. */
@@ -69,14 +74,23 @@ export const startPostgres: StartServer = async (host, given) => {
     socket,
     usualSockets: [`/run/postgresql/${SOCKET}`, `/tmp/${SOCKET}`],
     variables: variablesFor(login),
-    textType: 'text',
+    dialect: postgresDialect,
     use,
+    load: (file) =>
+      host.feed(
+        file,
+        variablesFor(login),
+        join(programs, 'psql'),
+        '-qX',
+        '-v',
+        'ON_ERROR_STOP=1',
+        '-v',
+        'VERBOSITY=terse',
+      ),
     async clear() {
       const known = await administer('SELECT 1 FROM pg_database WHERE datname = $1', login.database);
       if (known.length === 0) await administer(`CREATE DATABASE ${identifier(login.database)}`);
-      else await use((query) => query('DROP SCHEMA IF EXISTS public CASCADE; CREATE SCHEMA public'));
+      else await use(dropSchemas);
     },
-    // The statements of one text are one transaction.
-    appending: (text, tables) => tables.map((table) => `UPDATE ${table} SET tag = tag || '${text}'`).join('; '),
   };
 };

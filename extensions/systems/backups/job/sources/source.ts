@@ -1,8 +1,9 @@
 /**
  * Declares `JobSource`, the interface to the data that a backup job saves. Through it the kit writes each version of
- * the data, gives it faults and compares restores with it. `files.ts` and `database.ts` implement it.
+ * the data, gives it faults and compares restores with it. `files.ts`, `database.ts` and `sqlite.ts` implement it.
  */
 
+import type { Change } from '../../data.ts';
 import type { ComparedSnapshot, SourceFault } from '../../driver.ts';
 
 /** Environment variables. */
@@ -25,6 +26,10 @@ export interface JobSource {
   readonly faults: readonly SourceFault[];
   /** Whether the fault of the latest version has taken effect. Some strike only when the job reads certain data. */
   readonly hasFaultStruck: boolean;
+  /** Has the next version, and those after it, differ by these changes. */
+  change(changes: readonly Change[]): void;
+  /** Destroys the data, as the loss of its machine does. */
+  lose(): Promise<void>;
   /** Makes the source hold a version, with a fault that lasts for one run. */
   write(version: number, now: Date, fault?: SourceFault): Promise<void>;
   /** Makes the latest version larger by {@link GROWTH_BYTES}. */

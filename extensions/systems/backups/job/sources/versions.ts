@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { JobFile } from '../file.ts';
 import { type Comparison, GROWTH_BYTES } from './source.ts';
 
@@ -14,6 +14,12 @@ export type Files = ReadonlyMap<string, Buffer>;
 
 /** The files of a folder that change with each version. */
 export const names = { data: 'db/data.bin', version: 'version.txt' };
+
+/** The file of a folder that never changes. */
+export const CONSTANT_FILE = 'constant.txt';
+
+/** All files that a folder has in each version. */
+export const plainNames = [CONSTANT_FILE, 'db/0.log', 'db/1.log', ...Object.values(names)];
 
 /** An archive of this size fills several pages, so that a full disk or a crash can leave a part of it. */
 const USUAL_BYTES = 9000;
@@ -64,18 +70,20 @@ export class Versions {
     return differences(found, this.#files(this.#written.at(-1) ?? 0, false))[0];
   }
 
-  /** Tools restore below the source's name or whole path, and may put files of their own beside it. */
+  /** Where the source is among restored files. Tools restore below its name or whole path, and may put files of their own beside it. */
+  rootIn(all: Files): string | undefined {
+    const isMarker = (name: string): boolean => this.isFile || basename(name) === names.version;
+    const marker = [...all.keys()].find((name) => isMarker(name) && versionIn(all.get(name)));
+    return this.isFile ? marker : marker?.slice(0, -names.version.length);
+  }
+
   compare(all: Files): Comparison {
-    const versionIn = (content?: Buffer) => /^version (\d{1,9}) /.exec(content?.toString('latin1', 0, 20) ?? '')?.[1];
-    const marker = [...all.keys()].find(
-      (name) => (this.isFile || name.endsWith(names.version)) && versionIn(all.get(name)),
-    );
-    if (marker === undefined) {
+    const root = this.rootIn(all);
+    if (root === undefined) {
       const found = [...all].slice(0, 4).map(([name, { length }]) => `${name || 'a file'} (${length} bytes)`);
       return { restorable: false, problem: `the restore gives ${found.join(', ') || 'nothing'}, and not the source` };
     }
-    const version = Number(versionIn(all.get(marker)));
-    const root = this.isFile ? marker : marker.slice(0, -names.version.length);
+    const version = Number(versionIn(all.get(this.isFile ? root : root + names.version)));
     const below = [...all].filter(([name]) => name.startsWith(root));
     const found = new Map(below.map(([name, content]) => [name.slice(root.length), content]));
     const problem = this.#problemWith(found, version);
@@ -108,12 +116,16 @@ export class Versions {
     if (this.isFile) return new Map([['', Buffer.from(head + noise(0.75 * bytes + 3 * extra).toString('base64url'))]]);
     const inTurn = (turn: number) => this.#written.findLast((each, nth) => each <= version && nth % 2 === turn);
     return new Map([
-      ['constant.txt', Buffer.from('This file is the same in every backup.\n')],
+      [CONSTANT_FILE, Buffer.from('This file is the same in every backup.\n')],
       ...[0, 1].map((turn) => [`db/${turn}.log`, Buffer.from(`${inTurn(turn)}`.padEnd(9))] as const),
       [names.data, noise(bytes + extra)],
       [names.version, Buffer.from(`${head}${(isAmended ? '+' : '.').repeat(1 + extra)}\n`)],
     ]);
   }
+}
+
+function versionIn(content: Buffer | undefined): string | undefined {
+  return /^version (\d{1,9}) /.exec(content?.toString('latin1', 0, 20) ?? '')?.[1];
 }
 
 function differences(found: Files, wanted: Files): readonly string[] {

@@ -106,6 +106,19 @@ export class JobBucket implements Upstream {
     return this.#datedObject(request.key, reply);
   }
 
+  /** Passes requests on to another store for the time of some work, and tells no watcher of them. */
+  async divertedTo(other: BucketAccess, work: () => Promise<unknown>): Promise<void> {
+    const { access } = this;
+    const watchers = this.watchers.splice(0);
+    const objects = [...this.objects];
+    this.access = other;
+    await work().finally(() => {
+      this.access = access;
+      this.watchers.push(...watchers);
+      for (const [key, writtenMs] of objects) this.objects.set(key, writtenMs);
+    });
+  }
+
   /** The keys in the bucket, at most a thousand. */
   async keys(): Promise<readonly string[]> {
     const { children } = readXml((await this.#send({ method: 'GET', key: '' })).body, 'ListBucketResult');

@@ -48,6 +48,7 @@ export class BucketStore implements JobStore {
   readonly members: JobStore['members'];
   onRequest = (): void => {};
   #read: string[] = [];
+  readonly #held = new Set<string>();
   /** By each key that has changed: whether the first request for it was a deletion. */
   readonly #changes = new Map<string, boolean>();
 
@@ -56,6 +57,7 @@ export class BucketStore implements JobStore {
     gate: S3Gate,
     prefix: string | undefined,
     readonly variables: Variables,
+    private readonly startAnother: () => ReturnType<typeof startStore>,
   ) {
     const neighbours = new Neighbours(bucket, prefix);
     bucket.watchers.push((message) => this.#watch(message));
@@ -75,7 +77,7 @@ export class BucketStore implements JobStore {
     const tls = job.https ? await withTls(gate.server, place.folder('tls'), processes) : undefined;
     const host = `127.0.0.1:${await place.listen(tls?.server ?? gate.server)}`;
     const endpoint = `${tls ? 'https' : 'http'}://${host}`;
-    return new BucketStore(bucket, gate, job.prefix, {
+    const variables = {
       BUCKET: job.bucket ?? 'backups',
       BUCKET_HOST: host,
       AWS_ENDPOINT_URL: endpoint,
@@ -85,11 +87,21 @@ export class BucketStore implements JobStore {
       AWS_ACCESS_KEY_ID: 'any-access-key-will-do',
       AWS_SECRET_ACCESS_KEY: 'any-secret-key-will-do',
       ...Object.fromEntries(tls ? trustVariables.map((name) => [name, tls.certificate]) : []),
-    });
+    };
+    const startAnother = () => startStore({ ...job, store: 'embedded' }, processes);
+    return new BucketStore(bucket, gate, job.prefix, variables, startAnother);
   }
 
   get names(): readonly string[] {
     return [...this.bucket.objects.keys()];
+  }
+
+  get isEmptied(): boolean {
+    return this.bucket.objects.size > 0 && this.#held.size === 0;
+  }
+
+  async whileEmpty(work: () => Promise<unknown>): Promise<void> {
+    await this.bucket.divertedTo(await this.startAnother(), work);
   }
 
   async backUp(launch: Launch<unknown>): Promise<void> {
@@ -120,6 +132,7 @@ export class BucketStore implements JobStore {
   #watch(message: S3Message): void {
     const { kind, keys } = message;
     if (this.bucket.runs > 0) this.onRequest();
+    if (kind === 'put' || kind === 'delete') for (const key of keys) this.#held[kind === 'put' ? 'add' : 'delete'](key);
     if (kind === 'list') this.#read.push(parameter(message, 'prefix') ?? '');
     else if (kind === 'read') this.#read.push(...keys);
     else for (const key of keys) if (!this.#changes.has(key)) this.#changes.set(key, kind === 'delete');

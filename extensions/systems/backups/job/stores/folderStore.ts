@@ -3,7 +3,8 @@
  * folder and treats each like a request to a bucket, so that the kit can fail it, or kill the job before it.
  */
 
-import { join, relative } from 'node:path';
+import { mkdtempSync, renameSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { straceObstacle } from '../../../../host/fileSystem/index.ts';
 import { Denials } from '../../denials.ts';
 import type { Interceptor, JobRequest, Served } from '../../driver.ts';
@@ -12,7 +13,7 @@ import { changingCalls, type FileOperation, openedBy, openingCalls, operationOf 
 import { errorNumbers } from '../calls/relay.ts';
 import type { JobClock } from '../clock.ts';
 import { entryAt } from '../fence/layout.ts';
-import { isWithin } from '../fence/mirror.ts';
+import { isWithin, pathsIn } from '../fence/mirror.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import { pathRoles } from '../file.ts';
 import type { Variables } from '../sources/source.ts';
@@ -21,7 +22,8 @@ import { PowerCuts } from './powerCuts.ts';
 import type { JobStore, Launch, StoreChanges } from './store.ts';
 
 /** The suffixes that `mktemp` and rsync give temporary files. They would make each run's operations look new. */
-const RANDOM_SUFFIX = /(?<=(^|\/)\.[^/]+\.)[A-Za-z\d]{6}$|(?<=[._-])(?=[a-z\d]*[A-Z])[A-Za-z\d]{6,10}(?=$|[./])/g;
+export const RANDOM_SUFFIX =
+  /(?<=(^|\/)\.[^/]+\.)[A-Za-z\d]{6}$|(?<=[._-])(?=[a-z\d]*[A-Z])[A-Za-z\d]{6,10}(?=$|[./])/g;
 
 /** Holds each change of the folder until the kit has decided about it. */
 export class FolderStore implements JobStore {
@@ -39,11 +41,12 @@ export class FolderStore implements JobStore {
   readonly #readsGate: CallGate;
   #interceptor: Interceptor | undefined;
   #read: string[] = [];
+  #hasWritten = false;
   /** While the disk is full: how many bytes it holds. What the job removes then makes room again. */
   #capacity: number | undefined;
 
   private constructor(
-    place: Workplace,
+    private readonly place: Workplace,
     private readonly clock: JobClock,
     readonly without: Readonly<Record<string, string>>,
   ) {
@@ -74,6 +77,25 @@ export class FolderStore implements JobStore {
 
   get names(): readonly string[] {
     return this.#tree.files;
+  }
+
+  get isEmptied(): boolean {
+    return this.#hasWritten && this.names.length === 0;
+  }
+
+  async whileEmpty(work: () => Promise<unknown>): Promise<void> {
+    const { path } = this.#tree;
+    const newFolder = (): string => mkdtempSync(join(this.place.folder('aside'), 'store-'));
+    // The folder itself stays, since it may be mounted at a fixed path.
+    const moveAll = (from: string, to: string): void => {
+      for (const each of pathsIn(from)) renameSync(each, join(to, basename(each)));
+    };
+    const aside = newFolder();
+    moveAll(path, aside);
+    await work().finally(() => {
+      moveAll(path, newFolder());
+      moveAll(aside, path);
+    });
   }
 
   async backUp(launch: Launch<unknown>): Promise<void> {
@@ -111,6 +133,7 @@ export class FolderStore implements JobStore {
     const operation = operationOf(call, exists);
     if (operation === undefined || (this.#nameOf(operation.path) ?? this.#nameOf(operation.from)) === undefined) return;
     this.onRequest();
+    this.#hasWritten ||= operation.verb === 'write';
     return this.#request(operation);
   }
 

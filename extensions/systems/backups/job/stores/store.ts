@@ -31,12 +31,16 @@ export interface JobStore {
   readonly description: string;
   /** The keys or files that the job has stored. */
   readonly names: readonly string[];
+  /** Whether it has held something, and holds nothing now. */
+  readonly isEmptied: boolean;
   /** Called at each request of a run. */
   onRequest: () => void;
   /** Makes a backup. Faults are for backups only, and not for the commands by which the kit looks. */
   backUp(launch: Launch<unknown>): Promise<void>;
   /** Runs a restore, and gives the prefixes of all the keys or files that it has read or listed. */
   watchReads(launch: Launch<unknown>): Promise<readonly string[]>;
+  /** Lets the job see an empty store for the time of some work. What it stores there is thrown away. */
+  whileEmpty(work: () => Promise<unknown>): Promise<void>;
   /** What has happened since the last call. */
   takeChanges(): StoreChanges;
   /** Makes all that it holds older. */

@@ -1,0 +1,97 @@
+/**
+ * Fills the table with which the report on a job file begins: what has happened to the job, and how many nights of data
+ * that has cost. This checker reads the history and reports no violation.
+ */
+
+import type { Cost } from '../../../../engine/search/index.ts';
+import { counted } from '../../../../model/util/words.ts';
+import type { Checker, CostProof } from '../../history/checker.ts';
+import type { RequestFault } from '../driver.ts';
+import { type FaultyRestore, observed, waits } from '../observations.ts';
+import { sourceWords } from '../steps.ts';
+import { Repository } from './repository.ts';
+import { Runs } from './runs.ts';
+
+const NIGHTS_LOST = 'nights of data lost';
+const OTHER_HARM = 'other harm';
+/** More than any number of nights. */
+const ALL = 1_000_000;
+
+const atRequests: Readonly<Record<RequestFault, string>> = {
+  refuse: 'the store gave an error',
+  'refuse-retries': 'the store gave an error',
+  'refuse-rest': 'the store gave only errors',
+  'lose-answer': 'an answer was lost',
+  'full-disk': 'the disk for backups filled up',
+  kill: 'the job was killed',
+  power: 'the power was cut',
+  overlap: 'two runs overlapped',
+};
+
+const ofSteps = new Map([
+  ['fillTemp', 'the disk for temporary files was full'],
+  ['shortPages', 'listings came in short pages'],
+  ['restoreLate', 'a restore came months late'],
+  ['loseMachine', 'the machine was lost'],
+]);
+
+const cost = (column: string, text: string, harm: number, lines: readonly number[]): Cost<CostProof> => ({
+  column,
+  text,
+  harm,
+  evidence: { lines },
+});
+
+function happenedIn({ latest, denying, hasVariedData }: Runs): string {
+  const { disturbance, hit, crash, wasDenied, wasSpared } = latest;
+  if (disturbance?.do === 'interrupt' && (crash ? crash.states > 0 : hit)) return atRequests[disturbance.fault];
+  if (hit) return atRequests.kill;
+  if (disturbance?.do === 'breakSource' && !wasSpared) return sourceWords[disturbance.fault];
+  const denied = wasDenied ? `the store refused ${denying.has('put') ? 'uploads' : 'deletions'}` : undefined;
+  return ofSteps.get(disturbance?.do ?? '') ?? denied ?? (hasVariedData ? 'no fault, with varied data' : 'no fault');
+}
+
+function otherHarm({ damaged, hasLost, hasLostNewest }: Repository): readonly [text: string, harm: number] {
+  if (damaged?.isIncomplete) return ['a backup lacks data', 3];
+  if (hasLost && !hasLostNewest) return ['an older backup is lost', 2];
+  return damaged ? ['a partial backup is listed', 1] : ['none', 0];
+}
+
+function costsOfRestore({ problem }: FaultyRestore, line: number): readonly Cost<CostProof>[] {
+  const harm = problem
+    ? cost(OTHER_HARM, 'it reports success with less data', 3, [line])
+    : cost(OTHER_HARM, 'none', 0, [line]);
+  return [cost(NIGHTS_LOST, 'none', 0, [line]), harm];
+}
+
+/** A night is lost if the job has saved it or has said so, and neither that night nor a later one can be restored. */
+export const costs: Checker = (context) => {
+  const [runs, repository] = [context.view(Runs), context.view(Repository)];
+  const saved = new Set<number>();
+  const nightsLost = (lines: readonly number[]): Cost<CostProof> => {
+    const newest = Math.max(...repository.offered.map(({ version = 0 }) => version));
+    const lost = [...saved].filter((version) => version > newest).length;
+    if (lost > 0 && repository.offered.length === 0) return cost(NIGHTS_LOST, 'all', ALL, lines);
+    return cost(NIGHTS_LOST, lost === 0 ? 'none' : counted(lost, 'night'), lost, lines);
+  };
+  return (event, line) => {
+    const { version, success, disturbance, line: began } = runs.latest;
+    if (version === undefined) return;
+    const lines = [began, line];
+    const restore = observed.restore.in(event);
+    if (restore) context.incident('a restore met an error or a full disk', costsOfRestore(restore, line));
+    if (event.type === 'waited' && event.for === waits.listing && event.isLate && saved.size > 0)
+      context.incident(happenedIn(runs), [cost(NIGHTS_LOST, 'all', ALL, lines)]);
+    if (!observed.listing.in(event)?.isAtRest) return;
+    const isEmpty = disturbance?.do === 'breakSource' && disturbance.fault === 'empty';
+    if (repository.hasLatest || (success !== undefined && !isEmpty)) saved.add(version);
+    const sorts = [...new Set(repository.offered.flatMap(({ notRestored = [] }) => notRestored))];
+    context.incident(happenedIn(runs), [
+      nightsLost(lines),
+      cost(OTHER_HARM, ...otherHarm(repository), lines),
+      ...(runs.hasVariedData && !disturbance
+        ? [cost('not restored', sorts.join(', ') || 'nothing', sorts.length, lines)]
+        : []),
+    ]);
+  };
+};

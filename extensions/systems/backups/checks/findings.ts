@@ -1,0 +1,218 @@
+/**
+ * Reports the violations of a backup job with their causes. One flaw breaks several promises and shows under many faults,
+ * so a report has one finding for each cause, which says how grave its harm is and how it is usually repaired.
+ */
+
+import { clip } from '../../../../reports/text.ts';
+import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
+import { observed } from '../observations.ts';
+import { Repository } from './repository.ts';
+import { Runs } from './runs.ts';
+
+/** Each completes a harm. Its repair is given where one is common. */
+const causes = {
+  calm: ['without any fault'],
+  incomplete: ['since the job leaves out data', 'if that is meant, see `notPromised`'],
+  varied: ['with varied data'],
+  machine: [
+    'since a restore needs the lost machine',
+    'if you keep a copy of a key elsewhere, name it under `keptElsewhere`',
+  ],
+  restore: ['since the restore goes on after an error', 'begin it with `set -euo pipefail`'],
+  error: [
+    'since the job goes on after an error',
+    'begin the script with `set -euo pipefail`, and let it check each tool',
+  ],
+  early: ['since the job gives up a backup before the next is finished', 'delete or overwrite old backups last'],
+  partial: [
+    'since it has its name before it is finished',
+    'write it under a name that `list` leaves out, and rename it at the end',
+  ],
+  halfDeleted: ['since it keeps its name while it is deleted', 'first give it a name that `list` leaves out'],
+  power: [
+    'since the job does not sync',
+    'sync a backup before it gets its name, and before older ones go; or declare `notPromised: {power: REASON}`',
+  ],
+  empty: [
+    'since the job saves an empty source',
+    'let the job fail on an empty source, or declare `notPromised: {empty: REASON}`',
+  ],
+  overlap: [
+    'since two runs disturb each other',
+    'take a lock, as by `flock`; if the scheduler forbids overlaps, declare `overlaps: false`',
+  ],
+  changing: ['since the copy is not consistent', 'dump in one transaction, or keep the writer out'],
+  'short-pages': ['since the job reads only a part of a listing'],
+  'late-restore': ['since a restore cleans up'],
+  misled: ['since a fault misleads the clean-up'],
+  unclear: ['perhaps without need of the fault'],
+} as const satisfies Record<string, readonly [text: string, repair?: string]>;
+
+type Cause = keyof typeof causes;
+
+/** The gravest first. */
+const harms = [
+  'no backup is left',
+  'a backup lacks data',
+  'the newest backup is lost',
+  'a run reports success without a backup',
+  'a restore reports success with less data',
+  'an older backup is lost',
+  'a partial backup is listed',
+] as const;
+
+/** The faults that are the cause of whatever goes wrong under them. */
+const telling = ['power', 'empty', 'overlap', 'changing', 'short-pages', 'late-restore'] as const;
+
+/** The kinds of violation that a listing shows about the backups themselves. The kind of any other stands for its cause. */
+const OF_BACKUPS = /^(snapshot lost|listed snapshot|success without)/;
+
+/** Reports cut a long message off, and the advice at its end must stay. */
+const LONGEST_SEEN = 300;
+
+/** Turns violations into findings. */
+export class Findings implements View {
+  readonly #runs: Runs;
+  readonly #repository: Repository;
+  /** Whether the job has deleted a backup without harm, in a run that has met no fault. */
+  #hasCleanedUp = false;
+  #isAtListing = false;
+
+  constructor(private readonly context: CheckContext) {
+    this.#runs = context.view(Runs);
+    this.#repository = context.view(Repository);
+  }
+
+  readonly follow: Follower = (event) => {
+    const { latest } = this.#runs;
+    this.#isAtListing = observed.listing.in(event) !== undefined;
+    if (this.#isAtListing && !latest.disturbance && !latest.wasDenied && this.#repository.hasJustExpired)
+      this.#hasCleanedUp ||= this.#repository.violations().length === 0;
+  };
+
+  /** Reports a violation together with the fault that has led to it. */
+  fail(violation: Violation): void {
+    const { context } = this;
+    const { cause: fault, point } = this.#runs;
+    if (!context.isChecked(violation.property)) return;
+    const cause = this.#causeOf(violation);
+    const blamed = cause === 'incomplete' ? undefined : fault;
+    const lines = [...(blamed ? [blamed.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
+    const advice = this.#advice(violation, cause);
+    const steps = this.#stepsFor(cause);
+    const seen =
+      cause === 'incomplete' || advice === undefined ? violation.message : clip(violation.message, LONGEST_SEEN);
+    const told = [blamed?.text, seen, this.#runs.pauses].filter(Boolean).join('; ');
+    const message = advice === undefined ? told : `${told} (${advice})`;
+    if (point) context.cell({ ...point, outcome: 'fails', detail: `${violation.property}: ${message}` });
+    const plain = { ...violation, message, lines, precedence: this.#runs.precedence, ...(steps && { steps }) };
+    // Causes are told from what a restore gives, which the kit knows only where it owns the source.
+    context.fail(context.header.methods.includes('renewSource') ? this.#withCause(plain, cause) : plain);
+  }
+
+  /** A fixed scenario is not shrunk. That suits a list of all missing data, but a job that trips should show over what. */
+  #stepsFor(cause: Cause | undefined): Violation['steps'] {
+    const { steps, scenario } = this.#runs;
+    if (this.context.step < 0 && cause !== undefined) return [{ do: 'backup' }];
+    return steps ?? (cause === 'varied' && scenario.length === 1 ? scenario : undefined);
+  }
+
+  #withCause(violation: Violation, cause: Cause | undefined): Violation {
+    const { property, kind, precedence = 0 } = violation;
+    const harm = this.#harmOf(violation, cause);
+    const gravity = harm === undefined ? gravityOf(property) : harms.indexOf(harm);
+    if (cause === undefined) return { ...violation, cause: { name: `${property}: ${kind}`, gravity } };
+    const explainedBy = this.#explaining(cause);
+    // A backup that lacks data replaces no other, so the losses that follow from that tell less than the lack itself.
+    const tellsLess = harm === undefined || (cause === 'incomplete' && property !== 'SP-3');
+    const rank = 10 * (gravity + (tellsLess ? harms.length : 0) + 2 * harms.length * explainedBy.length);
+    return {
+      ...violation,
+      kind: `${harm ?? kind}, ${causes[cause][0]}`,
+      precedence: rank + precedence,
+      cause: { name: cause, gravity, explainedBy },
+    };
+  }
+
+  #harmOf({ property, kind }: Violation, cause: Cause | undefined): (typeof harms)[number] | undefined {
+    const { restorable, hasLostNewest } = this.#repository;
+    if (cause === 'restore') return 'a restore reports success with less data';
+    if (property === 'SN-25') return 'a run reports success without a backup';
+    if (property === 'SP-3') return cause === 'incomplete' ? 'a backup lacks data' : 'a partial backup is listed';
+    if (property !== 'SN-2') return undefined;
+    if (restorable.length === 0 || !OF_BACKUPS.test(kind)) return 'no backup is left';
+    return hasLostNewest ? 'the newest backup is lost' : 'an older backup is lost';
+  }
+
+  #causeOf({ property, kind }: Violation): Cause | undefined {
+    const { cause, latest } = this.#runs;
+    const { damaged, hasLatest, hasLost, hasChangedInPlace } = this.#repository;
+    if (latest.disturbance?.do === 'loseMachine') return 'machine';
+    if (kind === RESTORE_KIND) return 'restore';
+    if (!OF_BACKUPS.test(kind) && !(property === 'SN-1' && this.#isAtListing)) return undefined;
+    const isInRun = cause?.run === latest.line;
+    if (damaged?.isIncomplete && !isInRun && !hasChangedInPlace) return 'incomplete';
+    if (cause === undefined) return this.#runs.hasVariedData && !hasChangedInPlace ? 'varied' : 'calm';
+    // Until the job has cleaned up once without a fault, the fault may have nothing to do with the loss of an older backup.
+    if (hasLost && !this.#hasCleanedUp && (hasLatest || cause.fault === 'overlap')) return 'unclear';
+    return telling.find((each) => each === cause.fault) ?? (isInRun ? this.#causeInRun() : 'misled');
+  }
+
+  /** The cause of what a run has left that has met an error or a kill. */
+  #causeInRun(): Cause {
+    const { success, hit } = this.#runs.latest;
+    const { damaged, hasLatest, hasLost } = this.#repository;
+    if (success !== undefined && !hasLatest && hit?.fault !== 'kill') return 'error';
+    if (hasLost) return hasLatest ? 'misled' : 'early';
+    return damaged && this.#repository.wasFinished(damaged.id) ? 'halfDeleted' : 'partial';
+  }
+
+  /** The causes that would show in the same way. If the search finds one of them too, only that is reported. */
+  #explaining(cause: Cause): readonly Cause[] {
+    const { hasLost, damaged } = this.#repository;
+    if (cause === 'varied') return ['calm'];
+    if (['calm', 'incomplete', 'machine', 'restore'].includes(cause)) return [];
+    const ofData: readonly Cause[] = damaged?.isIncomplete ? ['incomplete'] : [];
+    if (cause === 'unclear') return ['calm', 'misled', 'early', ...telling, ...ofData];
+    const isCutShort = cause === 'power' && this.#runs.latest.hit !== undefined;
+    const ofKill = isCutShort ? [this.#causeInRun()] : [];
+    const mayBeCalm = cause === 'misled' || (hasLost && cause !== 'error' && cause !== 'empty');
+    return [...(mayBeCalm ? (['calm'] as const) : []), ...ofKill, ...ofData];
+  }
+
+  #advice(violation: Violation, cause: Cause | undefined): string | undefined {
+    if (this.#runs.cause === undefined && (cause === undefined || cause === 'calm')) return this.#calmAdvice(violation);
+    const isLocked = /\block(ed)?\b/i.test(violation.message) && !this.context.header.methods.includes('unlock');
+    if (isLocked && this.#runs.cause?.fault !== 'overlap' && cause !== 'machine')
+      return 'if a command removes stale locks, declare it as `unlock`';
+    if (this.#runs.cause?.fault === 'missing' && this.context.header.driver.source === 'sqlite')
+      return 'sqlite3 creates a database that is missing, unless it gets `-readonly`';
+    const named = cause ?? telling.find((each) => each === this.#runs.cause?.fault);
+    // The repairs of scripts say nothing to the author of a driver.
+    const fits = this.context.header.methods.includes('renewSource') || named === 'overlap';
+    return named && fits ? causes[named].at(1) : undefined;
+  }
+
+  #calmAdvice({ property }: Violation): string | undefined {
+    const { keepDaily, keepWeekly, keepMonthly, source } = this.context.header.driver;
+    const { hasLatest, isEmpty, hasChangedInPlace } = this.#repository;
+    const { success, requests } = this.#runs.latest;
+    if (hasChangedInPlace) return 'a name that is used again, or a hard link to the live files, keeps no earlier state';
+    if (success && isEmpty && requests.some(({ kind }) => kind === 'delete'))
+      return 'the job deletes the backup that it has just made';
+    if (success && !hasLatest && source === 'sqlite')
+      return 'the latest rows are in the write-ahead log; save the database by `.backup` or `VACUUM INTO`';
+    // A program that reads the real clock takes all runs for those of one day.
+    const isTiered = property === 'SN-2' && Boolean(keepDaily || keepWeekly || keepMonthly);
+    return isTiered ? 'if the job takes its dates neither from `date` nor from $NOW, it sees no day pass' : undefined;
+  }
+}
+
+/** The kind of the violation of a restore that has met a fault. */
+export const RESTORE_KIND = 'restore succeeds with less data';
+
+/** Harm to the source or to a neighbour is as grave as missing data, and backups that stay too long are the slightest. */
+function gravityOf(property: string): number {
+  if (property === 'SP-10') return harms.indexOf('a backup lacks data');
+  return property === 'SN-1' ? harms.indexOf('a run reports success without a backup') : harms.length;
+}

@@ -1,0 +1,222 @@
+/**
+ * Defines the changes by which a job's plain source becomes data as people have it: files with odd names, links, views,
+ * routines and so on. The file has their schema, a fixed list with one of each sort, and the generator of random ones.
+ */
+
+import * as fc from 'fast-check';
+import { between, matching, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
+
+/** What a job can lose while it saves plain files or rows. A job file names these under `restores` and `notPromised`. */
+export const dataSorts = [
+  'hidden-files',
+  'odd-names',
+  'empty-files',
+  'large-files',
+  'deep-files',
+  'deletions',
+  'modes',
+  'links',
+  'empty-folders',
+  'four-byte-text',
+  'binary-data',
+  'nulls',
+  'empty-tables',
+  'sequences',
+  'views',
+  'triggers',
+  'routines',
+  'schemas',
+  'databases',
+] as const;
+
+/** One of {@link dataSorts}. */
+export type DataSort = (typeof dataSorts)[number];
+
+/** Sound tools leave these out by design, so their loss is a violation only if the job file promises them. */
+export const optionalSorts = ['modes', 'links', 'empty-folders', 'databases'] as const satisfies readonly DataSort[];
+
+/** What a database can have beside rows. In MySQL, a second schema is a second database. */
+export const databaseObjects = ['empty table', 'sequence', 'view', 'trigger', 'routine', 'schema'] as const;
+
+/** One of {@link databaseObjects}. */
+export type DatabaseObject = (typeof databaseObjects)[number];
+
+/** A change of the source. One that does not fit the source or its present state does nothing. */
+export type Change =
+  | { readonly is: 'file'; readonly path: string; readonly bytes: number; readonly mode?: string }
+  | { readonly is: 'link' | 'folder' | 'edit' | 'delete'; readonly path: string }
+  | { readonly is: 'rename'; readonly path: string; readonly to: string }
+  | { readonly is: 'text'; readonly value: string }
+  | { readonly is: 'binary'; readonly hex: string }
+  | { readonly is: 'object'; readonly object: DatabaseObject }
+  | { readonly is: 'null' | 'deleteRow' | 'sample' };
+
+/** The changes before each of several runs. */
+export type NightlyChanges = readonly (readonly Change[])[];
+
+/** From this size on, a file counts as large. */
+export const LARGE_BYTES = 3_000_000;
+
+/** A relative path that never climbs, since the kit writes there. */
+const path = matching('^(?!(.*/)?\\.{0,2}(/|$))[^\\u0000-\\u001f]+$', 250);
+
+export const changeSchema = tagged<Change, 'is'>('is', {
+  file: [
+    'Writes a file, in place if it exists.',
+    { path, bytes: between(0, 2 ** 26), mode: optional('In octal; 644 when absent.', matching('^[4-7][0-7]{2}$')) },
+  ],
+  link: ['Makes a symbolic link to a file that never changes.', { path }],
+  folder: ['Makes an empty folder.', { path }],
+  edit: ['Overwrites a file in place, and keeps its size.', { path }],
+  delete: ['Deletes a file.', { path }],
+  rename: ['Gives a file another name.', { path, to: path }],
+  text: ['Inserts a row with this text.', { value: text(1000) }],
+  binary: ['Inserts a row with these bytes.', { hex: matching('^([0-9a-f]{2})*$', 2000) }],
+  null: ['Inserts rows with NULL, with an empty text and with the word NULL.', {}],
+  deleteRow: ['Deletes the oldest row that `text` has inserted.', {}],
+  object: ['Creates such an object in the database.', { object: oneOf(databaseObjects) }],
+  sample: ['Adds the `sample` of the job file.', {}],
+});
+
+const file = (name: string, bytes = 300, mode?: string): Change => ({
+  is: 'file',
+  path: name,
+  bytes,
+  ...(mode && { mode }),
+});
+
+/** Longer than the 100 characters that the oldest format of tar has for a name. */
+const DEEP = 'projects/2019/customers/north/contracts/signed/scans/originals/by-month/december/second-half/final';
+
+/**
+ * Files go on two nights, since one of those may be that of a full backup. The name that looks like an option comes last,
+ * since it can spoil a whole backup, which then tells nothing of the other files.
+ */
+const fixedFiles: NightlyChanges = [
+  [
+    ...['.env', 'site/.config/app.conf', 'My Documents/tax return.pdf', 'site/-rf', "it's #1 & 100% [ok]+.txt"].map(
+      (name) => file(name),
+    ),
+    ...['résumé/Отчёт-日本語-😀.txt', `${DEEP}/contract.pdf`, 'draft1.txt', 'draft2.txt', 'notes.txt'].map((name) =>
+      file(name),
+    ),
+    file('site/__init__.py', 0),
+    file('video.mp4', LARGE_BYTES),
+    file('site/deploy.sh', 300, '755'),
+    file('site/secret.pem', 300, '600'),
+    { is: 'link', path: 'site/current' },
+    { is: 'folder', path: 'uploads' },
+  ],
+  [
+    { is: 'delete', path: 'draft1.txt' },
+    { is: 'rename', path: 'notes.txt', to: 'archive/notes.txt' },
+    { is: 'edit', path: 'video.mp4' },
+  ],
+  [
+    { is: 'delete', path: 'draft2.txt' },
+    { is: 'rename', path: 'archive/notes.txt', to: 'archive/old-notes.txt' },
+    { is: 'edit', path: 'site/deploy.sh' },
+    file('-v'),
+  ],
+];
+
+const fixedRows: NightlyChanges = [
+  [
+    ...['first', 'second', 'Grüße, Привет, 日本語', 'it\'s "quoted", \\ and;\n-- on\r\nlines\t ', '😀 𠮷'].map(
+      (value): Change => ({ is: 'text', value }),
+    ),
+    { is: 'binary', hex: Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0')).join('') },
+    { is: 'null' },
+    ...databaseObjects.map((object): Change => ({ is: 'object', object })),
+  ],
+  [{ is: 'deleteRow' }],
+  [{ is: 'deleteRow' }],
+];
+
+/** One of each sort, for a folder or for a database. */
+export const fixedChanges = (source: string): NightlyChanges => (source === 'folder' ? fixedFiles : fixedRows);
+
+function textOf(characters: string, maxLength: number): fc.Arbitrary<string> {
+  return fc.array(fc.constantFrom(...characters), { minLength: 1, maxLength }).map((all) => all.join(''));
+}
+
+function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
+  // A name neither ends with a space or a dot, nor has the ending of a file that jobs leave out on purpose.
+  const name = fc
+    .tuple(
+      fc.constantFrom('', '', '.', '-'),
+      textOf("abXY01 -_'&#%+,=()[]éßЖ日😀", 6),
+      fc.constantFrom('a', '.txt', '.sh'),
+    )
+    .map((parts) => parts.join('').trimStart());
+  const paths = fc.array(name, { minLength: 1, maxLength: 6 }).map((names) => names.join('/'));
+  // Few paths make it likely that a later change meets the file of an earlier one.
+  return fc.array(paths, { minLength: 3, maxLength: 5 }).chain((few) => {
+    const some = fc.constantFrom(...few);
+    const written = fc
+      .tuple(some, fc.constantFrom(300, 0, 1, 4096, 65_537), fc.constantFrom('644', '755', '600', '444'))
+      .map(([each, bytes, mode]) => file(each, bytes, mode));
+    const other = fc.oneof(
+      fc.record({ is: fc.constantFrom(...(['edit', 'delete', 'link', 'folder'] as const)), path: some }),
+      fc.record({ is: fc.constant('rename' as const), path: some, to: some }),
+    );
+    return twoNights(written, fc.oneof(other, other, written));
+  });
+}
+
+function randomRowChanges(): fc.Arbitrary<NightlyChanges> {
+  const added = fc.oneof(
+    fc.record({ is: fc.constant('text' as const), value: textOf('ab 0\'"`\\%;,-\n\r\téßЖ日😀𠮷', 12) }),
+    fc
+      .uint8Array({ maxLength: 12 })
+      .map((bytes): Change => ({ is: 'binary', hex: Buffer.from(bytes).toString('hex') })),
+    fc.record({ is: fc.constant('object' as const), object: fc.constantFrom(...databaseObjects) }),
+  );
+  return twoNights(added, fc.oneof(added, fc.constantFrom<Change>({ is: 'deleteRow' }, { is: 'null' })));
+}
+
+function twoNights(first: fc.Arbitrary<Change>, second: fc.Arbitrary<Change>): fc.Arbitrary<NightlyChanges> {
+  const several = { minLength: 2, maxLength: 5 };
+  return fc.tuple(fc.array(first, several), fc.array(second, several));
+}
+
+/** Random changes for a folder or for a database. */
+export const randomChanges = (source: string): fc.Arbitrary<NightlyChanges> =>
+  source === 'folder' ? randomFileChanges() : randomRowChanges();
+
+/** What shrinking tries in the place of some changes: fewer nights, and then fewer changes in one night. */
+export function fewerChanges(nights: NightlyChanges): readonly NightlyChanges[] {
+  const withoutNight = nights.length > 1 ? nights.map((_, nth) => nights.toSpliced(nth, 1)).reverse() : [];
+  const halves = nights.flatMap((changes, nth) => {
+    const half = Math.floor(changes.length / 2);
+    const singles = changes.length > 2 ? changes.map((_, place) => changes.toSpliced(place, 1)) : [];
+    return half === 0
+      ? []
+      : [changes.slice(0, half), changes.slice(half), ...singles].map((rest) => nights.with(nth, rest));
+  });
+  return [...withoutNight, ...halves];
+}
+
+/** The change in words. */
+export function describeChange(change: Change): string {
+  switch (change.is) {
+    case 'file':
+      return `write "${change.path}"`;
+    case 'link':
+    case 'folder':
+      return `make the ${change.is} "${change.path}"`;
+    case 'edit':
+    case 'delete':
+      return `${change.is} "${change.path}"`;
+    case 'rename':
+      return `rename "${change.path}" to "${change.to}"`;
+    case 'text':
+      return `insert ${JSON.stringify(change.value)}`;
+    case 'binary':
+      return `insert ${change.hex.length / 2} bytes`;
+    case 'object':
+      return `create one ${change.object}`;
+    default:
+      return { null: 'insert NULL', deleteRow: 'delete a row', sample: 'add the sample' }[change.is];
+  }
+}

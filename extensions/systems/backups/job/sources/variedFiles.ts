@@ -1,0 +1,165 @@
+/**
+ * Keeps the files that `data.ts` and a user's sample add to a source folder, beside the plain ones of `versions.ts`. It
+ * writes them, remembers them for each version, and compares a restore with them.
+ */
+
+import { createHash } from 'node:crypto';
+import { chmodSync, lutimesSync, mkdirSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { type Change, type DataSort, LARGE_BYTES } from '../../data.ts';
+import { entryAt } from '../fence/layout.ts';
+import { isWithin, pathsIn } from '../fence/mirror.ts';
+import type { Difference } from './differences.ts';
+import { CONSTANT_FILE, type Files, filesIn, plainNames } from './versions.ts';
+
+/** What is at a path. Only a folder that is empty has an entry. */
+export type Entry =
+  | { readonly is: 'file'; readonly content: Buffer; readonly mode: number }
+  | { readonly is: 'link'; readonly target: string }
+  | { readonly is: 'folder' };
+
+/** Entries by their paths from the source. */
+export type Tree = ReadonlyMap<string, Entry>;
+
+const USUAL_MODE = 0o644;
+const DEEP_FOLDERS = 8;
+const LONGEST_SHOWN = 80;
+
+/** Whether a new entry can have this path: no other is at it, above it or below it. */
+export function isFree(tree: Tree, path: string): boolean {
+  const collides = (other: string): boolean => isWithin(other, path) || isWithin(path, other);
+  return path !== '' && !plainNames.some(collides) && ![...tree.keys()].some(collides);
+}
+
+/** Writes a file in place, as a database does, unless it has that content. Tools look at its time first, so that changes too. */
+export function writeInPlace(path: string, content: Buffer, now: Date, mode = USUAL_MODE): void {
+  const entry = entryAt(path);
+  if (entry?.isFile() && (entry.mode & 0o777) === mode && filesIn(path).get('')?.equals(content)) return;
+  mkdirSync(dirname(path), { recursive: true });
+  if (entry?.isFile()) chmodSync(path, USUAL_MODE);
+  else rmSync(path, { recursive: true, force: true });
+  writeFileSync(path, content);
+  chmodSync(path, mode);
+  lutimesSync(path, now, now);
+}
+
+/** One for each source folder. */
+export class VariedFiles {
+  #tree: Tree = new Map();
+  #writes = 0;
+  readonly #versions = new Map<number, Tree>();
+  /** The paths that have ever had a file. */
+  readonly #known = new Set<string>();
+  /** The paths that the folder has, and the next version has not. */
+  #gone: string[] = [];
+
+  constructor(private readonly sample: Tree = new Map()) {}
+
+  /** Changes the next version. */
+  change(changes: readonly Change[]): void {
+    const before = this.#tree;
+    const tree = new Map(before);
+    for (const change of changes) this.#apply(change, tree);
+    this.#gone.push(...[...before].flatMap(([path, { is }]) => (tree.get(path)?.is === is ? [] : path)));
+    this.#tree = tree;
+  }
+
+  /**
+   * Makes a folder hold the files of a new version. A renamed file gets a new time, since the kit cannot move the time
+   * of its last change, by which a sound job may notice it.
+   */
+  write(root: string, version: number, now: Date): void {
+    this.#versions.set(version, this.#tree);
+    for (const path of this.#gone.splice(0)) removeWithEmptyFolders(root, path);
+    for (const [name, entry] of this.#tree) {
+      const path = join(root, name);
+      if (entry.is === 'file') {
+        this.#known.add(name);
+        writeInPlace(path, entry.content, now, entry.mode);
+      } else if (entryAt(path) === undefined) {
+        mkdirSync(entry.is === 'folder' ? path : dirname(path), { recursive: true });
+        if (entry.is === 'link') symlinkSync(entry.target, path);
+        lutimesSync(path, now, now);
+      }
+    }
+  }
+
+  /** How a folder differs from a version, by default the latest. Files that the source has never had are the tool's own, and do not count. */
+  differences(root: string, version?: number): readonly Difference[] {
+    const tree = version === undefined ? this.#tree : (this.#versions.get(version) ?? new Map<string, Entry>());
+    if (tree.size === 0 && this.#known.size === 0) return [];
+    const found = filesIn(root);
+    const back = [...this.#known].filter((name) => found.has(name) && !tree.has(name));
+    return [
+      ...[...tree].flatMap(([name, entry]) => differenceAt(root, name, entry, found) ?? []),
+      ...back.map(
+        (name): Difference => ({ text: `${shown(name)} is back, although the source lacked it`, sorts: ['deletions'] }),
+      ),
+    ];
+  }
+
+  #apply(change: Change, tree: Map<string, Entry>): void {
+    if (change.is === 'sample') {
+      const fitting = [...this.sample].filter(([path]) => isFree(tree, path));
+      for (const [path, entry] of fitting) tree.set(path, entry);
+    }
+    if (!('path' in change)) return;
+    const { path } = change;
+    const old = tree.get(path);
+    if (change.is === 'file' && (old?.is === 'file' || isFree(tree, path))) {
+      const mode = change.mode === undefined ? USUAL_MODE : Number.parseInt(change.mode, 8);
+      tree.set(path, { is: 'file', content: this.#noise(change.bytes), mode });
+    } else if (old?.is === 'file') this.#alter(change, old, tree);
+    else if (change.is === 'folder' && isFree(tree, path)) tree.set(path, { is: 'folder' });
+    else if (change.is === 'link' && isFree(tree, path))
+      tree.set(path, { is: 'link', target: relative(dirname(`/${path}`), `/${CONSTANT_FILE}`) });
+  }
+
+  #alter(change: Change & { path: string }, file: Entry & { is: 'file' }, tree: Map<string, Entry>): void {
+    if (change.is === 'edit') tree.set(change.path, { ...file, content: this.#noise(file.content.length) });
+    if (change.is === 'delete') tree.delete(change.path);
+    if (change.is === 'rename' && isFree(tree, change.to)) tree.set(change.to, file).delete(change.path);
+  }
+
+  #noise(outputLength: number): Buffer {
+    this.#writes += 1;
+    return createHash('shake128', { outputLength }).update(`file ${this.#writes}`).digest();
+  }
+}
+
+function removeWithEmptyFolders(root: string, name: string): void {
+  rmSync(join(root, name), { recursive: true, force: true });
+  const folder = dirname(name);
+  if (folder !== '.' && pathsIn(join(root, folder)).length === 0) removeWithEmptyFolders(root, folder);
+}
+
+function differenceAt(root: string, name: string, wanted: Entry, found: Files): Difference | undefined {
+  const entry = entryAt(join(root, name));
+  const told = (what: string, ...sorts: readonly DataSort[]): Difference => ({ text: `${shown(name)} ${what}`, sorts });
+  if (wanted.is === 'folder') return entry?.isDirectory() ? undefined : told('is missing', 'empty-folders');
+  if (wanted.is === 'link') {
+    const isRight = entry?.isSymbolicLink() && readlinkSync(join(root, name)) === wanted.target;
+    return isRight ? undefined : told(entry ? 'is not that link' : 'is missing', 'links');
+  }
+  const content = found.get(name);
+  if (!content?.equals(wanted.content))
+    return told(content ? 'has other content' : 'is missing', ...sortsOf(name, wanted.content.length));
+  const mode = (entry?.mode ?? 0) & 0o777;
+  if (mode === wanted.mode) return undefined;
+  return told(`has the mode ${mode.toString(8)} instead of ${wanted.mode.toString(8)}`, 'modes');
+}
+
+function shown(name: string): string {
+  return name.length > LONGEST_SHOWN ? `"…${name.slice(-LONGEST_SHOWN / 2)}"` : `"${name}"`;
+}
+
+function sortsOf(name: string, bytes: number): readonly DataSort[] {
+  const tests: readonly (readonly [DataSort, boolean])[] = [
+    ['hidden-files', /(^|\/)\./.test(name)],
+    ['odd-names', /(^|\/)-|[^\w./-]/.test(name)],
+    ['deep-files', name.split('/').length > DEEP_FOLDERS],
+    ['empty-files', bytes === 0],
+    ['large-files', bytes >= LARGE_BYTES],
+  ];
+  return tests.flatMap(([sort, holds]) => (holds ? sort : []));
+}

@@ -1,0 +1,121 @@
+/**
+ * Keeps what `data.ts` and a user's sample add to a database, beside the plain rows of `tables.ts`. It remembers what the
+ * database has held in each version, and compares a restore with that.
+ */
+
+import { createHash } from 'node:crypto';
+import { surplus } from '../../../../../model/util/lists.ts';
+import { counted } from '../../../../../model/util/words.ts';
+import type { Change, DatabaseObject, DataSort } from '../../data.ts';
+import type { Dialect, Item, Query } from './dialect.ts';
+import type { Difference } from './differences.ts';
+
+/** Each sort of value has a table of its own, so that a difference tells what the job loses. */
+const sortsOfTables = new Map<string, DataSort>([
+  ['four_byte_text', 'four-byte-text'],
+  ['binary_data', 'binary-data'],
+  ['null_values', 'nulls'],
+]);
+const sortsOfTypes = new Map<string, DataSort>([
+  ['sequence', 'sequences'],
+  ['view', 'views'],
+  ['trigger', 'triggers'],
+  ['routine', 'routines'],
+]);
+const TEXTS = 'other_text';
+
+const hexOf = (value: string): string => Buffer.from(value).toString('hex');
+const titleOf = ({ type, name }: Item): string => `the ${type} ${name}`;
+
+/** One for each database. */
+export class VariedRows {
+  /** Whether the next version has the user's sample. */
+  hasSample = false;
+  /** The literals of the values in each table. */
+  readonly #values = new Map<string, string[]>();
+  readonly #objects = new Set<DatabaseObject>();
+  readonly #versions = new Map<number, readonly Item[]>();
+
+  /** @param plain the tables that are compared elsewhere. */
+  constructor(
+    private readonly dialect: Dialect,
+    private readonly plain: readonly string[],
+  ) {}
+
+  /** Changes the next version. */
+  change(changes: readonly Change[]): void {
+    const { dialect } = this;
+    const insert = (table: string, ...literals: readonly string[]) =>
+      this.#values.set(table, [...(this.#values.get(table) ?? []), ...literals]);
+    for (const change of changes) {
+      if (change.is === 'text') {
+        // PostgreSQL has no text with a zero byte.
+        const literal = dialect.text(hexOf(change.value.replaceAll('\0', '')));
+        insert(/[\u{10000}-\u{10ffff}]/u.test(change.value) ? 'four_byte_text' : TEXTS, literal);
+      } else if (change.is === 'binary') insert('binary_data', dialect.bytes(change.hex));
+      else if (change.is === 'null') insert('null_values', 'NULL', "''", "'NULL'");
+      else if (change.is === 'deleteRow') this.#values.get(TEXTS)?.shift();
+      else if (change.is === 'object') this.#objects.add(change.object);
+      else this.hasSample ||= change.is === 'sample';
+    }
+  }
+
+  /** The statements that add the next version to a database. */
+  get statements(): readonly string[] {
+    const { textType, bytesType, objects } = this.dialect;
+    const tables = [...this.#values].flatMap(([table, literals]) => [
+      `CREATE TABLE ${table} (content ${table === 'binary_data' ? bytesType : textType})`,
+      ...literals.map((literal) => `INSERT INTO ${table} VALUES (${literal})`),
+    ]);
+    return [...tables, ...[...this.#objects].flatMap((object) => objects[object])];
+  }
+
+  /** Notes what the database holds as a version, and gives the number of things beside the plain tables. */
+  async remember(version: number, query: Query): Promise<number> {
+    const items = this.hasSample || this.statements.length > 0 ? await this.#items(query) : [];
+    this.#versions.set(version, items);
+    return items.length;
+  }
+
+  /** Whether a version has more than the plain tables. */
+  has(version: number): boolean {
+    return Boolean(this.#versions.get(version)?.length);
+  }
+
+  /** How the database differs from a version. What that has not had may be the tool's own, and does not count. */
+  async differences(version: number, query: Query): Promise<readonly Difference[]> {
+    const wanted = this.#versions.get(version) ?? [];
+    const found = new Map((await this.#items(query)).map((item) => [titleOf(item), item]));
+    return wanted.flatMap((item) => differenceOf(item, found.get(titleOf(item))) ?? []);
+  }
+
+  /** Rows are kept as hashes, since a sample may be large. */
+  async #items(query: Query): Promise<readonly Item[]> {
+    const isPlain = ({ name }: Item): boolean => this.plain.some((table) => [table, `${table}_pkey`].includes(name));
+    const hashOf = (row: string): string => createHash('sha256').update(row).digest('base64');
+    const items = (await this.dialect.items(query)).filter((item) => !isPlain(item));
+    return items.map((item) => ({ ...item, ...(item.rows && { rows: item.rows.map(hashOf) }) }));
+  }
+}
+
+function differenceOf(wanted: Item, found: Item | undefined): Difference | undefined {
+  const { type, name, rows = [] } = wanted;
+  const isEmpty = type === 'table' && rows.length === 0;
+  const sorts = [
+    wanted.sort,
+    sortsOfTypes.get(type),
+    sortsOfTables.get(name),
+    isEmpty ? 'empty-tables' : undefined,
+  ] as const;
+  const told = (what: string): Difference => ({
+    text: `${titleOf(wanted)} ${what}`,
+    sorts: sorts.flatMap((sort) => sort ?? []),
+  });
+  if (found === undefined) return told('is missing');
+  const lacking = surplus(rows, found.rows ?? []).length;
+  const added = (found.rows?.length ?? 0) - (rows.length - lacking);
+  if (lacking + added === 0) return undefined;
+  if (type === 'sequence') return told('has another value');
+  if (lacking === 0) return { ...told(`has ${counted(added, 'row')} that the source lacked`), sorts: ['deletions'] };
+  return told(`${added > 0 ? 'has other values in' : 'lacks'} ${lacking} of ${counted(rows.length, 'row')}`);
+}

@@ -1,0 +1,80 @@
+/**
+ * Restores the newest backup again and again, each time with a fault at another of its requests or file operations. Such
+ * a sweep finds a restore that reports success although it has given less than the backup holds.
+ */
+
+import { eachFormFirst } from '../../../model/util/sampling.ts';
+import { Stopped } from '../history/run.ts';
+import type { ComparedSnapshot, Interceptor, JobRequest, TriedRestore } from './driver.ts';
+import { formOf } from './interception.ts';
+import { observed } from './observations.ts';
+import { pointsOf } from './points.ts';
+import type { FailRestore } from './steps.ts';
+import type { WatchedStore } from './store.ts';
+import { sweepMsOf } from './sweeps.ts';
+
+/** A restore may retry for as long as the fault lasts. */
+const FAULT_MS = 3000;
+/** So many points are tried however slow the restore is. */
+const CERTAIN_POINTS = 6;
+
+/** Faults in the restores of a job file. */
+export class RestoreSweeps {
+  readonly #newest: ComparedSnapshot | undefined;
+
+  constructor(private readonly store: WatchedStore) {
+    this.#newest = store.repository.restorable.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0))[0];
+  }
+
+  async sweep(): Promise<void> {
+    const { run, driver } = this.store;
+    const seen: JobRequest[] = [];
+    await this.#restore((request) => request.serve('pass').then(() => seen.push(request) > 0));
+    const points = pointsOf(seen.map((request, nth) => ({ ...request, number: nth + 1 })));
+    const endMs = performance.now() + sweepMsOf(driver, points.length) / 2;
+    // A script more often overlooks a failure when most of the data is there already.
+    for (const [nth, { like, at, needsRoom }] of eachFormFirst(points.toReversed(), (point) => point.like).entries()) {
+      if (nth >= CERTAIN_POINTS && performance.now() > endMs) return;
+      const step = { do: 'failRestore', fault: needsRoom ? 'full-disk' : 'refuse-retries', like, at } as const;
+      observed.standsFor.record(run, [step]);
+      await this.interrupt(step);
+    }
+  }
+
+  async interrupt({ fault, like, at }: FailRestore): Promise<void> {
+    const { run, driver } = this.store;
+    let alike = 0;
+    let hit: { readonly text: string; readonly endMs: number } | undefined;
+    const result = await this.#restore(async ({ text, needsRoom, serve }) => {
+      if (!hit && formOf(text) === like && ++alike === at) hit = { text, endMs: performance.now() + FAULT_MS };
+      const fails = hit && performance.now() < hit.endMs && (fault === 'full-disk' ? needsRoom : text === hit.text);
+      await serve(fails ? (fault === 'full-disk' ? 'fill' : 'refuse') : 'pass');
+      return true;
+    });
+    if (hit === undefined || result === undefined || this.#newest === undefined) return;
+    const { id, version } = this.#newest;
+    for (const edge of ['begins', 'ends'] as const) {
+      const text = edge === 'begins' ? run.redact(`${fault} at ${hit.text}`) : 'the fault is over';
+      run.record({ type: 'fault', fault: 'failed-restore', edge, nodes: ['restore'], text });
+    }
+    const hasFailed = 'failure' in result;
+    const problem = hasFailed
+      ? undefined
+      : (result.problem ?? (result.version !== version && 'it gives another backup'));
+    observed.restore.record(run, { id, fault, text: hit.text, hasFailed, ...(problem && { problem }) });
+    if (driver.unlock) await run.attempt('unlock', () => driver.unlock?.());
+  }
+
+  async #restore(interceptor: Interceptor): Promise<TriedRestore | undefined> {
+    const { run, driver } = this.store;
+    const id = this.#newest?.id;
+    if (id === undefined) return undefined;
+    const result = await run.attempt(
+      'restoreThrough',
+      () => driver.restoreThrough?.(id, interceptor),
+      2 * run.settleMs,
+    );
+    if (result === undefined) throw new Stopped('a restore does not end after a fault');
+    return result;
+  }
+}
