@@ -90,6 +90,8 @@ function initBackup(folder: string, context: Context, format: InitOptions['forma
     check('postgres'),
     'MySQL or MariaDB into a folder (also needs the server installed):',
     check('mysql'),
+    'SQLite into a folder (also needs sqlite3):',
+    check('sqlite'),
     'If the kit warns that a job has no fence, the job can change your real files.',
   ];
   print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
