@@ -51,7 +51,9 @@ export function dateLine(
 
 /** The counts of writes and reads; nothing for a system that takes no writes. */
 export function writeLines({ attempted, acknowledged, lost, reads }: Totals): readonly string[] {
-  const writes = `${amount(attempted, 'write')} attempted, ${figure(acknowledged)} acknowledged, ${figure(lost)} found lost`;
+  // The table tells the losses that a budget allows, and a count of 0 would contradict it.
+  const found = lost > 0 ? `, ${figure(lost)} found lost` : '';
+  const writes = `${amount(attempted, 'write')} attempted, ${figure(acknowledged)} acknowledged${found}`;
   return attempted > 0 ? [`${writes}; ${amount(reads, 'read')} answered.`] : [];
 }
 

@@ -22,7 +22,7 @@ export function figureTiles({ attempted, acknowledged, lost, scenarios, faults, 
   const writes = [
     tile(figure(attempted), 'writes attempted'),
     tile(figure(acknowledged), 'acknowledged'),
-    tile(figure(lost), 'found lost', lost > 0 ? 'bad' : 'idle'),
+    lost > 0 && tile(figure(lost), 'found lost', 'bad'),
   ];
   return html`<div class="tiles">${attempted > 0 && writes}${tile(figure(scenarios), 'scenarios run')}
     ${tile(figure(sumOf(faults.map(({ count }) => count))), 'faults')}${longestOutageMs > 0 && tile(durationText(longestOutageMs), 'longest outage')}</div>`;

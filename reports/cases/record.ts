@@ -76,7 +76,13 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     const fixture = kind.fixture.write(scenario, found);
     return {
       ...rest,
-      failure: { ...found, message: failure.message, known: failure.known, cause: failure.cause },
+      failure: {
+        ...found,
+        message: failure.message,
+        known: failure.known,
+        cause: failure.cause,
+        mustRecur: failure.mustRecur,
+      },
       scenario: { ...kind.describe(scenario, failure), size: opened.sizeOf(scenario), fixture },
     };
   });
@@ -94,7 +100,8 @@ const entry = open<TimelineEntry>({
 });
 
 const finding = open<CaseFinding<DescribedCase>>({
-  failure: open<Omit<CaseFailure, 'mustRecur' | 'isNote' | 'precedence'>>({
+  failure: open<Omit<CaseFailure, 'isNote' | 'precedence'>>({
+    mustRecur: optional(flag),
     property: words,
     kind: words,
     message: words,

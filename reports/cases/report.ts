@@ -78,7 +78,8 @@ const labels: Record<FindingStatus, string> = {
 const notEnded = { fault: 'unable', message: 'the run has not ended' };
 
 /** Gives the verdict on a record, and puts its findings into words. */
-export function caseReport(kind: Wording, record: CaseRecord, { out, complete }: CaseSetting): CaseReport {
+export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: CaseSetting): CaseReport {
+  const record = { ...given, result: { ...given.result, findings: byHarm(given.result.findings) } };
   const { result, baseline } = record;
   const { stepNoun = 'step' } = kind;
   const interrupted = result.interrupted ?? (complete ? undefined : notEnded);
@@ -115,6 +116,13 @@ export function caseReport(kind: Wording, record: CaseRecord, { out, complete }:
     subjects,
     findings: reportedFindings(record, out, stepNoun),
   };
+}
+
+/** Lost writes come first, and a missed deadline last. Findings with a cause are in the order of their harm already. */
+function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<DescribedCase>[] {
+  const rank = ({ scenario, failure }: CaseFinding<DescribedCase>): number =>
+    scenario.proof?.lost?.length || failure.cause ? 0 : failure.mustRecur ? 2 : 1;
+  return findings.toSorted((one, other) => rank(one) - rank(other));
 }
 
 /** A note about a fault says nothing of a run without that fault. */

@@ -90,6 +90,9 @@ function subjectLine(result: SubjectResult, record: CaseRecord): string {
   if (verdict === 'not checked' && left.length > 0) return `${subject}: not checked (not selected: ${left.join(', ')})`;
   if (verdict === 'not checked' && record.notSelected?.some(isOwn))
     return `${subject}: not checked (only some scenarios were selected)`;
+  const firstSubjects = result.failed.map((id) => record.properties.find((each) => each.id === id)?.subjects?.[0]);
+  if (verdict === 'fail' && !firstSubjects.includes(subject))
+    return `${subject}: not certified, since ${result.failed.join(', ')} failed, which it shares with ${firstSubjects[0]}`;
   const isUndecided = verdict === 'unknown' && unchecked.length > 0;
   const extent = isUndecided ? `no verdict on ${unchecked.join(', ')}` : subjectExtent(result);
   return [`${subject}: ${verdict}`, extent].filter(Boolean).join(', ');

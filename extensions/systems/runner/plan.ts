@@ -170,10 +170,11 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
   const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
   const selected = selectedGoals(allGoals, selection);
-  const goals = [false, true].flatMap((extra) =>
+  const rankOf = ({ isExtra, fillsTable }: AnyGoal): number => (isExtra ? (fillsTable ? 1 : 2) : 0);
+  const goals = [0, 1, 2].flatMap((rank) =>
     breadthFirst(
       kind,
-      selected.filter(({ isExtra = false }) => isExtra === extra),
+      selected.filter((goal) => rankOf(goal) === rank),
     ),
   );
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));

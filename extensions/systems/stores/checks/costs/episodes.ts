@@ -75,7 +75,7 @@ export class Episodes implements View {
     }
     if (others.length > 0) return 'several faults overlapped';
     const [what, aim] = first;
-    return `${aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+    return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
   }
 
   #take(event: FaultEvent, now: Moment): void {

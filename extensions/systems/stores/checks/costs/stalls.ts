@@ -15,6 +15,7 @@ import { type Episode, Episodes, type Moment } from './episodes.ts';
 /** The longest time without an acknowledgement. */
 export interface Stall {
   readonly ms: number;
+  readonly endMs: number;
   readonly lines: readonly number[];
   /** Whether the faults left too few nodes to take a write. The kit then decides how long the stall lasts. */
   readonly wasHopeless: boolean;
@@ -97,7 +98,7 @@ export class Stalls {
     const ms = now.atMs - since.atMs;
     if (ms < (this.#longest.get(episode)?.ms ?? 0)) return;
     const lines = [since.line, episode.began.line, ...(episode.ended ? [episode.ended.line] : []), now.line];
-    this.#longest.set(episode, { ms, lines, wasHopeless: this.#wasHopeless, end });
+    this.#longest.set(episode, { ms, endMs: now.atMs, lines, wasHopeless: this.#wasHopeless, end });
   }
 
   /** The budget counts only the time in which the store has promised to serve. Of several faults, the most generous counts. */

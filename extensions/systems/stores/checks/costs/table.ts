@@ -27,6 +27,9 @@ type Cell = Omit<Cost<CostProof>, 'column'>;
 /** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
 const UNBOUNDED = 1e9;
 
+/** A stall across the end of a briefer fault may be an ordinary pause between two acknowledgements. */
+const BRIEF_MS = 500;
+
 /** The methods by which a driver does an operator's work. */
 const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget']);
 
@@ -46,13 +49,15 @@ function lossCell(losses: readonly Loss[], ...lines: readonly number[]): Cell {
   return { text, harm, evidence: { lines: [oldest.due, newest.due, ...lines], sentence } };
 }
 
-function stallCell({ ms, lines, wasHopeless, end }: Stall, { began, ended }: Episode): Cell {
+function stallCell({ ms, endMs, lines, wasHopeless, end }: Stall, { began, ended = began }: Episode): Cell {
   if (end === 'never') return cell(`more than ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
-  if (end === 'by itself') return cell(`up to ${seconds(ms)}`, ms, ...lines);
-  const heldMs = (ended?.atMs ?? 0) - began.atMs;
-  if (wasHopeless) return cell('until the fault was over', UNBOUNDED / 2, ...lines);
+  if (end === 'with the fault' && wasHopeless) {
+    const afterMs = endMs - ended.atMs;
+    return cell(`until ${seconds(afterMs)} after the fault`, UNBOUNDED / 2 + afterMs, ...lines);
+  }
   // A fault that was ended at once has not made the clients wait for its end.
-  return cell(`up to ${seconds(ms)}${2 * heldMs > ms ? ', until the fault was over' : ''}`, ms, ...lines);
+  const wasCutShort = end === 'with the fault' && ended.atMs - began.atMs > Math.max(ms / 2, BRIEF_MS);
+  return cell(`${wasCutShort ? 'at least' : 'up to'} ${seconds(ms)}`, ms, ...lines);
 }
 
 class Table {
