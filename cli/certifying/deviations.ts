@@ -60,7 +60,10 @@ export function pickedDeviations(
   options: DeviationOptions & ProfileOptions,
 ): Deviations | undefined {
   if (release === undefined || options.writeDeviations !== undefined) return undefined;
-  return { ...withoutFixed(readDeviations(fileOf(release)), configItemsOfMain), profile: options.profile.name };
+  return {
+    ...withoutFixed(readDeviations(fileOf(release)), configItemsOfMain, release),
+    profile: options.profile.name,
+  };
 }
 
 /**
