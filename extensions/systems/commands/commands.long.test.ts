@@ -59,6 +59,16 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     ]);
   });
 
+  test('with a budget need keep only its older writes', async () => {
+    const append = `exec 3>>ids; ${eachLine('echo "[$id]" >&3')}`;
+    const store = { ...sound, read: "grep -aoP '\\[\\Kw\\d+(?=])' ids", budget: { lostMs: 800 } };
+    const syncing = `touch ids; (while sleep 0.2; do sync ids; done) & ${append}`;
+    const passed = await play({ ...store, write: syncing }, crashPoints(300));
+    expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);
+    const { violations } = await play({ ...store, write: append }, crashPoints(60_000));
+    expect(violations).toMatchObject([{ property: 'DK-1' }]);
+  });
+
   test('is said to garble its data if a read has a part of a value', async () => {
     const inPlace = eachLine('echo "$id $value" >$id && sync $id .');
     const store = { write: inPlace, read: 'grep -ah ^w w*', valueBytes: 4200, settleSeconds: 4 };

@@ -9,13 +9,16 @@ import { between, closed, either, flag, mapOf, number, optional, text } from '..
 import { type Commands, commandsMembers, shellCommand } from '../clients/commands.ts';
 import { kinds } from '../drivers/kinds.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
+import type { Budget } from '../stores/driver/budget.ts';
 import { faults } from '../stores/faults/index.ts';
+import { storeBudgetSchema } from '../stores/members.ts';
 
 /** As in `schemas/store.schema.json`. */
 export interface StoreFile extends Commands {
   readonly compact?: string;
   readonly setup?: string;
   readonly env?: Readonly<Record<string, string | number | boolean>>;
+  readonly budget?: Budget;
   readonly settleSeconds?: number;
   readonly strictPosix?: boolean;
   readonly serverVersion?: string;
@@ -28,6 +31,7 @@ export const storeSchema = closed<StoreFile>({
   compact: optional('Compacts, packs or checkpoints the data.', shellCommand),
   setup: optional('Runs on each new, empty $DATA, such as to create a table or to build the program.', shellCommand),
   env: optional('Further variables of all commands.', mapOf(either(text(), number, flag))),
+  budget: optional('How much a fault may cost, such as the writes of the last second.', storeBudgetSchema),
   settleSeconds: optional('The longest that a command may take to start or to read; 15 when absent.', between(1, 3600)),
   strictPosix: optional('Lets crash points try all that POSIX allows, and not only what ext4, XFS or btrfs do.', flag),
   serverVersion: optional('The release of the library, for the certificate.', text(200, 1)),

@@ -142,7 +142,7 @@ class CommandNode implements CommandCalls {
 export function commandStore(path: string, changes: Partial<StoreFile> = {}): OpenSystem<Store> {
   const file = { ...readAs(storeFile, path), ...changes };
   const folder = dirname(resolve(path));
-  const { setup, compact, strictPosix, serverVersion, notPromised } = file;
+  const { setup, compact, budget, strictPosix, serverVersion, notPromised } = file;
   // A setup may build a program in the folder, which all open systems share.
   const setups = new Turns();
   return async () => {
@@ -155,6 +155,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       jobs: 2,
       ...operationsOf(file, node),
       ...(compact !== undefined && { compact: () => node.run(compact) }),
+      ...(budget !== undefined && { budget }),
       ...(strictPosix !== undefined && { strictPosix }),
       ...(serverVersion !== undefined && { serverVersion }),
       ...(notPromised !== undefined && { notPromised }),

@@ -4,9 +4,20 @@
  * reads are judged.
  */
 
+import { allowanceFor } from '../driver/budget.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { isDynamic, isLazy, toleratedOutages } from '../state/quorum.ts';
+import { FAULT } from './step.ts';
+
+/** strace holds up the syncs and timers of a store, so its budget is stretched by a share and by some time. */
+const LEEWAY = { factor: 1.25, ms: 500 };
+
+/** How old an acknowledged write must be for a state to have to hold it; 0 without a budget. */
+export function graceMs({ budget }: Store, isPowerLoss: boolean): number {
+  const { lostMs = 0 } = allowanceFor(budget, budget?.[FAULT] ? FAULT : isPowerLoss ? 'power' : 'crash');
+  return lostMs === 0 ? 0 : LEEWAY.factor * lostMs + LEEWAY.ms;
+}
 
 /** Whether writes go on while one follower is down. */
 export function canSpareFollower(driver: Store): boolean {

@@ -40,6 +40,8 @@ export class Findings {
   /** A sentence for each thing that cannot be judged. */
   readonly limits = new Set<string>();
   hasNote = false;
+  /** The longest that a state has taken on which the store has kept its writes. */
+  slowestMs: number | undefined;
   /** Whether a state has broken DK-3. The search goes on for worse, and spends no time on further such states. */
   hasRefusedGap = false;
 }
@@ -69,14 +71,11 @@ export class Judge {
    * @throws ClientRemembers
    */
   async judge(choice: StateChoice, failedForm?: string): Promise<{ form: string; outcome: Outcome } | undefined> {
-    const { run } = this.stage.servers;
+    const { ask, driver, run } = this.stage.servers;
     // One note is enough, and each would cost the wait for a store that does not serve.
-    if (
-      this.findings.hasNote &&
-      acknowledgedBy(this.recorded, (await this.stage.servers.ask('build', choice)).untilMs).length === 0
-    )
+    if (this.findings.hasNote && acknowledgedBy(driver, this.recorded, await ask('build', choice)).length === 0)
       return undefined;
-    const first = await this.#try(choice, run.settleMs / 5);
+    const first = await this.#tryFirst(choice);
     if (this.findings.hasRefusedGap && this.#brokenBy(first) === 'DK-3')
       return { form: failedForm ?? first.built.form, outcome: first.outcome };
     const tried = this.#brokenBy(first) === undefined ? first : await this.#confirm(first);
@@ -101,11 +100,26 @@ export class Judge {
     return { form, outcome };
   }
 
+  /** A store that is only slow would pass for one that does not serve, and where that is waived, its losses would go unseen. */
+  async #tryFirst(choice: StateChoice): Promise<Tried> {
+    const { findings } = this;
+    const beganMs = performance.now();
+    const tried = await this.#try(choice, this.#patienceMs);
+    if (tried.outcome.is === 'kept')
+      findings.slowestMs = Math.max(findings.slowestMs ?? 0, performance.now() - beganMs);
+    return tried;
+  }
+
+  get #patienceMs(): number {
+    const { settleMs } = this.stage.servers.run;
+    return Math.min(settleMs, Math.max(settleMs / 5, 3 * (this.findings.slowestMs ?? settleMs)));
+  }
+
   async #try(choice: StateChoice, patienceMs: number): Promise<Tried> {
     const { servers, writer } = this.stage;
     const { ids } = servers.run.view(Data);
     const built = await servers.ask('build', choice);
-    const acknowledged = acknowledgedBy(this.recorded, built.untilMs);
+    const acknowledged = acknowledgedBy(servers.driver, this.recorded, built);
     const wasSent = (id: string): boolean => writer.hasSent(id) || ids.writeOf(id) !== undefined;
     const outcome = await tryState(this.stage, { acknowledged, wasSent, absent: built.absent, patienceMs });
     return { choice, built, acknowledged, outcome, hasFailedCall: this.recorded.failures.length > 0 };
@@ -180,7 +194,7 @@ export class Judge {
   /** A finding is easier to believe if a kill or a plain power loss at the same instant shows it too. */
   async #simplest(tried: Tried): Promise<Tried> {
     for (const rule of ['nothing', 'everything', 'all data'] as const) {
-      const simpler = await this.#try({ ...tried.choice, rule }, this.stage.servers.run.settleMs / 5);
+      const simpler = await this.#try({ ...tried.choice, rule }, this.#patienceMs);
       if (simpler.outcome.is === tried.outcome.is && !this.#mayLag(simpler.built)) return simpler;
     }
     return tried;
@@ -189,7 +203,7 @@ export class Judge {
   /** A store that loses writes at any power loss does so after a failed call too, which is then not the cause. */
   async #blame(tried: Tried): Promise<Tried> {
     if (!tried.hasFailedCall || !tried.built.isPowerLoss) return tried;
-    const { outcome } = await this.#try({ ...tried.choice, ifSynced: true }, this.stage.servers.run.settleMs / 5);
+    const { outcome } = await this.#try({ ...tried.choice, ifSynced: true }, this.#patienceMs);
     return { ...tried, hasFailedCall: outcome.is !== tried.outcome.is };
   }
 

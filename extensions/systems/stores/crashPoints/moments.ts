@@ -7,7 +7,7 @@
 import { DriverError, problemOf } from '../../history/run.ts';
 import type { Store } from '../driver/store.ts';
 import { cannotRefill } from '../state/quorum.ts';
-import { canSpareFollower, catchesUp } from './design.ts';
+import { canSpareFollower, catchesUp, graceMs } from './design.ts';
 import type { Moment } from './observations.ts';
 import type { Servers } from './servers.ts';
 import type { Writer } from './writer.ts';
@@ -112,8 +112,10 @@ export const scripts: Readonly<Record<Moment, Script>> = {
     title: 'a restart, the first writes and a load',
     delayMs: 60,
     appliesTo: always,
-    async play({ writer }) {
+    async play({ servers, writer }) {
       await writer.load(16, 300, 1200);
+      // With a budget, these writes are due only once it has passed.
+      await servers.run.sleep(Math.max(graceMs(servers.driver, true), graceMs(servers.driver, false)));
       return undefined;
     },
   },

@@ -4,10 +4,11 @@
  */
 
 import type { Run } from '../../history/run.ts';
-import type { Acknowledgement, RecordingOptions, Summary } from '../driver/crashPoints.ts';
+import type { Acknowledgement, Built, RecordingOptions, Summary } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { canLoseLeader } from './design.ts';
+import { canLoseLeader, graceMs } from './design.ts';
 import { NotRecorded, type Replacement, type Stage, scripts, startAndWrite } from './moments.ts';
 import type { Moment } from './observations.ts';
 import { LARGEST_PICK, type SearchOptions } from './step.ts';
@@ -25,24 +26,39 @@ export interface Recorded extends Summary {
   readonly earlier: readonly string[];
   readonly acknowledged: readonly Acknowledgement[];
   readonly replaced: Replacement | undefined;
+  /** When the nodes were killed. */
+  readonly endedMs: number;
 }
 
-/** The ids that a state must hold if it was possible until this time. */
-export function acknowledgedBy({ earlier, acknowledged }: Recorded, untilMs: number): readonly string[] {
-  return earlier.concat(acknowledged.flatMap(({ id, ms }) => (ms < untilMs ? id : [])));
+/** The ids that a state must hold: those that were acknowledged while it was possible, unless a budget covers them. */
+export function acknowledgedBy(driver: Store, recorded: Recorded, { untilMs, isPowerLoss }: Built): readonly string[] {
+  const grace = graceMs(driver, isPowerLoss);
+  const dueMs = grace === 0 ? untilMs : Math.min(untilMs, recorded.endedMs) - grace;
+  return recorded.earlier.concat(recorded.acknowledged.flatMap(({ id, ms }) => (ms < dueMs ? id : [])));
 }
 
 /** Each recording starts from what is in the folders. */
 export class Recorder {
   /** The acknowledged ids that the folders hold. */
-  earlier: readonly string[];
+  earlier: readonly string[] = [];
   #leader: string | undefined;
 
   constructor(
     private readonly stage: Stage,
     private readonly options: SearchOptions,
-  ) {
-    this.earlier = stage.servers.run.view(Data).ids.due.flatMap(({ answer, key }) => (answer === 'ok' ? key : []));
+  ) {}
+
+  /** Begins with the saved folders. A budget lets the kill before the search take some writes, so those count only if they are there. */
+  async takeStock(): Promise<void> {
+    const { ask, run } = this.stage.servers;
+    const due = run.view(Data).ids.due.filter(({ answer, excuse }) => answer === 'ok' && excuse !== 'lost');
+    this.earlier = due.map(({ key }) => key);
+    if (due.every(({ excuse }) => excuse === undefined)) return;
+    const demand = { acknowledged: this.earlier, wasSent: () => true, patienceMs: run.settleMs };
+    const { is, items } = await tryState(this.stage, demand);
+    const lacking = new Set(is === 'kept' || is === 'lost' ? items : this.earlier);
+    this.earlier = due.flatMap(({ key, excuse }) => (excuse !== undefined && lacking.has(key) ? [] : key));
+    await ask('restore');
   }
 
   /** Whether putting the folders back is known to undo the writes of a search. */
@@ -83,6 +99,7 @@ export class Recorder {
   async finish(replaced?: Replacement): Promise<Recorded> {
     const { servers, writer } = this.stage;
     const { driver } = servers;
+    const endedMs = Date.now();
     await servers.stop();
     const acknowledged = [...writer.acknowledged];
     const summary = await servers.ask('finish', {
@@ -96,7 +113,7 @@ export class Recorder {
     });
     if (typeof summary === 'string') throw new NotRecorded(summary);
     if (summary.mustBeRepeated) throw new MappingsFound();
-    return { ...summary, earlier: this.earlier, acknowledged, replaced };
+    return { ...summary, earlier: this.earlier, acknowledged, replaced, endedMs };
   }
 
   /**

@@ -10,11 +10,11 @@
  * To fail calls, steps 2 and 3 are repeated from the saved folders, each time with another call failing.
  */
 
-import { type Run, withCauses } from '../../history/run.ts';
+import { type Run, seconds, withCauses } from '../../history/run.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { mayNeedOperator } from './design.ts';
+import { graceMs, mayNeedOperator } from './design.ts';
 import { type Pace, perform, plots, rehearse } from './failedCalls.ts';
 import { Findings, Judge } from './judge.ts';
 import { NotRecorded, type Stage } from './moments.ts';
@@ -41,7 +41,7 @@ function extentOf({ operations, acknowledged, states, forms, withLostPage }: Rec
 }
 
 class CrashSearch {
-  #recorder: Recorder;
+  readonly #recorder: Recorder;
   readonly #findings = new Findings();
   readonly #formsTried = new Set<string>();
   #tried = 0;
@@ -58,6 +58,9 @@ class CrashSearch {
     const { search } = this.options;
     const obstacle = await servers.ask('save');
     if (obstacle !== undefined) return this.#giveUp(obstacle);
+    const grace = graceMs(servers.driver, true);
+    if (grace > 0)
+      this.#findings.limits.add(`by the budget, a power loss could take the writes of its last ${seconds(grace)}`);
     const sentBefore = writer.sent.length;
     try {
       const extent = await this.#search();
@@ -85,12 +88,12 @@ class CrashSearch {
 
   async #search(): Promise<Extent> {
     const { search } = this.options;
+    await this.#recorder.takeStock();
     try {
       return await (failsCalls(search) ? this.#failCalls(search) : this.#crashDuring(search));
     } catch (error) {
       if (!(error instanceof MappingsFound)) throw error;
       await this.stage.servers.ask('restore');
-      this.#recorder = new Recorder(this.stage, this.options);
       return this.#search();
     }
   }
@@ -129,8 +132,7 @@ class CrashSearch {
     const nth = await servers.ask('findPowerLoss', STATES_TO_RECOVER_FROM);
     const judged = nth === undefined ? undefined : await this.#judgeOf(recorded).judge({ nth });
     if (nth === undefined || judged?.outcome.is !== 'kept') return servers.ask('restore');
-    const { untilMs } = await servers.ask('build', { nth });
-    this.#recorder.earlier = acknowledgedBy(recorded, untilMs);
+    this.#recorder.earlier = acknowledgedBy(servers.driver, recorded, await servers.ask('build', { nth }));
   }
 
   async #beginAnew(): Promise<void> {
