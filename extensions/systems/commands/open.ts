@@ -22,6 +22,16 @@ const USUAL_SETTLE_SECONDS = 15;
 /** A read ends the writer cleanly, which could hide a flaw from the next kill. So it lets a busy writer go on for this long. */
 const WRITER_MS = 1000;
 
+const TO_OVERWRITE = 'add valueBytes and overwrites to the file';
+/** Reports would otherwise advise adding methods to a driver. */
+const ADVICE = {
+  readValue: 'add valueBytes to the file',
+  putKey: TO_OVERWRITE,
+  deleteKey: TO_OVERWRITE,
+  readKeys: TO_OVERWRITE,
+  partition: 'the store has only one node',
+};
+
 /** The node, and the commands that run on it. */
 class CommandNode implements CommandCalls {
   readonly settleMs: number;
@@ -88,7 +98,7 @@ class CommandNode implements CommandCalls {
       this.#life.end ??= 'the store is shut down';
       await this.#client.endWriter();
     });
-    return 'the writer has ended after its input was closed';
+    return 'the commands ended without being killed';
   }
 
   #whileUp<Result>(work: () => Promise<Result>): () => Promise<Result> {
@@ -159,6 +169,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       ...(strictPosix !== undefined && { strictPosix }),
       ...(serverVersion !== undefined && { serverVersion }),
       ...(notPromised !== undefined && { notPromised }),
+      unavailable: ADVICE,
       start: () => node.start(),
       stop: () => node.stop(),
       stopGracefully: () => node.shutDown(),

@@ -66,7 +66,8 @@ function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
   const client = `the client ${block.client}`;
   return {
     readNode: block.ownCopies === false ? 'ownCopies is false' : `${client} cannot read the copy of a single node`,
-    readValue: `${client} stores values only under keys`,
+    readValue: block.client === 'commands' ? 'add valueBytes to the block' : `${client} stores values only under keys`,
+    putKey: 'add valueBytes and overwrites to the block',
     replace: 'notPromised names SC-11',
     repair: 'list the commands under repair in x-tabletproof',
     restoreQuorum: 'a compose file cannot say how an operator restores the quorum',

@@ -277,3 +277,27 @@ x-tabletproof: { client: redis, nodes: [only], diskGigabytes: 1 }`;
     expect(inside('only', 'cat /data/starts; ls /scratch')).toBe('started\nstarted');
   });
 });
+
+test.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('two commands in a service are a client', async () => {
+  const path = join(tempFolder(), 'compose.yaml');
+  writeFileSync(
+    path,
+    `services:
+  db: { image: ${IMAGE}, command: valkey-server --appendonly yes --appendfsync always --protected-mode no, volumes: ['data:/data'] }
+  client: { image: ${IMAGE}, entrypoint: sleep infinity }
+volumes: { data: {} }
+x-tabletproof:
+  client: commands
+  nodes: [db]
+  service: client
+  write: while read -r id; do valkey-cli -e -t 2 -h db sadd ids $$id >&2 && echo $$id || exit 3; done
+  read: valkey-cli -e -t 2 -h db smembers ids`,
+  );
+  const driver = await closeAfterTest(new Scope()).run(composeSystem(path));
+  expect(await driver.write('w1')).toBe('ok');
+  await driver.stop('db');
+  await expect(driver.write('w2')).rejects.toThrow(/exit code 3.*Could not connect/);
+  await driver.start('db');
+  await expect.poll(() => driver.read().catch(String), soon).toEqual(['w1']);
+  expect(await driver.write('w3')).toBe('ok');
+});

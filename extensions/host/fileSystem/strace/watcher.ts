@@ -8,7 +8,7 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { unlessGone } from '../../processes/processTree.ts';
 import { CHUNK, type Pages, readPages } from '../pages.ts';
 import { type Call, textOf } from './calls.ts';
@@ -33,7 +33,7 @@ function fileMappedAt(thread: string, address: bigint): string | undefined {
   return undefined;
 }
 
-/** Watches the trace of one program, from now until `close`. */
+/** Watches the trace of one program, from now until its file is removed. */
 export class Watcher {
   /** Whether a call of the program has failed as by a full or broken disk. */
   hasSeenFailure = false;
@@ -61,12 +61,12 @@ export class Watcher {
     return this.#snapshots.get(`${thread} ${name} ${place.nth}`);
   }
 
-  close(): void {
-    clearInterval(this.#timer);
-    closeSync(this.#handle);
-  }
-
   #poll(): void {
+    if (fstatSync(this.#handle).nlink === 0) {
+      clearInterval(this.#timer);
+      closeSync(this.#handle);
+      return;
+    }
     for (let length = CHUNK; length === CHUNK; ) {
       length = readSync(this.#handle, this.#buffer);
       const lines = this.#buffer.toString('latin1', 0, length).split('\n');

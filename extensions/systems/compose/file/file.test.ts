@@ -34,6 +34,8 @@ describe('the block', () => {
     [{ leader: 'a', failover: true }, /a fixed leader beside failover/],
     [{ quorum: 3 }, /at most 2/],
     [{ qourum: 2 }, /quorum/],
+    [{ client: 'commands', read: 'ls' }, /it lacks service, write/],
+    [{ client: 'commands', service: 'a', write: 'touch $ID', read: 'ls' }, /a is a node, whose faults would hit/],
     [{ wait: 1 }, /the client mysql has no wait/],
     [{ sides: { primary: 'c' } }, /c is no node/],
     [{ skip: ['a'] }, /a is no service that is started/],

@@ -139,9 +139,10 @@ test('a Dockerfile tells a node from a job and from the application', () => {
   expect(clusterOf(services, block).login.password).toBe('of-a-build');
 });
 
-test('a cluster without a client gets none, even if a known store stands beside it', () => {
+test('a cluster of an unknown store gets two commands to fill in, even if a known store stands beside it', () => {
   const member = (source: string) => ({ image: 'queue:3', volumes: [{ type: 'volume', source, target: '/srv' }] });
   const proposal = proposalFor(projectOf({ q1: member('q1'), q2: member('q2'), console: { image: 'postgres' } }));
   expect(proposal.protocol).toBeUndefined();
   expect(proposal.doubt).toContain('q1, q2 (queue:3) look like the cluster');
+  expect(parse(proposal.block)['x-tabletproof']).toMatchObject({ client: 'commands', nodes: ['q1', 'q2'] });
 });

@@ -32,7 +32,6 @@ export class Tracer {
   readonly #folders = new Map<string, Folder>();
   readonly #tapes = new Map<string, Tape>();
   #files: string[] = [];
-  readonly #watchers: Watcher[] = [];
 
   constructor(
     private readonly machine: Machine,
@@ -41,7 +40,7 @@ export class Tracer {
 
   /** Whether the call that is to fail has done so. */
   get hasSeenFailure(): boolean {
-    return this.#watchers.some(({ hasSeenFailure }) => hasSeenFailure);
+    return [...this.#tapes.values()].some(({ watchers }) => watchers.some(({ hasSeenFailure }) => hasSeenFailure));
   }
 
   /** A driver that replaces a node removes its folder. */
@@ -88,7 +87,6 @@ export class Tracer {
   discard(): void {
     this.machine.wrapperFor = undefined;
     this.#tapes.clear();
-    for (const watcher of this.#watchers.splice(0)) watcher.close();
     for (const file of this.#files) rmSync(file, { force: true });
     this.#files = [];
   }
@@ -108,11 +106,8 @@ export class Tracer {
     if (process.getuid?.() === 0) chownSync(file, uid, gid);
     this.#files.push(file);
     this.#tapes.get(name)?.files.push(file);
-    if (stopsAtSyncs || injection || fileSizeLimit !== undefined) {
-      const watcher = new Watcher(file, stopsAtSyncs ? realpathSync(path) : undefined);
-      this.#watchers.push(watcher);
-      this.#tapes.get(name)?.watchers.push(watcher);
-    }
+    if (stopsAtSyncs || injection || fileSizeLimit !== undefined)
+      this.#tapes.get(name)?.watchers.push(new Watcher(file, stopsAtSyncs ? realpathSync(path) : undefined));
     return file;
   }
 }
