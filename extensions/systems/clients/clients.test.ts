@@ -79,8 +79,15 @@ describe('redis', () => {
     };
     const port = await portOf(createServer((socket) => socket.on('data', (request) => answer(socket, request))));
     const client = closeAfterTest(await redisClient({ nodes: ['a'], addresses: { a: port }, ...options }));
-    return { received, operations: await client.prepare() };
+    return { received, operations: await client.prepare(0) };
   }
+
+  test.each([
+    ['-NOAUTH Authentication required.', 'a: NOAUTH Authentication required. (see sentinelPassword)'],
+    ['*1\r\n*4\r\n+ip\r\n+10.0.0.9\r\n+port\r\n+1', 'a monitors 10.0.0.9:1, which is no address of a node'],
+  ])('a Sentinel that answers %j is quoted', async (SENTINEL, message) => {
+    await expect(scripted({ SENTINEL }, { sentinels: ['a'] })).rejects.toThrow(message);
+  });
 
   test.each([
     [{ SADD: ':1' }, undefined, 'ok', ['SADD']],

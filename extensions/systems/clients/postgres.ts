@@ -10,6 +10,7 @@ import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
+import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { type Dialect, prepareSql, type Row, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
 
@@ -102,6 +103,20 @@ const FAILOVER = /patroni|repmgr|spilo|stolon|pg_auto/i;
 const ofSuperuser = (key: string) =>
   new RegExp(String.raw`^[ \t]*superuser:[ \t]*\r?\n(?:.*\r?\n)??[ \t]+${key}:[ \t]*["']?([^\s"']+)`, 'm');
 
+const isPatroni = (service: ServiceView): boolean =>
+  service.mentions(/patroni|spilo/i) || service.isLabelled(/patroni/) || service.says(/\bpatroni\b/);
+
+function guess(nodes: readonly ServiceView[]): Guesses {
+  const members = nodes.filter((node) => node.mentions(FAILOVER) || node.isLabelled(FAILOVER) || isPatroni(node));
+  if (members.length === 0) return {};
+  const names = members.map(({ name }) => name);
+  return {
+    ...(members.length > 1 &&
+      members.length < nodes.length && { nodes: [names, 'the other servers take no part in elections'] }),
+    failover: [true, 'the images elect a leader'],
+  };
+}
+
 /** PostgreSQL in a compose file. */
 export const postgres: Protocol = {
   name: 'postgres',
@@ -124,11 +139,11 @@ export const postgres: Protocol = {
     ],
     databaseFrom: ['POSTGRES_DB', 'POSTGRESQL_DATABASE'],
     presetData: ({ image }) => (/(^|\/)patroni(:|$)/.test(image) ? '/home/postgres' : undefined),
+    // A leader's key expires after `ttl`, and the others notice that in their next round, ten seconds later.
+    failoverMs: (service) =>
+      isPatroni(service) ? 1000 * (Number(service.setting([/^[ \t]+ttl:[ \t]*(\d+)/m])?.value ?? 30) + 10) : undefined,
     isVoter: (service) => service.isLabelled(/etcd|consul|zookeeper|witness/),
-    guess: (nodes) =>
-      nodes.some((node) => node.mentions(FAILOVER) || node.isLabelled(FAILOVER) || node.says(/\bpatroni\b/))
-        ? { failover: [true, 'the images elect a leader'] }
-        : {},
+    guess,
   },
   open: async (options) => ({ client: await postgresClient(options) }),
 };

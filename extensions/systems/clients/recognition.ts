@@ -60,6 +60,8 @@ export interface Recognition {
   isAuxiliary?(service: ServiceView): boolean;
   /** Whether a service helps to elect the leader without holding data. */
   isVoter?(service: ServiceView): boolean;
+  /** For how long this service waits before it replaces a silent leader, if it decides that. */
+  failoverMs?(service: ServiceView): number | undefined;
   /** Why the client cannot test this node, if it cannot. */
   refusal?(node: ServiceView): Pick<Flaw, 'found' | 'expected'> | undefined;
   /** What `init compose` proposes beside, or in place of, its general guesses. */

@@ -6,7 +6,7 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { between, listOf, type Members, optional, text } from '../../../model/util/schema.ts';
-import { retry } from '../../host/processes/attempts.ts';
+import { firstOf, retry } from '../../host/processes/attempts.ts';
 import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
@@ -81,19 +81,37 @@ async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
   };
 }
 
-/** Sentinel's protocol for clients: ask a Sentinel for the primary, and then verify its role. */
-function leaderBySentinels(options: RedisOptions, client: Pick<RedisClient, 'command' | 'leads'>): FindLeader {
+/**
+ * The node that a Sentinel takes for the primary.
+ * @throws Error with the Sentinel's answer, if that names no node.
+ */
+async function monitoredBy(
+  options: RedisOptions,
+  client: Pick<RedisClient, 'command'>,
+  sentinel: string,
+): Promise<string> {
   const listedAt = (host: string, port: number) =>
     options.nodes.find((node) => authorityOf(options, node) === `${host}:${port}`);
-  const { sentinels = [], nodeAt = listedAt } = options;
-  return leaderFinder(sentinels, async (sentinel) => {
-    const monitored = await client.command(sentinel, 'SENTINEL', 'MASTERS');
-    const nodes = (Array.isArray(monitored) ? monitored : []).flatMap((fields: readonly unknown[]) => {
-      const field = (name: string) => String(fields[fields.indexOf(name) + 1]);
-      return nodeAt(field('ip'), Number(field('port'))) ?? [];
-    });
-    const [node] = nodes;
-    return node !== undefined && (await client.leads(node)) ? node : undefined;
+  const { nodeAt = listedAt } = options;
+  const monitored = await client.command(sentinel, 'SENTINEL', 'MASTERS').catch((error: unknown) => {
+    const advice = /NOAUTH|WRONGPASS/.test(messageOf(error)) ? ' (see sentinelPassword)' : '';
+    throw new Error(`${sentinel}: ${messageOf(error)}${advice}`);
+  });
+  const addresses = (Array.isArray(monitored) ? monitored : []).map((fields: readonly unknown[]) => {
+    const field = (name: string) => String(fields[fields.indexOf(name) + 1]);
+    return [field('ip'), Number(field('port'))] as const;
+  });
+  const [node] = addresses.flatMap(([host, port]) => nodeAt(host, port) ?? []);
+  if (node !== undefined) return node;
+  const named = addresses.map((address) => address.join(':')).join(', ') || 'nothing';
+  throw new Error(`${sentinel} monitors ${named}, which is no address of a node`);
+}
+
+/** Sentinel's protocol for clients: ask a Sentinel for the primary, and then verify its role. */
+function leaderBySentinels(options: RedisOptions, client: Pick<RedisClient, 'command' | 'leads'>): FindLeader {
+  return leaderFinder(options.sentinels ?? [], async (sentinel) => {
+    const node = await monitoredBy(options, client, sentinel);
+    return (await client.leads(node)) ? node : undefined;
   });
 }
 
@@ -147,7 +165,10 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
       : routesFor(options, selfDeclaredLeader(nodes, leads));
   return adopted<RedisClient>(options, {
     async prepare(waitMs) {
-      const info = await retry(() => routes.read((server) => command(server, 'INFO', 'server')), waitMs);
+      const info = await retry(async () => {
+        if (sentinels.length > 0) await firstOf(sentinels, (sentinel) => monitoredBy(options, { command }, sentinel));
+        return routes.read((server) => command(server, 'INFO', 'server'));
+      }, waitMs);
       return { ...operationsOn(options, routes, forWrites, forReads), serverVersion: versionIn(String(info)) };
     },
     leads,
@@ -170,6 +191,11 @@ function isSentinel(service: ServiceView): boolean {
   return /sentinel/.test(service.image)
     ? !service.mentions(/^--(replica|slave)of$/)
     : service.isLabelled(/sentinel/) && service.says(/sentinel[ \t]+monitor/i);
+}
+
+function downAfterMs(sentinel: ServiceView): number {
+  const sources = ['REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS', /down-after-milliseconds[ \t]+\S+[ \t]+(\d+|\$\{?\w+\}?)/];
+  return Number(sentinel.setting(sources)?.value) || (/bitnami/.test(sentinel.image) ? 60_000 : 30_000);
 }
 
 function isSharded(node: ServiceView): boolean {
@@ -202,6 +228,7 @@ export const redis: Protocol<Settings> = {
     logins: [{ user: [], password: ['--requirepass', 'REDIS_PASSWORD', 'VALKEY_PASSWORD', directive('requirepass')] }],
     presetData: ({ image }) => /bitnami\w*\/(redis|valkey)/.exec(image)?.[1]?.replace(/.+/, '/bitnami/$&/data'),
     isVoter: isSentinel,
+    failoverMs: (service) => (isSentinel(service) ? downAfterMs(service) : undefined),
     refusal: (node) =>
       isSharded(node)
         ? {

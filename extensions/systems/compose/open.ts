@@ -19,11 +19,10 @@ import { faultsOn } from './faults.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { imagesOf, toolImage } from './images.ts';
-import { designOf, votingOf, watchingForFailover } from './roles.ts';
+import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
 import { type Blueprint, Stack } from './stack.ts';
 import { patiently, runSetup } from './startup.ts';
 
-const USUAL_SETTLE_MS = 30_000;
 /** A run mostly waits, so small clusters run side by side. */
 const SMALL_CLUSTER = { services: 5, jobs: 3 };
 /** How long one attempt to create the tables may be repeated by the client itself. */
@@ -45,11 +44,10 @@ async function blueprintOf(target: string): Promise<Blueprint> {
 /** The members of the driver that the block declares. */
 function declarationsOf(cluster: Cluster) {
   const { block, nodes, project } = cluster;
-  const { settleMs = USUAL_SETTLE_MS, writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
+  const { writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
   const isSmall = Object.keys(project.services).length <= SMALL_CLUSTER.services && fixedNetworks(cluster).length === 0;
   return {
     nodes,
-    settleMs,
     jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
     notPromised: { 'CL-1': 'a compose file does not say how full copies are counted', ...block.notPromised },
     ...(block.budget !== undefined && { budget: block.budget }),
@@ -70,7 +68,7 @@ function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
     putKey: 'add valueBytes and overwrites to the block',
     replace: 'notPromised names SC-11',
     repair: 'list the commands under repair in x-tabletproof',
-    restoreQuorum: 'a compose file cannot say how an operator restores the quorum',
+    restoreQuorum: 'let the start script of the nodes do that',
     compact: 'a compose file cannot say how the log is discarded',
     fullCopies: 'a compose file cannot say how full copies are counted',
   };
@@ -112,6 +110,7 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
   const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
 
   const faults = faultsOn(stack);
+  const settling = settlingOf(cluster);
   const voting = votingOf(cluster);
   return {
     ...declarationsOf(cluster),
@@ -121,8 +120,9 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
     ...operatorOf(stack, opened),
     unavailable: { ...lackingMembers(cluster), ...faults.unavailable },
     quorum,
+    settleMs: settling.settleMs,
     ...(voting.outsideVoters && { outsideVoters: true }),
-    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes, ...voting.notes],
+    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes, ...voting.notes, ...settling.notes],
     close: () => opened.client.close().then(() => stack.close()),
   };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Service } from './file/project.ts';
-import { votingOf } from './roles.ts';
+import { settlingOf, votingOf } from './roles.ts';
 import { clusterOf } from './testing/projects.ts';
 
 const etcd = { image: 'quay.io/coreos/etcd' };
@@ -22,4 +22,19 @@ test('the verdict names the voters that no partition cuts off', () => {
     clusterOf({ s: {}, t: {} }, { client: 'redis', sentinels: ['s', 't'], sides: { s: 'b' } }),
   );
   expect(notes).toContainEqual(expect.stringContaining('No partition cut t off'));
+});
+
+test.each<[string, Record<string, Service>, object, number]>([
+  ['no failover', {}, {}, 30_000],
+  ["Patroni's defaults", { a: { image: 'patroni' } }, { client: 'postgres' }, 60_000],
+  ["Sentinel's default", { s: { command: ['redis-sentinel'] } }, { client: 'redis' }, 50_000],
+  [
+    'a quick Sentinel',
+    { s: { command: ['echo down-after-milliseconds m 5000; redis-sentinel'] } },
+    { client: 'redis' },
+    30_000,
+  ],
+  ['what the block says', { a: { image: 'patroni' } }, { client: 'postgres', settleMs: 9000 }, 9000],
+])('the time to settle leaves room for %s', (_, services, block, expected) => {
+  expect(settlingOf(clusterOf(services, block)).settleMs).toBe(expected);
 });

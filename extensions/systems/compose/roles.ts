@@ -5,6 +5,7 @@
  */
 
 import type { Client } from '../clients/client.ts';
+import { seconds } from '../history/run.ts';
 import type { Roles } from './clients.ts';
 import type { Faults } from './faults.ts';
 import { ANY_NODE, hasFailover } from './file/block.ts';
@@ -12,6 +13,11 @@ import type { Cluster } from './file/cluster.ts';
 import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 import { soleLeader } from './startup.ts';
+
+const USUAL_SETTLE_MS = 30_000;
+/** What an election may take once the leader is known to be gone. */
+const ELECTION_MS = 20_000;
+const LONGEST_WAIT_MS = 600_000;
 
 /** The roles, with what was assumed about them. */
 export interface Design {
@@ -54,6 +60,22 @@ export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; r
     unplaced.length > 0 && `No partition cut ${unplaced.join(', ')} off from any node (see sides in x-tabletproof).`,
   ];
   return { outsideVoters: block.outsideVoters ?? isAssumed, notes: notes.flatMap((note) => note || []) };
+}
+
+/** The longest that a restart or an election may take. The default leaves room for the failover that the file has set up. */
+export function settlingOf({ block, project, protocol }: Cluster): {
+  readonly settleMs: number;
+  readonly notes: readonly string[];
+} {
+  const waits = Object.keys(project.services).flatMap(
+    (name) => protocol.recognition.failoverMs?.(viewOf(project, name)) ?? [],
+  );
+  const waitMs = Math.min(Math.max(0, ...waits), LONGEST_WAIT_MS);
+  if (block.settleMs !== undefined || waitMs + ELECTION_MS <= USUAL_SETTLE_MS)
+    return { settleMs: block.settleMs ?? USUAL_SETTLE_MS, notes: [] };
+  const settleMs = waitMs + ELECTION_MS;
+  const note = `A failover may take ${seconds(settleMs)}, since the settings replace a leader after ${seconds(waitMs)} (see settleMs in x-tabletproof).`;
+  return { settleMs, notes: [note] };
 }
 
 /** Waits until the nodes have their roles. */

@@ -25,7 +25,11 @@ class Lasting extends Error {}
 
 function classified(error: unknown): unknown {
   const message = messageOf(error);
-  if (/Redis Cluster|is an arbiter|could not be run|exit code 12[67]|each line must be/.test(message))
+  if (
+    /Redis Cluster|is an arbiter|no address of a node|sentinelPassword|could not be run|exit code 12[67]|each line must be/.test(
+      message,
+    )
+  )
     return new Lasting(message);
   if (error instanceof Lasting || !REFUSED_LOGIN.test(message)) return error;
   return new Lasting(`${message}. Check user, password and database in x-tabletproof`);

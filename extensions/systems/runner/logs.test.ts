@@ -20,6 +20,8 @@ test.each([
   const logs = ['db1', 'db10'].map((name) => ({ name, text }));
   const expected = error === undefined ? [] : [`the last error in the log of db10 is: ${error}`];
   expect(errorsOfNamed('db10 lacks w5', logs)).toEqual(expected);
+  expect(errorsOfNamed('no write succeeds', logs.slice(1), true)).toEqual(expected);
+  expect(errorsOfNamed('a read is stale', logs)).toEqual([]);
 });
 
 test('a node that has ended at its start is quoted, and the others are not', async () => {

@@ -43,11 +43,15 @@ function lastErrorIn(text: string): string | undefined {
   return nth < 0 ? undefined : quoted(lines.slice(nth, nth + (isHeading ? 4 : 1)).join(' '));
 }
 
-/** The last error of each server that a finding names, since that often says why it does not recover. */
-export function errorsOfNamed(message: string, logs: readonly ProgramLog[] = []): readonly string[] {
+/**
+ * The last error of each server that a finding names, since that often says why it does not recover.
+ * @param isOfAll whether a finding that names none concerns them all, as one does that says nothing is served.
+ */
+export function errorsOfNamed(message: string, logs: readonly ProgramLog[] = [], isOfAll = false): readonly string[] {
   const words = new Set(message.split(/[\s,;:()]+|'s\b/));
-  const errors = logs.flatMap(({ name, text }) => {
-    const error = words.has(name) ? lastErrorIn(text) : undefined;
+  const named = logs.filter(({ name }) => words.has(name));
+  const errors = (named.length === 0 && isOfAll ? logs : named).flatMap(({ name, text }) => {
+    const error = lastErrorIn(text);
     return error === undefined || message.includes(error) ? [] : `the last error in the log of ${name} is: ${error}`;
   });
   return errors.slice(0, most.servers);
@@ -60,7 +64,11 @@ export async function startupHints(scope: Scope): Promise<readonly string[]> {
     const [error, last] = [lastErrorIn(text), quoted(text.slice(text.lastIndexOf('\n') + 1))];
     const exit = ended.find(({ node }) => node === name);
     if (ended.length > 0 && (exit === undefined || exit.text.includes(error ?? last))) return [];
-    return error === undefined ? `${name} printed last: ${last}` : `${name} printed: ${error}`;
+    return { name, error, last };
   });
-  return [...scope.crashes(), ...said];
+  return [
+    ...scope.crashes(),
+    ...said.flatMap(({ name, error }) => (error === undefined ? [] : `${name} printed: ${error}`)),
+    ...said.flatMap(({ name, error, last }) => (error === undefined ? `${name} printed last: ${last}` : [])),
+  ];
 }

@@ -45,12 +45,16 @@ export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
 export function checkedRun({ goals, offered }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
   const { events, steps, crashes, logs, account, played = [], before = [] } = run;
   // A server's last error may say why it does not recover, but hardly why it has lost a write.
-  const withCauses = (message: string, lost: unknown): string => {
+  const withCauses = (message: string, lost: unknown, isLate?: boolean): string => {
     const told = [message, ...crashes].join('; ');
-    return [told, ...(lost === undefined && 'nodes' in offered ? errorsOfNamed(told, logs) : [])].join('; ');
+    return [told, ...(lost === undefined && 'nodes' in offered ? errorsOfNamed(told, logs, isLate) : [])].join('; ');
   };
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
-    ...{ ...violation, message: violation.steps ? message : withCauses(message, violation.lost), mustRecur: isLate },
+    ...{
+      ...violation,
+      message: violation.steps ? message : withCauses(message, violation.lost, isLate),
+      mustRecur: isLate,
+    },
     ...{
       events,
       logs,

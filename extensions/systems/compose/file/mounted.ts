@@ -9,7 +9,8 @@ const LARGEST_TEXT = 1_000_000;
 /** A mounted folder may be a whole repository, so the search for its settings ends at these limits. */
 const most = { entries: 5000, files: 200, bytes: 8_000_000 };
 /** Scripts and settings. In source code, what follows the word "password" is seldom one. */
-const SETTINGS_NAME = /^[^.]*$|\.(sql|sh|bash|conf|cnf|cfg|ini|env|acl|ya?ml|json|toml|xml|properties|template)$/i;
+const SETTINGS_NAME =
+  /^[^.]*$|\.(sql|sh|bash|conf|config|cnf|cfg|ini|env|acl|ya?ml|json|toml|xml|properties|template)$/i;
 /** The shell of MongoDB takes its scripts in JavaScript. */
 const SCRIPT_NAME = /\.js$/;
 const FOREIGN_FOLDER = /^(\.git|node_modules|vendor)$/;
@@ -118,13 +119,17 @@ export function mountedTexts(project: Project, service: Service): readonly strin
   ];
 }
 
-/** The Dockerfile of a service, and then the scripts and settings that it copies by name. */
-export function buildTexts({ build }: Service): readonly string[] {
+/** The name under which `buildTexts` has the Dockerfile. No file can have it. */
+export const DOCKERFILE = '/';
+
+/** The Dockerfile of a service, and the scripts and settings that it copies, by their names. */
+export function buildTexts({ build }: Service): ReadonlyMap<string, string> {
   const { context, dockerfile = 'Dockerfile', dockerfile_inline } = build ?? {};
-  if (typeof context !== 'string') return [];
+  if (typeof context !== 'string') return new Map();
   const text = typeof dockerfile_inline === 'string' ? dockerfile_inline : smallText(resolve(context, `${dockerfile}`));
   const copies = [...(text ?? '').matchAll(/^(?:COPY|ADD)[ \t]+(.*)/gim)].slice(0, most.files);
   const sources = copies.flatMap(([, words = '']) => words.trim().split(/\s+/).slice(0, -1));
   const settings = sources.filter((source) => [SETTINGS_NAME, SCRIPT_NAME].some((name) => name.test(basename(source))));
-  return [text ?? '', ...settings.flatMap((source) => smallText(join(context, source)) ?? [])];
+  const texts = settings.map((source) => [basename(source), smallText(join(context, source)) ?? ''] as const);
+  return new Map([[DOCKERFILE, text ?? ''], ...texts.filter(([, each]) => each !== '')]);
 }

@@ -139,6 +139,16 @@ test('a Dockerfile tells a node from a job and from the application', () => {
   expect(clusterOf(services, block).login.password).toBe('of-a-build');
 });
 
+test('a script that starts the server makes a node, whatever it is called, and so does an installed server', () => {
+  const context = tempFolder();
+  writeFileSync(join(context, 'setup.sh'), 'prepare\nexec postgres');
+  const built = (dockerfile_inline: string) => ({ image: 'own', build: { context, dockerfile_inline } });
+  const scripted = built('FROM postgres\nCOPY setup.sh /\nCMD ["./setup.sh"]');
+  expect(proposalFor(projectOf({ scripted })).protocol?.name).toBe('postgres');
+  const installed = built('FROM centos\nRUN yum -y install tar MariaDB-server');
+  expect(proposalFor(projectOf({ installed })).protocol?.name).toBe('mysql');
+});
+
 test('a cluster of an unknown store gets two commands to fill in, even if a known store stands beside it', () => {
   const member = (source: string) => ({ image: 'queue:3', volumes: [{ type: 'volume', source, target: '/srv' }] });
   const proposal = proposalFor(projectOf({ q1: member('q1'), q2: member('q2'), console: { image: 'postgres' } }));

@@ -10,7 +10,6 @@ import { protocols } from '../../clients/protocols.ts';
 import type { Guesses } from '../../clients/recognition.ts';
 import { containersOf } from './block.ts';
 import { holdsData, loginFor } from './conventions.ts';
-import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { unsafeSettings } from './safety.ts';
@@ -38,27 +37,27 @@ function followsBySettings(service: View): boolean | undefined {
   return service.mentions(/^(--replicaof|--slaveof|pg_basebackup|\w+_MASTER_HOST)$/) || undefined;
 }
 
-/** Whether the command of a service, as far as it can be read, does something other than start the image's server. */
-function runsNoServer(project: Project, view: View, starts: RegExp): boolean {
+/** Whether a service's own command starts the server. Undefined if it has none, or runs a script that cannot be read. */
+function startsServer(view: View, starts: RegExp | undefined): boolean | undefined {
   const [program = ''] = view.labels;
-  if (program === '' || /^-|\.conf$/.test(program)) return false;
-  const scripts = view.words.flatMap(
-    (word) => (word.startsWith('/') && mountedText(project, view.service, word)) || [],
-  );
-  const hasUnreadScript = scripts.length === 0 && view.words.some((word) => word.endsWith('.sh'));
-  const isReadable = !hasUnreadScript && (scripts.length > 0 || SHELL.test(program) || !view.words[0]?.includes('/'));
-  return isReadable && ![view.command, ...scripts].some((text) => starts.test(text) || /entrypoint\S* \w/.test(text));
+  if (starts === undefined || program === '' || /^-|\.conf$/.test(program)) return undefined;
+  const { scripts, words } = view;
+  if ([view.command, ...scripts].some((text) => starts.test(text) || /entrypoint\S* [\w"$]/.test(text))) return true;
+  const isUnread = words.some((word) => word.endsWith('.sh')) || (!SHELL.test(program) && words[0]?.includes('/'));
+  return scripts.length === 0 && isUnread ? undefined : false;
 }
 
-function protocolOf(project: Project, view: View): Protocol | undefined {
+function protocolOf(view: View): Protocol | undefined {
   if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
-  if (view.isLabelled(HELPER) && followsBySettings(view) === undefined) return undefined;
   const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
   const [protocol] = labels.flatMap((label) => protocols.filter(({ recognition }) => recognition.servers.test(label)));
   if (protocol === undefined) return undefined;
   const { recognition } = protocol;
-  const isOther = recognition.isAuxiliary?.(view) || recognition.isVoter?.(view);
-  return isOther || (recognition.starts && runsNoServer(project, view, recognition.starts)) ? undefined : protocol;
+  if (recognition.isAuxiliary?.(view) || recognition.isVoter?.(view) || view.isLabelled(DASHBOARD)) return undefined;
+  // A name such as "backup" says less than what the service runs.
+  const isServer =
+    startsServer(view, recognition.starts) ?? (followsBySettings(view) !== undefined || !view.isLabelled(HELPER));
+  return isServer ? protocol : undefined;
 }
 
 function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Guesses): Guesses {
@@ -194,7 +193,7 @@ function withoutClient(group: readonly View[]): Proposal {
 /** Proposes no client where a single known store only stands beside a cluster of an unknown one. */
 export function proposalFor(project: Project): Proposal {
   const all = Object.keys(project.services).map((name) => viewOf(project, name));
-  const found = new Map(all.map((view) => [view, protocolOf(project, view)]));
+  const found = new Map(all.map((view) => [view, protocolOf(view)]));
   const nodesOf = (protocol: Protocol | undefined) => all.filter((view) => found.get(view) === protocol);
   const countOf = (protocol: Protocol) => containersOfAll(project, nodesOf(protocol)).length;
   const isKnown = (view: View) => protocols.some(({ recognition }) => view.isLabelled(recognition.servers));

@@ -61,7 +61,7 @@ function noteSecretsOfService(project: Project, service: Service): void {
   }
   notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   [service.healthcheck, service.post_start, service.pre_stop].flatMap(commandsIn).forEach(notePasswordsIn);
-  buildTexts(service).forEach(notePasswordsOfFile);
+  for (const text of buildTexts(service).values()) notePasswordsOfFile(text);
 }
 
 /** Notes the passwords in variables, commands, configs, secrets, and mounted files and folders. */

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import type { Found, ServiceView, Sources } from '../../clients/recognition.ts';
-import { buildTexts, mountedText, mountedTexts } from './mounted.ts';
+import { buildTexts, DOCKERFILE, mountedText, mountedTexts } from './mounted.ts';
 import { commandsIn, optionOf, type Project, type Service, wordsOf } from './project.ts';
 
 const views = new WeakMap<Service, Map<string, View>>();
@@ -12,7 +12,7 @@ export const imageName = (image: string): string => basename(image.replace(/@.*/
 
 /** A service, whose files are read only once and only when they are needed. */
 export class View implements ServiceView {
-  #built: readonly string[] | undefined;
+  #built: ReadonlyMap<string, string> | undefined;
   #texts: readonly string[] | undefined;
 
   constructor(
@@ -25,10 +25,13 @@ export class View implements ServiceView {
     return this.service.image ?? this.#base;
   }
 
-  /** The program that it runs, as far as a command names one, then its images, then its own name. */
+  /** The program that it runs, as far as a command names one, then its images and the servers that it installs, then its own name. */
   get labels(): readonly string[] {
     const images = [this.image, this.#base].map(imageName);
-    return [basename(this.words[0] ?? ''), ...images, this.name].map((label) => label.toLowerCase());
+    const installed = this.#instructions('RUN').flatMap(
+      (text) => /\binstall\b[^&;]*?\s(\w+-server|patroni)\b/.exec(text)?.[1] ?? [],
+    );
+    return [basename(this.words[0] ?? ''), ...images, ...installed, this.name].map((label) => label.toLowerCase());
   }
 
   get words(): readonly string[] {
@@ -40,13 +43,26 @@ export class View implements ServiceView {
     return [...(this.#launch.entrypoint ?? []), ...(this.#launch.command ?? [])].join(' ');
   }
 
+  /** The scripts that its command names, whether they are mounted or copied into its image. */
+  get scripts(): readonly string[] {
+    const { project, service } = this;
+    return this.words.flatMap((word) => {
+      if (!word.startsWith('/') && !word.endsWith('.sh')) return [];
+      return (
+        (word.startsWith('/') ? mountedText(project, service, word) : undefined) ??
+        this.#files.get(basename(word)) ??
+        []
+      );
+    });
+  }
+
   get texts(): readonly string[] {
     const { healthcheck, post_start } = this.service;
     this.#texts ??= [
       this.command,
       ...commandsIn([healthcheck, post_start]),
       ...mountedTexts(this.project, this.service),
-      ...this.#buildTexts,
+      ...this.#files.values(),
     ].map((text) => text.replace(/^[ \t]*#.*/gm, ''));
     return this.#texts;
   }
@@ -54,7 +70,7 @@ export class View implements ServiceView {
   setting(sources: Sources = []): Found | undefined {
     for (const source of sources) {
       const value = this.#expanded(this.#valueFrom(source) ?? '');
-      if (value !== '') return { value, source: typeof source === 'string' ? source : 'the settings' };
+      if (value !== '') return { value, source: typeof source === 'string' ? source : 'its login' };
     }
     return undefined;
   }
@@ -103,11 +119,11 @@ export class View implements ServiceView {
   }
 
   #instructions(name: string): readonly string[] {
-    const lines = (this.#buildTexts[0] ?? '').replace(/\\\r?\n/g, ' ').split(/\r?\n/);
+    const lines = (this.#files.get(DOCKERFILE) ?? '').replace(/\\\r?\n/g, ' ').split(/\r?\n/);
     return lines.flatMap((line) => (line.startsWith(`${name} `) ? line.slice(name.length).trim() : []));
   }
 
-  get #buildTexts(): readonly string[] {
+  get #files(): ReadonlyMap<string, string> {
     const { build, image } = this.service;
     // One service often builds an image for several.
     const builders = Object.values(this.project.services).filter((each) => each.build && image && each.image === image);
