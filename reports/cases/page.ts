@@ -41,8 +41,9 @@ export function casePage(report: CaseReport): string {
   const { totals } = report;
   const inTiles = totals ? writeLines(totals) : [];
   const lines = runLines(report).filter((line) => !inTiles.includes(line));
+  const incidents = incidentSection(report);
   const sections = [
-    incidentSection(report),
+    incidents && [incidents, lines.map((line) => html`<p class="soft">${line}</p>`)],
     findings.map((each) => section(report, each)),
     totals && figureTiles(totals),
     keptSection(keptGroups(report)),
@@ -58,7 +59,7 @@ export function casePage(report: CaseReport): string {
   ];
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
-    html`${pageHeader(verdictTones[verdict], headline, lines)}<main>${sections}</main>`,
+    html`${pageHeader(verdictTones[verdict], headline, incidents ? [] : lines)}<main>${sections}</main>`,
   );
 }
 

@@ -15,7 +15,7 @@ import type { Store } from '../../driver/store.ts';
 import type { StoreCheck } from '../../goals/shorthands.ts';
 import { lostIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
-import { type Dataset, nameOf, type Write } from '../../state/dataset.ts';
+import { type Dataset, nameOf, someOf, type Write } from '../../state/dataset.ts';
 import { isWithinBudget, type Loss, Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook } from '../../state/quorum.ts';
@@ -45,7 +45,7 @@ function lossCell(losses: readonly Loss[], ...lines: readonly number[]): Cell {
   const text = `${figure(writes.length)}, the last ${span}${losses.every(isWithinBudget) ? ' (within the budget)' : ''}`;
   // A loss beyond the budget must not hide behind a larger count within it.
   const harm = writes.length + (losses.every(isWithinBudget) ? 0 : UNBOUNDED);
-  const sentence = `${amount(writes.length, 'acknowledged write')} from ${nameOf(oldest)} to ${nameOf(newest)} were not there`;
+  const sentence = `${amount(writes.length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;
   return { text, harm, evidence: { lines: [oldest.due, newest.due, ...lines], sentence } };
 }
 
@@ -53,7 +53,7 @@ function stallCell({ ms, endMs, lines, wasHopeless, end }: Stall, { began, ended
   if (end === 'never') return cell(`more than ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
   if (end === 'with the fault' && wasHopeless) {
     const afterMs = endMs - ended.atMs;
-    return cell(`until ${seconds(afterMs)} after the fault`, UNBOUNDED / 2 + afterMs, ...lines);
+    return cell(`until ${seconds(afterMs)} after the fault ended`, UNBOUNDED / 2 + afterMs, ...lines);
   }
   // A fault that was ended at once has not made the clients wait for its end.
   const wasCutShort = end === 'with the fault' && ended.atMs - began.atMs > Math.max(ms / 2, BRIEF_MS);
