@@ -68,7 +68,7 @@ export function notTriedIn(
   { totals, goals, findings }: CaseResult,
 ): readonly string[] {
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
-  const ms = totals?.longestOutageMs;
+  const { longestOutageMs: ms, missed } = totals ?? {};
   const extras = goals.filter(({ obstacle }) => obstacle === EXTRA_NOT_RUN).length;
   const cause = findings.some(({ status }) => status === 'violation') ? 'after a violation' : 'first (see --time)';
   return [
@@ -77,6 +77,11 @@ export function notTriedIn(
     ...missedTargets(faults, totals?.hits),
     ...notTried,
     ...(ms ? [`outages longer than the ${durationText(ms)} of the longest one`] : []),
+    ...(missed
+      ? [
+          `catching up on more than ${amount(missed.writes, 'write')}, or on the writes of more than ${durationText(missed.ms)}`,
+        ]
+      : []),
   ];
 }
 

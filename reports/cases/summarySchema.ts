@@ -80,6 +80,7 @@ export const totalsSchema = open<Totals>({
   lost: count,
   reads: count,
   longestOutageMs: number,
+  missed: optional(record({ ms: count, writes: count })),
   faults: counted,
   errors: counted,
   readBack: optional(count),

@@ -78,6 +78,8 @@ export interface Totals {
   readonly reads: number;
   /** For which a node was stopped, frozen or cut off. */
   readonly longestOutageMs: number;
+  /** Of the outages in which writes went on: the longest time up to their last write, and the most writes in one. */
+  readonly missed?: { readonly ms: number; readonly writes: number };
   readonly faults: readonly Counted[];
   /** What the driver has thrown. */
   readonly errors: readonly Counted[];
@@ -186,6 +188,12 @@ export function sumTotals(one: Totals | undefined, other: Totals): Totals {
     lost: one.lost + other.lost,
     reads: one.reads + other.reads,
     longestOutageMs: Math.max(one.longestOutageMs, other.longestOutageMs),
+    ...((one.missed ?? other.missed) && {
+      missed: {
+        ms: Math.max(one.missed?.ms ?? 0, other.missed?.ms ?? 0),
+        writes: Math.max(one.missed?.writes ?? 0, other.missed?.writes ?? 0),
+      },
+    }),
     faults: sumCounted([...one.faults, ...other.faults]),
     errors: sumCounted([...one.errors, ...other.errors]),
     ...((one.readBack ?? other.readBack) !== undefined && { readBack: (one.readBack ?? 0) + (other.readBack ?? 0) }),

@@ -113,12 +113,21 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   parts(): readonly Trials<Case>[] {
     const { target, options } = this.#context;
     const goals = options.skipsGoals ? [] : (target.goals ?? []);
+    const groups = new Set(sharingCases(goals.filter(({ obstacle }) => obstacle === undefined)));
     return [
       ...(options.stored ?? []).map((scenario, nth) => this.#repeat(`stored case ${nth + 1}`, scenario)),
-      ...sharingCases(goals.filter(({ obstacle }) => obstacle === undefined)).map((group) =>
-        this.#pursueAll(group, goals),
-      ),
+      ...[...groups].map(() => this.#pursueNext(groups, goals)),
     ];
+  }
+
+  /** Once there is a violation, the verdict is settled and little time may be left. Cases that measure something then go first. */
+  *#pursueNext(waiting: Set<readonly Goal<Case>[]>, all: readonly Goal<Case>[]): Trials<Case> {
+    const isSettled = this.#context.result.findings.some(({ status }) => status === 'violation');
+    const groups = [...waiting];
+    const next = groups.find((group) => isSettled && group.some(({ outlastsFailure }) => outlastsFailure)) ?? groups[0];
+    if (next === undefined) return;
+    waiting.delete(next);
+    yield* this.#pursueAll(next, all);
   }
 
   *#repeat(name: string, scenario: Case): Trials<Case> {

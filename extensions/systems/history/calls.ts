@@ -79,6 +79,19 @@ export class Calls {
     return { ...sums, errors: sumCounted(errors.map((name) => ({ name, count: 1 }))) };
   }
 
+  /** The writes that were sent and acknowledged between two times, with the time of the last answer. */
+  acknowledgedWithin(first: number, fromMs: number, toMs: number): { writes: number; lastMs: number } {
+    const found = { writes: 0, lastMs: fromMs };
+    for (let line = first; line < this.#atMs.length && this.timeOf(line) <= toMs; line += 1) {
+      const called = this.#partner[line] ?? 0;
+      if (this.#detail[line] !== 'ok' || !writeMethods.has(this.methodAt(called)) || this.timeOf(called) < fromMs)
+        continue;
+      found.writes += 1;
+      found.lastMs = this.timeOf(line);
+    }
+    return found;
+  }
+
   /** The clients' calls from this line on. One without an answer has lasted until the latest event. */
   series(first: number, lost: ReadonlySet<string>): readonly CallSeries[] {
     const last = this.#atMs.length - 1;

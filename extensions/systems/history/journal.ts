@@ -181,7 +181,15 @@ export class Journal {
     const outages = spans
       .filter(({ event }) => isOutage(event))
       .map(({ event, toMs }) => Math.floor(toMs - event.atMs));
+    const served = spans
+      .filter(({ event }) => isOutage(event))
+      .map(({ event, toMs }) => ({ fromMs: event.atMs, ...this.#calls.acknowledgedWithin(first, event.atMs, toMs) }));
+    const missed = {
+      ms: Math.floor(Math.max(0, ...served.map(({ fromMs, lastMs }) => lastMs - fromMs))),
+      writes: Math.max(0, ...served.map(({ writes }) => writes)),
+    };
     return {
+      ...(missed.writes > 0 && { missed }),
       ...{ began: dateOf(first), ended: dateOf(this.line), ...this.#calls.totals(first) },
       longestOutageMs: outages.reduce((one, other) => Math.max(one, other), 0),
       faults: sumCounted(spans.map(({ event }) => ({ name: event.fault, count: 1 }))),

@@ -28,6 +28,7 @@ export const storeMembers: MemberTypes<Store> = {
   budget: 'object?',
   staleReads: 'boolean?',
   writeTimeoutMs: 'count?',
+  outageMs: 'count?',
   monotonicReads: 'boolean?',
   putKey: 'function?',
   deleteKey: 'function?',

@@ -47,7 +47,7 @@ export function notTried(driver: Store): readonly string[] {
       : []),
     ...unused,
     driver.readValue
-      ? 'fetching every old value after every fault: new values are fetched at once, and older ones in turn'
+      ? 'fetching a value from a single node, or every old value after every fault: new values are fetched at once, and older ones in turn'
       : `values, since only ids are stored (${adviceFor(['readValue'], driver)})`,
     'clock faults, transactions, and changes of membership during a fault',
   ];

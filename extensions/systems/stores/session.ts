@@ -59,6 +59,8 @@ export class StoreSession implements Session<StoreStep> {
         return cluster.startLoad();
       case 'wait':
         return this.run.sleep(step.ms);
+      case 'outlast':
+        return cluster.outlast();
       case 'heal':
         return cluster.settle();
       case 'replace':

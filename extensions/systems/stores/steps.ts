@@ -40,6 +40,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
   startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
+  outlast: ['Lets the load make 20,000 writes or run for a minute, and the faults last for at least `outageMs`.', {}],
   wait: ['Lets time pass.', { ms: between(0, LONGEST_WAIT_MS) }],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
@@ -83,6 +84,7 @@ export const stepSchema: SchemaOf<StoreStep> = unionOf('do', [
 const words = {
   startWriters: 'start concurrent writers',
   heal: 'end all faults, and check',
+  outlast: 'write much, and let much time pass',
   addNode: 'add an empty node',
   countCopies: 'count the copies of the acknowledged writes',
   countSurvivors: 'count what is left without the stopped node',

@@ -148,7 +148,8 @@ class Facts {
     const isOnAll = this.#outages.members.every((node) => sets.every((set) => isComplete(set.copy(node))));
     const readers = isOnAll ? 'the application and every node' : 'the application';
     const values = fetches.intact - this.#intactValues;
-    const fetched = values > 0 ? `, and the bytes of ${amount(values, 'fetched value')} were right` : '';
+    const fetched =
+      values > 0 ? `, and the bytes of ${amount(values, 'value')} that the application fetched were right` : '';
     const excused = sets.some(({ due }) => due.some(({ excuse }) => excuse)) ? ' and not lost within its budget' : '';
     const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${excused}${fetched}`;
     this.#atRest = { text, lines: own.map(({ answered }) => answered), writes };

@@ -9,6 +9,7 @@ import { coverage } from './coverage.ts';
 import { facts } from './facts.ts';
 import { hits } from './hits.ts';
 import { keptWrites } from './keptWrites.ts';
+import { monotonicReads } from './monotonicReads.ts';
 import { narration } from './narration.ts';
 import { ownWrites } from './ownWrites.ts';
 import { catchUp } from './placement/catchUp.ts';
@@ -30,7 +31,7 @@ const observers = [narration, proofs, hits, facts].map(
 /** The checks of every store, around those that its design adds. */
 function around<Driver extends Store>(added: readonly StoreCheck<Driver>[]): readonly StoreCheck<Driver>[] {
   // `ownWrites` comes before `keptWrites`, to which a driver that mangles its ids would seem to lose them.
-  return [...observers, costs, ownWrites, keptWrites, ...added, coverage, crashStates];
+  return [...observers, costs, ownWrites, keptWrites, monotonicReads, ...added, coverage, crashStates];
 }
 
 /** The checks of a store with only nodes, writes and reads. */

@@ -14,6 +14,7 @@ import {
   isDynamic,
   isLazy,
   isLeaderless,
+  longOutageMs,
   outlook,
 } from '../state/quorum.ts';
 import { Client } from './client.ts';
@@ -24,7 +25,10 @@ import { Probes } from './probes.ts';
 import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
-const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100 };
+const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, inALongOutage: 20_000 };
+
+/** For how long a slow store gets to take the writes of a long outage. */
+const LONG_WRITING_MS = 60_000;
 
 /** What a cluster must know of a fault. */
 export interface EndedFault {
@@ -100,6 +104,19 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
       await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.glanceMs)]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
+  }
+
+  /** Lets the faults last until the nodes have missed more than fits into a buffer or a page, and for longer than a timeout. */
+  async outlast(): Promise<void> {
+    const { driver, run, load, liveness } = this;
+    const endMs = performance.now() + longOutageMs(driver);
+    if (!load.isRunning || !this.hasQuorum || !(await liveness.write())) return;
+    await load.advance(WRITES.inALongOutage, Math.min(LONG_WRITING_MS, 3 * longOutageMs(driver)));
+    if (run.isFailing || performance.now() >= endMs) return;
+    // Further writes would cost time and memory, and show nothing new.
+    await load.stop(liveness.patienceMs);
+    await run.sleep(endMs - performance.now());
+    await this.startLoad();
   }
 
   /** Reads the ids of nodes, and says whether all have answered. */

@@ -69,8 +69,11 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       await this.#askForLeaderIfStuck(spentMs);
       return client.data.ids.copy().called > since || client.read(ms);
     };
-    await run.waitFor('read', this.patient(tries), this.deadlineMs);
-    if (client.values.isOffered) await client.values.sample(this.patienceMs);
+    if (!(await run.waitFor('read', this.patient(tries), this.deadlineMs)) || !client.values.isOffered) return;
+    // A listing may come from other nodes than the bytes do. Beside a node that hangs, an unanswered call proves nothing.
+    const canJudge = this.outages.links.length + this.outages.nodes('frozen').length === 0;
+    if (canJudge) await run.waitFor('values', this.patient(client.values.fetchingSome()), this.deadlineMs);
+    else await client.values.sample(this.patienceMs);
   }
 
   /** Tries one read, and one value. Nothing is demanded, but an answer must be right. */

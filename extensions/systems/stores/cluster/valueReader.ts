@@ -40,6 +40,21 @@ export class ValueReader {
     return write !== undefined && (await this.#fetch(write, ms)) !== undefined;
   }
 
+  /** Gives the tries of one wait to fetch a few values of all ages. Each says whether none is left without an answer. */
+  fetchingSome(): (ms: number) => Promise<boolean> {
+    const { due } = this.data.ids;
+    const places = Array.from({ length: AT_ONCE }, (_, nth) => Math.floor(((due.length - 1) * nth) / (AT_ONCE - 1)));
+    const left = new Set(
+      places.flatMap((place) => (due[place]?.answer === 'ok' && !due[place].excuse ? due[place] : [])),
+    );
+    return async (ms) => {
+      await Promise.all(
+        [...left].map(async (write) => (await this.#fetch(write, ms)) !== undefined && left.delete(write)),
+      );
+      return left.size === 0;
+    };
+  }
+
   /**
    * One try to verify the values of the ids that the application has listed last. Says whether none is left in doubt.
    * @param ms for each call, and for the whole try.

@@ -75,6 +75,8 @@ export interface Store extends SystemDriver, MachineFaults {
   readonly staleReads?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
   readonly writeTimeoutMs?: number;
+  /** How long a node is away in a long outage. By default `settleMs`, but at most 20 s. */
+  readonly outageMs?: number;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
   /** Sets a key, apart from the ids. No two calls for one key overlap. */

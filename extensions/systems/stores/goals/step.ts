@@ -26,7 +26,7 @@ export interface FaultStep {
 /** The steps that any store can take, or one with a quorum. */
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'countCopies' | 'countSurvivors' | 'compact' }
+  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'outlast' | 'countCopies' | 'countSurvivors' | 'compact' }
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'replace' | 'removeNode'; readonly node: NodeRef };
 

@@ -153,3 +153,8 @@ export function mustAnswerReads(driver: Store, outages: Outages): boolean {
 export function longestOutageMs({ writeTimeoutMs, settleMs }: Store): number {
   return writeTimeoutMs ?? Math.min(settleMs, 12_000);
 }
+
+/** How long a node is away in a long outage. Stores commonly keep what a node misses for some seconds, or up to a size. */
+export function longOutageMs({ outageMs, settleMs }: Store): number {
+  return outageMs ?? Math.min(settleMs, 20_000);
+}

@@ -23,6 +23,7 @@ import {
 } from '../../goals/shorthands.ts';
 import { situations } from '../../goals/situations.ts';
 import { Data } from '../../state/data.ts';
+import { nameOf, someOf } from '../../state/dataset.ts';
 import { Membership } from '../../state/membership.ts';
 import { Outages } from '../../state/outages.ts';
 import { cutOff, isDynamic, isLeaderless, mayNeedOperator, outlook, toleratedOutages } from '../../state/quorum.ts';
@@ -67,6 +68,7 @@ class Availability {
     if (own.called > this.#newestRead.called) this.#newestRead = { called: own.called, answered: own.answered };
     if (event.type !== 'waited' || outlook(this.driver, this.#outages) !== 'must') return;
     if (event.for === 'read') this.#judgeRead(event);
+    else if (event.for === 'values') this.#judgeValues(event);
     else if (['write', 'service overdue', 'service'].includes(event.for)) this.#judgeWrite(event);
   };
 
@@ -93,6 +95,15 @@ class Availability {
     if (onlyHangs || this.#mayBeStuck('read', wait)) return;
     const message = `no read is answered ${this.#although(wait)}${this.#data.thrownBy('read')}`;
     context.suspect({ property: 'RD-1', kind: 'no read with a quorum', message, ...this.#late(wait) });
+  }
+
+  #judgeValues(wait: Waited): void {
+    const { fetches } = this.#data;
+    const refused = fetches.failing(wait.since).flatMap(({ state, write }) => (state === 'unreadable' ? write : []));
+    const names = [...refused, ...fetches.unanswered(wait.since)].map(nameOf);
+    if (!wait.isLate || names.length === 0) return;
+    const message = `ids are listed, but the values of ${someOf(names)} cannot be fetched ${this.#although(wait)}${this.#data.thrownBy('readValue')}`;
+    this.context.suspect({ property: 'RD-1', kind: 'no value with a quorum', message, ...this.#late(wait) });
   }
 
   /**
