@@ -17,7 +17,9 @@ export function gridFacts(summaries: readonly RunSummary[] = []): readonly strin
   const share = (all: readonly GridCell[]) =>
     `${all.filter(({ outcome }) => outcome !== 'untried').length} of ${all.length}`;
   const byFault = [...grouped(cells, ({ fault }) => fault)].map(([fault, own]) => `${fault} ${share(own)}`);
-  return cells.length === 0 ? [] : [`${share(cells)} fault points were tried: ${byFault.join(', ')}.`];
+  const formsIn = (all: readonly GridCell[]): number => new Set(all.map(({ request }) => request)).size;
+  const forms = `${formsIn(cells.filter(({ outcome }) => outcome !== 'untried'))} of ${formsIn(cells)} forms of point met a fault`;
+  return cells.length === 0 ? [] : [`${share(cells)} fault points were tried: ${byFault.join(', ')}. ${forms}.`];
 }
 
 /** A row for each request, and a column for each fault. */

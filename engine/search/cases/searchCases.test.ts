@@ -53,6 +53,37 @@ test('a failure is shrunk, also where the arbitrary needs its context for that',
   });
 });
 
+test('failures with one cause are one finding, the gravest comes first, and one that another explains is folded', async () => {
+  const failure = (
+    property: string,
+    name: string,
+    gravity: number,
+    ...explainedBy: readonly string[]
+  ): CaseFailure => ({
+    ...{ property, kind: name, message: name, precedence: gravity },
+    cause: { name, gravity, explainedBy },
+  });
+  const failures = [
+    [failure('P-1', 'slight', 5)],
+    [failure('P-3', 'echo', 1, 'grave')],
+    [failure('P-1', 'grave', 2), failure('P-2', 'grave', 0)],
+  ];
+  const target: Target = {
+    ...sound,
+    properties: ['P-1', 'P-2', 'P-3'].map((id) => ({ id, title: id })),
+    check: ([nth = 0]) => ({ failures: failures[nth] ?? [], exercised: {} }),
+  };
+  const search = (...stored: readonly number[]) =>
+    searched(target, { runs: 0, shrinkExecutions: 0, stored: stored.map((nth) => [nth]) });
+  const whole = await search(0, 1, 2);
+  expect(whole.properties.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'fail']);
+  for (const { findings } of [whole, mergeResults([await search(0, 1), await search(2)])])
+    expect(findings.map((each) => [each.failure.kind, each.failure.property, each.alsoBreaks?.toSorted()])).toEqual([
+      ['grave', 'P-2', ['P-1', 'P-3']],
+      ['slight', 'P-1', undefined],
+    ]);
+});
+
 test('a shrunk case that passes on a fresh target is not reported', async () => {
   const soiled = failingIf((numbers, { purpose }) => purpose === 'shrink' || hasLarge(numbers));
   expect((await searched(soiled, { runs: 0, stored: [[1, 70]] })).findings).toMatchObject([{ scenario: [1, 70] }]);

@@ -183,7 +183,7 @@ function surroundings(driver: Backups): readonly Goal[] {
     {
       properties: ['SP-3'],
       situation: situations.restore,
-      isOptional: true,
+      isExtra: true,
       scenarios: only(describeStep({ do: 'sweepRestore' }), { do: 'sweepRestore' }),
     },
     {
@@ -220,7 +220,7 @@ function sweeps(driver: Backups): readonly Goal[] {
   ];
   return [
     ...sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault))),
-    ...(driver.killRun ? ofJobFiles : []),
+    ...(driver.killRun ? ofJobFiles.map((goal) => ({ ...goal, isExtra: true })) : []),
   ];
 }
 

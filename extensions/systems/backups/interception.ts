@@ -17,9 +17,10 @@ export interface JobHandle {
   readonly storesFiles: boolean;
 }
 
-/** A request without what differs from run to run: numbers, dates and hashes. */
+/** A request without what differs from run to run: numbers, dates, hashes and Python's temporary names. */
 export function formOf(text: string): string {
   return text
+    .replace(/(?<=[.-])[a-z\d_]{8}(?=\.tmp\b)/g, (name) => (name.includes('_') ? '0' : name))
     .replace(/[a-z\d]+/gi, (word) => (/\d|^[a-f]{2}$|^[a-f]{4,}$/.test(word) ? '*' : word))
     .replace(/\*([-_:.]\*)+/g, '*');
 }

@@ -9,9 +9,6 @@ import { formOf } from './interception.ts';
 import type { SeenRequest } from './observations.ts';
 import { END } from './steps.ts';
 
-/** A job whose requests have random names has as many forms as requests. */
-const MOST_CERTAIN_FORMS = 60;
-
 /** A request of a clean run. */
 export interface Point extends Pick<SeenRequest, 'text' | 'kind' | 'needsRoom'> {
   readonly row: number;
@@ -52,9 +49,9 @@ export function mostTelling(points: readonly Point[]): Point | undefined {
 }
 
 /**
- * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, those
- * where a flaw most likely shows, and the fault's share of the forms. Then comes one request of each form, then a second;
- * changes before reads, and late before early.
+ * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
+ * where a flaw most likely shows. Then comes the fault's `share` of the forms, then one request of each other form, then a
+ * second; changes before reads, and late before early.
  *
  * @param sharing the faults that take the forms in turns, so that each form meets one of them.
  */
@@ -68,9 +65,13 @@ export function byPriority(points: readonly Point[], fault: RequestFault, sharin
     fault === 'refuse'
       ? forms.slice(0, 8)
       : forms.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
-  const share = forms.slice(0, MOST_CERTAIN_FORMS).filter((_, nth) => sharing[nth % sharing.length] === fault);
-  const certain = new Set([...points.slice(-2), ...likely, ...share]);
-  return { certain, all: new Set([...certain, ...forms, ...eachFormFirst(points, ({ like }) => like)]) };
+  const share = new Set(forms.filter((_, nth) => sharing[nth % sharing.length] === fault));
+  const certain = new Set([...points.slice(-2), ...likely]);
+  return {
+    certain,
+    share,
+    all: new Set([...certain, ...share, ...forms, ...eachFormFirst(points, ({ like }) => like)]),
+  };
 }
 
 /**

@@ -12,6 +12,8 @@ import { daysToExpiry } from './retention.ts';
 import { type BackupStep, END, type Interrupt, isOffered, nouns, START, type Sweep } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
+/** A sweep may take so many times its usual time to meet its share of the forms. A very slow job still gets a verdict. */
+const OVERTIME_FOR_FORMS = 8;
 const MOST_OBJECTS = 100_000;
 const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 'lose-answer'];
 
@@ -77,11 +79,13 @@ export class RequestSweeps {
     const points =
       of === 'programs' ? await this.#programs(this.#points.length, fault) : this.#open(this.#points, fault);
     const isPlain = times === 1 && of === undefined;
-    const { certain, all } = byPriority(points, fault, isPlain ? sharingForms(driver) : []);
-    const endMs = performance.now() + sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
+    const { certain, share, all } = byPriority(points, fault, isPlain ? sharingForms(driver) : []);
+    const beganMs = performance.now();
+    const usualMs = sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
     const tries = [...all].map((point) => ({ point, state: 0 }));
     for (const { point, state } of tries) {
-      if (performance.now() > endMs && (state > 0 || !certain.has(point))) continue;
+      const isOver = performance.now() - beganMs > (share.has(point) ? OVERTIME_FOR_FORMS : 1) * usualMs;
+      if (isOver && (state > 0 || !certain.has(point))) continue;
       const states = await this.#try(point, fault, state, times);
       // A disk that was recorded in part once will be so again.
       if (states === 0) return;
@@ -164,7 +168,7 @@ export class RequestSweeps {
 
 const cellOf = ({ row, like, text }: Point, fault: RequestFault) => ({ row, request: like, example: text, fault });
 
-/** The faults that fit every point, and that share the forms among them however slow the job is. */
+/** The faults that fit every point, and that share the forms among them. */
 function sharingForms(driver: Backups): readonly RequestFault[] {
   return (['kill', 'refuse', 'refuse-rest'] as const).filter((fault) => isOffered({ do: 'sweep', fault }, driver));
 }

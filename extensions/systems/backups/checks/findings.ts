@@ -18,10 +18,13 @@ const causes = {
     'since a restore needs the lost machine',
     'if you keep a copy of a key elsewhere, name it under `keptElsewhere`',
   ],
-  restore: ['since the restore goes on after an error', 'begin it with `set -euo pipefail`'],
+  restore: [
+    'since the restore goes on after an error',
+    'begin it with `set -euo pipefail`; if a tool hides the error, check what it has restored',
+  ],
   error: [
     'since the job goes on after an error',
-    'begin the script with `set -euo pipefail`, and let it check each tool',
+    'begin the script with `set -euo pipefail`; if a tool hides the error, check what it has written',
   ],
   early: ['since the job gives up a backup before the next is finished', 'delete or overwrite old backups last'],
   partial: [
