@@ -223,10 +223,10 @@ export class CalledJob implements Job {
   async #overlap(requests: Interception): Promise<void> {
     const second = this.#start();
     this.#started.push(second);
-    for (let [rounds, seen] = [0, 0]; rounds < 3 && seen < requests.count; rounds += 1) {
-      seen = requests.count;
-      await this.#run.within(500 + 1.5 * this.#cleanRunMs, () => second);
-    }
+    const patienceMs = 500 + 1.5 * this.#cleanRunMs;
+    const endMs = performance.now() + 3 * patienceMs;
+    for (let ms = patienceMs; ms >= 1; ms = Math.min(requests.latestMs + patienceMs, endMs) - performance.now())
+      if ((await this.#run.within(ms, () => second)).is !== 'pending') return;
   }
 
   /** Resolves with the error of a run that fails. */

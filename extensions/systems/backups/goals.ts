@@ -7,7 +7,8 @@ import type { FixedGoal } from '../scenarios/check.ts';
 import { fixedChanges } from './data.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
-import { type BackupStep, describeStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
+import { type BackupStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
+import { describeStep } from './stepWords.ts';
 
 /** So many runs cross the end of a week and, by the clock of a job file, of a year. */
 export const NIGHTS = 12;

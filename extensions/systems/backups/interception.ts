@@ -32,8 +32,9 @@ const unserved: Served = { status: 0, changed: [] };
 
 /** One for each run. */
 export class Interception {
-  /** How many requests have arrived. */
-  count = 0;
+  /** When the latest request has arrived, as `performance.now()` counts. */
+  latestMs = 0;
+  #count = 0;
   #alike = 0;
   #hit: { readonly text: string; readonly fault: RequestFault } | undefined;
   #isLifted = false;
@@ -66,7 +67,8 @@ export class Interception {
     const { job } = this;
     // The `backup` of a driver may go on to its next command.
     if (isFatal(this.#hit?.fault)) return job.kill().then(() => false);
-    const number = ++this.count;
+    const number = ++this.#count;
+    this.latestMs = performance.now();
     const fault = this.#faultAt(request.text);
     if (fault === 'overlap') await job.overlap();
     // The kit cannot tell when a file operation has ended, so it kills the job before one.

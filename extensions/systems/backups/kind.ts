@@ -9,7 +9,8 @@ import type { Backups } from './driver.ts';
 import { faultOf, goalsOf, isIntercepted } from './goals.ts';
 import { daysToExpiry } from './retention.ts';
 import { BackupSession } from './session.ts';
-import { type BackupStep, describeStep, lackingFor, randomStep, simplerSteps, stepSchema } from './steps.ts';
+import { type BackupStep, lackingFor, randomStep, simplerSteps, stepSchema } from './steps.ts';
+import { describeStep } from './stepWords.ts';
 
 const omissions = new Map([
   ['clock', "the passing of time, and so expiry by age: the job's clock is not moved"],

@@ -14,7 +14,8 @@ import {
   requestFaults,
   type Served,
 } from './driver.ts';
-import { type BackupStep, describeStep, type FailRestore, restoreFaults, stepSchema } from './steps.ts';
+import { type BackupStep, type FailRestore, restoreFaults, stepSchema } from './steps.ts';
+import { describeStep } from './stepWords.ts';
 
 /** A run of the job is about to begin. */
 export interface RunBegins {

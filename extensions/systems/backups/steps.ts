@@ -1,12 +1,11 @@
 /**
  * Defines the steps of a scenario for a backup job, such as a run with a fault at one request. The file has their
- * types, their schema for fixtures, their wording in reports, and the generator of random steps.
+ * types, their schema for fixtures, and the generator of random steps.
  */
 
 import * as fc from 'fast-check';
 import { between, listOf, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
-import { counted } from '../../../model/util/words.ts';
-import { changeSchema, describeChange, fewerChanges, type NightlyChanges, randomChanges } from './data.ts';
+import { changeSchema, fewerChanges, type NightlyChanges, randomChanges } from './data.ts';
 import {
   type Backups,
   type FaultName,
@@ -79,7 +78,6 @@ export const storeRequests = ['put', 'delete'] as const;
 export const restoreFaults = ['refuse-retries', 'full-disk'] as const;
 /** What the text of a point begins with if a program starts there. */
 export const START = 'start ';
-export const nouns = { put: 'upload', delete: 'deletion' };
 
 const request = oneOf(storeRequests);
 const fault = oneOf(requestFaults);
@@ -253,106 +251,8 @@ export function simplerSteps(step: BackupStep): readonly BackupStep[] {
   return step.do === 'changeData' ? fewerChanges(step.nights).map((nights) => ({ ...step, nights })) : [];
 }
 
-/** What each fault does at a request, or at a file operation. */
-const actions: Readonly<Record<RequestFault, (request: string) => string>> = {
-  refuse: (request) => `refuse ${request} once`,
-  'refuse-retries': (request) => `refuse ${request} and its retries`,
-  'refuse-rest': (request) => `refuse ${request} and all after it`,
-  'lose-answer': (request) => `lose the answer to ${request}`,
-  'full-disk': (request) => `fill the disk at ${request}`,
-  kill: (request) => `kill the job at ${request}`,
-  power: (request) => `cut the power at ${request}`,
-  overlap: (request) => `hold ${request} while a second run starts`,
-};
-
-/** Completes "while ...". */
-export const sourceWords: Readonly<Record<SourceFault, string>> = {
-  unreadable: 'a file of the source cannot be read',
-  missing: 'the source is missing',
-  empty: 'the source is an empty folder',
-  unreachable: 'the database refuses connections',
-  dying: 'the database dies halfway through the dump',
-  changing: 'the source changes during the run',
-};
-
-/** Completes "while ...". */
-export const tempWords = (bytes: number): string =>
-  `the disk for temporary files ${bytes === 0 ? 'is full' : `has only ${bytes} bytes of room`}`;
-
 /** Whether a fault is one of the source. */
 export const isSourceFault = (fault: string): fault is SourceFault => sourceFaults.some((each) => each === fault);
 
 /** The power can also fail when the job has ended. No request has this form. */
 export const END = 'the end of the run';
-
-function pointWords({ at, like }: Interrupt | FailRestore): string {
-  if (like?.startsWith(START)) return `start ${at} of \`${like.slice(START.length)}\``;
-  return like === END ? END : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
-}
-
-/** The step in words. */
-export function describeStep(step: BackupStep): string {
-  const run = `run the backup job${'times' in step && step.times !== 1 ? ` ${step.times} times` : ''}`;
-  switch (step.do) {
-    case 'backup':
-      return run;
-    case 'interrupt':
-      return `${run}, and ${actions[step.fault](pointWords(step))}`;
-    case 'interruptAfter':
-      return `${run}, and ${actions[step.fault](`the request at ${step.percent} %`)}`;
-    case 'once':
-      if (step.fault === 'outage') return `${run} once while uploads are denied`;
-      return isSourceFault(step.fault)
-        ? `${run} once while ${sourceWords[step.fault]}`
-        : actions[step.fault]('one request');
-    case 'sweep':
-      return `in turn, ${describeSweep(step)}`;
-    case 'failRestore':
-      return `restore the newest backup, and ${actions[step.fault](pointWords(step))}`;
-    case 'sweepRestore':
-      return 'in turn, fail each operation of a restore';
-    case 'loseMachine':
-      return 'lose the machine, and restore the backups on a new one';
-    case 'changeData':
-      return describeNights(step.nights);
-    case 'sweepObjects':
-      return `in turn, deny each ${nouns[step.request]}`;
-    case 'breakSource':
-      return `${run} while ${sourceWords[step.fault]}`;
-    case 'fillTemp':
-      return `${run} while ${tempWords(step.bytes)}`;
-    case 'shortPages':
-      return `${run} while listings come in short pages`;
-    case 'restoreLate':
-      return 'restore a backup after months without a run';
-    case 'neighbour':
-      return 'store the backups of neighbours under similar prefixes';
-    case 'nights':
-      return `${run} until it has run ${step.until} times`;
-    case 'calendar':
-      return `${run} through the weeks and months of its tiers`;
-    default:
-      return describeDenial(step);
-  }
-}
-
-function describeSweep({ fault: own, times: runs = 1, of }: Sweep): string {
-  const point = of === 'programs' ? 'the start of each program' : 'each request';
-  if (runs > 1) return `in ${runs} runs in a row, ${actions[own](`one ${of === 'programs' ? 'program' : 'request'}`)}`;
-  return own === 'kill' ? `kill the job after ${point}` : actions[own](point);
-}
-
-const MOST_CHANGES_TOLD = 6;
-
-function describeNights(nights: NightlyChanges): string {
-  const { length } = nights.flat();
-  if (length > MOST_CHANGES_TOLD) return `make ${length} changes of the data over ${counted(nights.length, 'run')}`;
-  return nights.map((changes) => [...changes.map(describeChange), 'run the backup job'].join(', ')).join('; ');
-}
-
-function describeDenial(step: Denial): string {
-  const noun = nouns[step.request];
-  if (step.do !== 'denySome') return `${step.do} all ${noun}s`;
-  const denial = step.count === undefined ? `deny all further ${noun}s` : `deny ${counted(step.count, noun)}`;
-  return step.after === 0 ? denial : `allow ${counted(step.after, noun)}, then ${denial}`;
-}

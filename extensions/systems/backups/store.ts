@@ -9,7 +9,8 @@ import { DriverError, type Run, Stopped } from '../history/run.ts';
 import { Repository } from './checks/repository.ts';
 import type { Backups, Snapshot, StoreRequest } from './driver.ts';
 import { observed, waits } from './observations.ts';
-import { type Denial, describeStep } from './steps.ts';
+import type { Denial } from './steps.ts';
+import { describeStep } from './stepWords.ts';
 
 const asListing = answerOf('list', listOf(open<Snapshot>({ id: words, restorable: flag, partial: optional(flag) })));
 const asCount = answerOf('denied', natural);

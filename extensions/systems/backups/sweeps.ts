@@ -9,7 +9,8 @@ import { formOf } from './interception.ts';
 import { observed, type SeenRequest } from './observations.ts';
 import { byPriority, mostTelling, type Point, pointsFor, pointsOf, withoutTimes } from './points.ts';
 import { daysToExpiry } from './retention.ts';
-import { type BackupStep, END, type Interrupt, isOffered, nouns, START, type Sweep } from './steps.ts';
+import { type BackupStep, END, type Interrupt, isOffered, START, type Sweep } from './steps.ts';
+import { nouns } from './stepWords.ts';
 import type { WatchedStore } from './store.ts';
 
 /** A sweep may take so many times its usual time to meet its share of the forms. A very slow job still gets a verdict. */
@@ -79,7 +80,9 @@ export class RequestSweeps {
     const points =
       of === 'programs' ? await this.#programs(this.#points.length, fault) : this.#open(this.#points, fault);
     const isPlain = times === 1 && of === undefined;
-    const { certain, share, all } = byPriority(points, fault, isPlain ? sharingForms(driver) : []);
+    // No other fault comes at the start of a program.
+    const sharing = of === 'programs' ? [fault] : sharingForms(driver);
+    const { certain, share, all } = byPriority(points, fault, times === 1 ? sharing : []);
     const beganMs = performance.now();
     const usualMs = sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
     const tries = [...all].map((point) => ({ point, state: 0 }));

@@ -8,7 +8,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { Checker, CostProof } from '../../history/checker.ts';
 import type { RequestFault } from '../driver.ts';
 import { type FaultyRestore, observed, waits } from '../observations.ts';
-import { sourceWords } from '../steps.ts';
+import { sourceWords } from '../stepWords.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 

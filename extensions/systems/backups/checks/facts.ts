@@ -9,7 +9,7 @@ import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { RequestFault } from '../driver.ts';
 import { observed } from '../observations.ts';
-import { sourceWords, tempWords } from '../steps.ts';
+import { sourceWords, tempWords } from '../stepWords.ts';
 import { Repository } from './repository.ts';
 import { type JobRun, Runs } from './runs.ts';
 

@@ -9,7 +9,8 @@ import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DiskCrash, RequestFault } from '../driver.ts';
 import { type FaultyRestore, observed, type RunBegins, type SeenRequest } from '../observations.ts';
-import { type BackupStep, faultNameOf, START, sourceWords, tempWords } from '../steps.ts';
+import { type BackupStep, faultNameOf, START } from '../steps.ts';
+import { sourceWords, tempWords } from '../stepWords.ts';
 
 /** The latest run of the job, together with a second one that overlaps it. */
 export interface JobRun extends RunBegins {

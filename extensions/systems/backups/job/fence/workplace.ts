@@ -123,15 +123,14 @@ export class Workplace {
       copy: join(this.folder('kept'), `${nth}`),
     }));
     for (const { given, path, copy } of copies)
-      await fence.administer(command('cp', '-aT', path, copy)).catch((error: unknown) => {
+      await fence.administer(command('cp', '-RT', '--preserve=mode,timestamps', path, copy)).catch((error: unknown) => {
         throw new JobError(
           `keptElsewhere (${this.loaded.placeOf('keptElsewhere')}) names ${given}: ${messageOf(error)}`,
         );
       });
     this.fence = await fence.another();
     this.overlay = await overlay.rebuiltIn(this.fence);
-    for (const { path, copy } of copies)
-      await this.fence.administer(`${command('mkdir', '-p', dirname(path))}; ${command('cp', '-RTp', copy, path)}`);
+    for (const { path, copy } of copies) await this.overlay.attach(copy, path);
   }
 
   /** The path at which the job file wants the source or the store, if it names one. */
