@@ -89,15 +89,14 @@ const file = (name: string, bytes = 300, mode?: string): Change => ({
 const DEEP = 'projects/2019/customers/north/contracts/signed/scans/originals/by-month/december/second-half/final';
 
 /**
- * Files go on two nights, since one of those may be that of a full backup. The name that looks like an option comes last,
- * since it can spoil a whole backup, which then tells nothing of the other files.
+ * A file goes on each later night, so that one goes right after a full backup. The name that looks like an option comes
+ * last, since it can spoil a whole backup, which then tells nothing of the other files.
  */
-const fixedFiles: NightlyChanges = [
-  [
-    ...['.env', 'site/.config/app.conf', 'My Documents/tax return.pdf', 'site/-rf', "it's #1 & 100% [ok]+.txt"].map(
-      (name) => file(name),
-    ),
-    ...['résumé/Отчёт-日本語-😀.txt', `${DEEP}/contract.pdf`, 'draft1.txt', 'draft2.txt', 'notes.txt'].map((name) =>
+function fixedFiles(laterNights: number): NightlyChanges {
+  const drafts = Array.from({ length: laterNights }, (_, nth) => `draft${nth + 1}.txt`);
+  const odd = ['My Documents/tax return.pdf', 'site/-rf', "it's #1 & 100% [ok]+.txt", 'résumé/Отчёт-日本語-😀.txt'];
+  const first: readonly Change[] = [
+    ...['.env', 'site/.config/app.conf', ...odd, `${DEEP}/contract.pdf`, 'notes0.txt', ...drafts].map((name) =>
       file(name),
     ),
     file('site/__init__.py', 0),
@@ -106,19 +105,15 @@ const fixedFiles: NightlyChanges = [
     file('site/secret.pem', 300, '600'),
     { is: 'link', path: 'site/current' },
     { is: 'folder', path: 'uploads' },
-  ],
-  [
-    { is: 'delete', path: 'draft1.txt' },
-    { is: 'rename', path: 'notes.txt', to: 'archive/notes.txt' },
-    { is: 'edit', path: 'video.mp4' },
-  ],
-  [
-    { is: 'delete', path: 'draft2.txt' },
-    { is: 'rename', path: 'archive/notes.txt', to: 'archive/old-notes.txt' },
-    { is: 'edit', path: 'site/deploy.sh' },
-    file('-v'),
-  ],
-];
+  ];
+  const later = drafts.map((draft, nth): readonly Change[] => [
+    { is: 'delete', path: draft },
+    { is: 'rename', path: `notes${nth}.txt`, to: `notes${nth + 1}.txt` },
+    { is: 'edit', path: nth === 0 ? 'video.mp4' : 'site/deploy.sh' },
+    ...(nth === laterNights - 1 ? [file('-v')] : []),
+  ]);
+  return [first, ...later];
+}
 
 const fixedRows: NightlyChanges = [
   [
@@ -133,8 +128,13 @@ const fixedRows: NightlyChanges = [
   [{ is: 'deleteRow' }],
 ];
 
-/** One of each sort, for a folder or for a database. */
-export const fixedChanges = (source: string): NightlyChanges => (source === 'folder' ? fixedFiles : fixedRows);
+/**
+ * One of each sort, for a folder or for a database.
+ * @param chain the most runs from one full backup of files to the next.
+ */
+export function fixedChanges(source: string, chain = 1): NightlyChanges {
+  return source === 'folder' ? fixedFiles(Math.max(2, chain)) : fixedRows;
+}
 
 function textOf(characters: string, maxLength: number): fc.Arbitrary<string> {
   return fc.array(fc.constantFrom(...characters), { minLength: 1, maxLength }).map((all) => all.join(''));

@@ -79,14 +79,18 @@ function firstTries(): readonly Goal[] {
 }
 
 /** What a job can get wrong on every night, without any fault. */
-function completeness({ source = 'folder', hasSample }: Backups): readonly Goal[] {
+function completeness(driver: Backups): readonly Goal[] {
+  const { source = 'folder', hasSample, keep, keepAtMost = keep } = driver;
+  const { keepsAll, horizonDays } = new Retention(driver);
+  // A job that keeps a fixed number of backups has no chains. Any other may make a full backup once a week.
+  const chain = keepsAll || horizonDays > 0 ? 7 : Math.min(7, keepAtMost - keep + 1);
   const goal = (name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
     properties: step.do === 'changeData' ? ofSnapshots : ['SN-2', 'SP-3'],
     situation: situations[step.do],
     scenarios: only(name, step),
   });
   return [
-    goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source) }),
+    goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
     ...(hasSample ? [goal('the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })] : []),
     goal('the machine is lost', { do: 'loseMachine' }),
   ];

@@ -64,6 +64,14 @@ describe.runIf(await allowsFence())('a job that saves files', { tags: 'long' }, 
     expect(await outcomeOf(keys, DATA)).toMatch(outcome);
   });
 
+  test('must not bring a file back from its last full backup', async () => {
+    const backup = `cd $BACKUP_DIR; full=$(((RUN - 1) / 3 * 3 + 1)); tar -cf $RUN -C $SOURCE . && echo $full >.$RUN`;
+    const restore = 'cd $BACKUP_DIR; cat $(cat .$SNAPSHOT) $SNAPSHOT | tar -ixm -C $DESTINATION';
+    expect(await outcomeOf({ ...archiveJob(), keepAtMost: 3, backup, restore }, DATA)).toContain(
+      '"draft3.txt" is back',
+    );
+  });
+
   test('conforms without the links that it does not promise, and the table says so', async () => {
     const { verdict, totals } = await checkSystem(jobOf(tar('--dereference')), { scenarios: [DATA], jobs: 1 });
     const costs = totals?.incidents?.flatMap((each) => each.costs);
