@@ -28,6 +28,7 @@ const ruleTexts: Record<Loss['rule'], string> = {
   'one file': 'the data of one file may reach the disk before that of another',
   'one page': 'the unsynced pages of a file reach the disk in any order',
   'torn write': 'a write of several pages may reach the disk in part',
+  'old length': 'the data of a file may reach the disk before its new length',
 };
 
 /** Whether a file has replaced another by a rename that survives, although data that it had before is lost. */
@@ -65,7 +66,7 @@ export function fileSystemsOf(model: DiskModel, crash: Crash): string {
   if (change !== undefined) return model.journalsWithout(change, crash).join(' and ');
   // ext4 and btrfs write a file's data before they commit such a rename.
   if (isReplacedWithoutData(model, crash)) return 'XFS';
-  return rule === 'all names' || rule === 'torn write' ? 'ext4 and XFS' : 'ext4, XFS and btrfs';
+  return ['all names', 'torn write', 'old length'].includes(rule) ? 'ext4 and XFS' : 'ext4, XFS and btrfs';
 }
 
 function listOfPaths(operations: readonly Operation[]): string {
@@ -80,6 +81,7 @@ function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | un
   const undone = lost.find((each) => each.kind === 'names' && each.entries.some(({ inode }) => inode === undefined));
   const firstName = undone ?? lost.find(isMetadata);
   if (loss.rule === 'torn write') return `, which reached the disk only up to byte ${loss.page * PAGE}`;
+  if (loss.rule === 'old length') return `, which reached the disk, but the file kept its length of ${loss.size} bytes`;
   if (loss.rule === 'one page')
     return `, when the page at byte ${loss.page * PAGE} of ${listOfPaths(writes)} had not reached the disk, but later writes had`;
   if (firstName && (undone || writes.length === 0 || loss.rule === 'all names')) {
@@ -99,7 +101,7 @@ function operationsAround(model: DiskModel, crash: Crash, lost: ReadonlySet<Oper
   const { operations } = model.recording;
   const first = Math.max(0, crash.after - SHOWN.before);
   const lostEarlier = operations.slice(0, first).filter((operation) => lost.has(operation));
-  const inPart = crash.loss.rule === 'one page' || crash.loss.rule === 'torn write' ? ' in part' : '';
+  const inPart = ['one page', 'torn write', 'old length'].includes(crash.loss.rule) ? ' in part' : '';
   const lineOf = (operation: Operation): string => `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
   const next = operations.slice(crash.after, crash.after + SHOWN.after);
   const crashMs = next[0]?.endedMs ?? 0;

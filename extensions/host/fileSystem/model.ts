@@ -18,7 +18,7 @@
  *    of all files or of one, the end of a write, or one page. A page that is lost holds what it held before, or zeros.
  * 7. A page is written whole: with one write to it, all earlier writes to it survive.
  * 8. If the journal's end is lost, so is each later write that has made a file longer or needed a new block.
- *    Writes over older data may survive.
+ *    Writes over older data may survive, and so may the part of a write that lies within the file's old length.
  *
  * Strict POSIX replaces rule 3: a name is safe only after a sync of its folder, a file's length and attributes only
  * after a sync of the file, and any one unsafe name may be lost alone.
@@ -26,7 +26,7 @@
 
 import { Draft } from './draft.ts';
 import { commitsOf, isMetadata, type Journal, journals } from './journal.ts';
-import { type Image, type Operation, pagesOf, type Recording } from './recording.ts';
+import { type Image, type Operation, PAGE, pagesOf, type Recording } from './recording.ts';
 
 /** Whose promises a program may rely on. */
 export type Rules = 'linux' | 'posix';
@@ -42,7 +42,9 @@ export type Loss =
   | { readonly rule: 'one file'; readonly inode: number }
   | { readonly rule: 'one page'; readonly inode: number; readonly page: number }
   /** The pages of the latest write, from this one on. */
-  | { readonly rule: 'torn write'; readonly operation: number; readonly page: number };
+  | { readonly rule: 'torn write'; readonly operation: number; readonly page: number }
+  /** The new length of a file whose latest write has overwritten its end and made it longer. */
+  | { readonly rule: 'old length'; readonly operation: number; readonly size: number };
 
 /** A crash after so many operations have ended. */
 export interface Crash {
@@ -60,6 +62,8 @@ export class DiskModel {
   readonly #reshapedBy = new Map<number, number>();
   /** By the index of a sync: the latest such operation that its writes depend on. */
   readonly #reshapes = new Map<number, number>();
+  /** By the index of a write that begins within its file and ends beyond it: the length before it. */
+  readonly #oldLengths = new Map<number, number>();
   readonly #commits = new Map<Journal, ReadonlyMap<number, number>>();
 
   constructor(
@@ -74,6 +78,11 @@ export class DiskModel {
   /** The file systems whose journals need not have committed a change by the time of a crash. */
   journalsWithout(index: number, { after }: Crash): readonly Journal[] {
     return journals.filter((journal) => (this.#commits.get(journal)?.get(index) ?? after) >= after);
+  }
+
+  /** The length of a file before a write that has overwritten its end and made it longer; undefined for any other. */
+  lengthBefore(index: number): number | undefined {
+    return this.#oldLengths.get(index);
   }
 
   /** The index of the sync that makes a change safe; infinite if there is none. */
@@ -103,6 +112,8 @@ export class DiskModel {
         return !isWrite || operation.inode !== loss.inode || page !== loss.page;
       case 'torn write':
         return index !== loss.operation || page < loss.page;
+      case 'old length':
+        return index !== loss.operation || (page + 1) * PAGE <= loss.size;
     }
   }
 
@@ -116,6 +127,7 @@ export class DiskModel {
 
   /** What the folder holds after a crash. An inode that no operation has changed is the very object of the recording. */
   imageAfter(crash: Crash): Image {
+    if (crash.loss.rule === 'old length') return this.#withOldLength(crash.after, crash.loss);
     const done = this.recording.operations.slice(0, crash.after);
     const lastSurvivors = new Map<string, number>();
     for (const [index, operation] of done.entries())
@@ -133,6 +145,13 @@ export class DiskModel {
   /** What the folder holds after the whole run, if the model has seen all of it. */
   get finalImage(): Image {
     return this.imageAfter({ after: this.recording.operations.length, loss: { rule: 'nothing' } });
+  }
+
+  #withOldLength(after: number, { operation, size }: Loss & { rule: 'old length' }): Image {
+    const draft = new Draft(this.imageAfter({ after, loss: { rule: 'nothing' } }));
+    const write = this.recording.operations[operation];
+    if (write?.kind === 'write') draft.change({ kind: 'resize', inode: write.inode, size, endedMs: write.endedMs });
+    return draft.image;
   }
 
   /** Rules 1, 2 and 4. Each change outside the journal waits in the queue of one inode, until a sync takes it from there. */
@@ -198,6 +217,7 @@ export class DiskModel {
       }
       const end = operation.offset + operation.data.length;
       const pages = pagesOf(operation);
+      if (operation.offset < shape.size && shape.size < end) this.#oldLengths.set(index, shape.size);
       if (end > shape.size || pages.some((page) => !shape.pages.has(page))) shape.changedBy = index;
       shape.size = Math.max(shape.size, end);
       for (const page of pages) shape.pages.add(page);

@@ -93,6 +93,13 @@ const provocations: readonly Provocation[] = [
     commits: false,
     leaves: { f: 'n', g: 'o' },
   },
+  {
+    rule: 'old length',
+    setup: 'put f o 0; truncate -s 100 f',
+    run: 'xfs_io -c "pwrite -q -S 110 -b 8192 0 8192" f; back f 0; back f 1',
+    commits: false,
+    leaves: { f: 'n' },
+  },
   { rule: 'one file', setup: '', run: 'put f n 0; put g n 0; back g 0', commits: true, leaves: { f: '', g: 'n' } },
   { rule: 'one page', setup: 'put f o 0', run: 'put f n 1 2; back f 2', commits: true, leaves: { f: 'o0n' } },
   { rule: 'one page', setup: 'put f o 0 1', run: 'put f n 0 1; back f 1', commits: true, leaves: { f: 'on' } },

@@ -10,7 +10,7 @@
 import { countBelow, formOfText } from '../../../model/util/sampling.ts';
 import { isMetadata } from './journal.ts';
 import type { Crash, DiskModel, Loss } from './model.ts';
-import { type Operation, pagesOf } from './recording.ts';
+import { type Operation, PAGE, pagesOf } from './recording.ts';
 
 /** A state, by the last crash that leaves it. By then the program has acknowledged the most. */
 export interface CrashState extends Crash {
@@ -104,6 +104,10 @@ class UnsafeChanges {
       tags ^= tagOf(operation, page);
       yield { loss: { rule: 'torn write', operation, page }, tags, path: write.path };
     }
+    const size = this.model.lengthBefore(operation);
+    // At the border of a page, that is a torn write. No page has the tag of this loss.
+    if (size !== undefined && size % PAGE !== 0)
+      yield { loss: { rule: 'old length', operation, size }, tags: tagOf(operation, -1), path: write.path };
   }
 
   /** Before a file's sync ends, and at the end of the run, any page may be lost. After a write, the pages that it has overtaken. */

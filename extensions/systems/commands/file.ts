@@ -7,10 +7,10 @@ import { checkOfWritten } from '../../../fixtures/schemas.ts';
 import type { Flaw } from '../../../model/util/flaw.ts';
 import { between, closed, either, flag, mapOf, number, optional, text } from '../../../model/util/schema.ts';
 import { type Commands, commandsMembers, shellCommand } from '../clients/commands.ts';
-import { kinds } from '../drivers/kinds.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import type { Budget } from '../stores/driver/budget.ts';
 import { faults } from '../stores/faults/index.ts';
+import { plain } from '../stores/kind.ts';
 import { storeBudgetSchema } from '../stores/members.ts';
 
 /** As in `schemas/store.schema.json`. */
@@ -41,9 +41,8 @@ export const storeSchema = closed<StoreFile>({
 const checkForm = checkOfWritten<StoreFile>(storeSchema.json);
 
 function* flawsIn({ overwrites, valueBytes, env = {}, notPromised = {} }: StoreFile): Generator<Flaw> {
-  const properties = kinds.filter((kind) => kind.faults === faults).flatMap(propertiesOf);
   const known = [
-    ...new Set(properties.map(({ id }) => id)),
+    ...propertiesOf(plain).map(({ id }) => id),
     ...faults.flatMap(({ name, title }) => (title ? name : [])),
   ];
   if (overwrites && valueBytes === undefined)

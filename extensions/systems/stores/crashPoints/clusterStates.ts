@@ -53,6 +53,7 @@ const SORTS = [
   'no leader',
   'all data',
   'torn write',
+  'old length',
   'all names',
   'one file',
   'nothing',

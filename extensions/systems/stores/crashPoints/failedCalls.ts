@@ -103,7 +103,7 @@ export async function rehearse(stage: Stage, search: FailureSearch): Promise<Pac
   if (waited.is === 'exited') throw new NotRecorded(`under strace, ${waited.exit.text}`);
   if (waited.is === 'late')
     throw new NotRecorded('the store took no write after its nodes were restarted under strace');
-  const servingMs = Date.now() + 1;
+  const servingMs = Date.now();
   await act?.(stage);
   const actedMs = Date.now() + 1;
   // A compaction may have ended the program that writes, which then takes as long to start as before.

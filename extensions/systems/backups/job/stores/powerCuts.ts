@@ -28,6 +28,7 @@ const harshestFirst: readonly Loss['rule'][] = [
   'all names',
   'one page',
   'torn write',
+  'old length',
   'one name',
   'nothing',
 ];
