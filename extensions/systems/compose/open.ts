@@ -16,12 +16,13 @@ import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
 import { faultsOn } from './faults.ts';
+import { ANY_NODE } from './file/block.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { imagesOf, toolImage } from './images.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
 import { type Blueprint, Stack } from './stack.ts';
-import { patiently, runSetup } from './startup.ts';
+import { expectJoined, patiently, runSetup } from './startup.ts';
 
 /** A run mostly waits, so small clusters run side by side. */
 const SMALL_CLUSTER = { services: 5, jobs: 3 };
@@ -51,6 +52,7 @@ function declarationsOf(cluster: Cluster) {
     jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
     notPromised: { 'CL-1': 'a compose file does not say how full copies are counted', ...block.notPromised },
     ...(block.budget !== undefined && { budget: block.budget }),
+    ...(block.outageMs !== undefined && { outageMs: block.outageMs }),
     ...(writeTimeoutMs !== undefined && { writeTimeoutMs }),
     ...(staleReads !== undefined && { staleReads }),
     ...(monotonicReads !== undefined && { monotonicReads }),
@@ -108,6 +110,7 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
   await scout.close();
   const opened = await openClient(stack, roles);
   const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
+  if (cluster.block.leader === ANY_NODE) await expectJoined(stack, operations);
 
   const faults = faultsOn(stack);
   const settling = settlingOf(cluster);

@@ -1,7 +1,7 @@
 /** Waits until a new copy of a cluster serves: runs its setup, learns who leads, and creates the tables. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
-import { type Client, NoRole } from '../clients/client.ts';
+import { type Client, NoRole, type Operations } from '../clients/client.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
@@ -19,6 +19,8 @@ const PAUSE_MS = 300;
 
 const REFUSED_LOGIN =
   /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature|requires authentication/i;
+
+const NO_TABLE = /(table|relation) .* does(n't| not) exist/i;
 
 /** An error that waiting will hardly cure. */
 class Lasting extends Error {}
@@ -122,4 +124,15 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
       throw new Lasting(`${leader} takes the writes, but leader is ${declared}`);
     return leader;
   });
+}
+
+/** Waits until each node has the test's tables. Where all take writes, nothing else shows that they belong together. */
+export async function expectJoined(stack: Stack, { readNode }: Operations): Promise<void> {
+  const read = (node: string) =>
+    readNode?.(node).catch((error: unknown) => {
+      const said = `${node}: ${messageOf(error)}`;
+      throw NO_TABLE.test(said) ? new Lasting(`${said}, although another node has created it`) : new Error(said);
+    });
+  const { nodes } = stack.blueprint.cluster;
+  await patiently(stack, 'the nodes do not form a cluster', () => Promise.all(nodes.map(read)));
 }

@@ -67,6 +67,7 @@ export interface Block {
   readonly notPromised?: Readonly<Record<string, string>>;
   readonly settleMs?: number;
   readonly writeTimeoutMs?: number;
+  readonly outageMs?: number;
   readonly diskGigabytes?: number;
   readonly jobs?: number;
 }
@@ -116,6 +117,7 @@ const commonKeys: Members<Block> = {
   notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
   settleMs: optional('The longest that a restart, an election or a catch-up may take.', milliseconds),
   writeTimeoutMs: optional('How long writes are watched without a quorum.', milliseconds),
+  outageMs: optional('For how long a follower is down in the long outage.', milliseconds),
   diskGigabytes: optional('The size of each data folder; 4 when absent.', between(1, 64)),
   jobs: optional('How many copies of the cluster may run at once.', between(1, 16)),
 };

@@ -29,7 +29,7 @@ export class View implements ServiceView {
   get labels(): readonly string[] {
     const images = [this.image, this.#base].map(imageName);
     const installed = this.#instructions('RUN').flatMap(
-      (text) => /\binstall\b[^&;]*?\s(\w+-server|patroni)\b/.exec(text)?.[1] ?? [],
+      (text) => /\binstall\b[^&;]{0,1000}?\s(\w+-server|patroni)\b/.exec(text)?.[1] ?? [],
     );
     return [basename(this.words[0] ?? ''), ...images, ...installed, this.name].map((label) => label.toLowerCase());
   }
@@ -126,8 +126,9 @@ export class View implements ServiceView {
   get #files(): ReadonlyMap<string, string> {
     const { build, image } = this.service;
     // One service often builds an image for several.
-    const builders = Object.values(this.project.services).filter((each) => each.build && image && each.image === image);
-    this.#built ??= buildTexts(build ? this.service : (builders[0] ?? {}));
+    const builder = () =>
+      Object.values(this.project.services).find((each) => each.build && image && each.image === image);
+    this.#built ??= buildTexts(build ? this.service : (builder() ?? {}));
     return this.#built;
   }
 
