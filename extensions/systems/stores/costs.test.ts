@@ -38,6 +38,16 @@ describe('the table', () => {
     expect(row(result, 'the leader crashed')?.[1]).toMatch(/^up to 5(.[12])? s$/);
   });
 
+  test('blames no operator for a failover that the end of the run has cut short', async () => {
+    const open = () => asynchronousStore({ ...withVoters, failoverMs: 15_000 });
+    const result = await check(open, { scenarios: ['machine'], timeLimitMs: 12_000 });
+    expect(row(result, "the leader's machine")).toEqual([
+      'not measured',
+      expect.stringMatching(/^at least/),
+      'not measured',
+    ]);
+  });
+
   test('is filled after a finding', long, async () => {
     const result = await check(() => asynchronousStore({ ...withVoters, lagMs: 1000 }), {
       runs: 0,

@@ -19,8 +19,8 @@ export interface Stall {
   readonly lines: readonly number[];
   /** Whether the faults left too few nodes to take a write. The kit then decides how long the stall lasts. */
   readonly wasHopeless: boolean;
-  /** Whether it was still going on when the faults were ended, or when the kit gave up. */
-  readonly end: 'by itself' | 'with the fault' | 'never';
+  /** Whether it was still going on when the faults were ended, when the kit gave up, or when the run was cut short. */
+  readonly end: 'by itself' | 'with the fault' | 'never' | 'unseen';
 }
 
 /** Only the load tries without a pause, so an idle cluster has no stalls. */
@@ -59,7 +59,9 @@ export class Stalls {
     if (this.#data.written?.answer === 'ok') this.#served({ line, atMs });
     else if (event.type === 'fault') this.#changed({ line, atMs });
     else if (event.type === 'observed' && event.what === 'load') this.#load(event.value === true);
-    else if (event.type === 'ended') this.#measure({ line, atMs }, 'never');
+    else if (event.type === 'ended') this.#measure({ line, atMs }, 'unseen');
+    else if (event.type === 'waited' && event.for === 'service' && !this.#data.hasWrittenSince(event.since))
+      this.#measure({ line, atMs }, 'never');
     else if (method === 'restoreQuorum') this.#promisedMs = atMs;
   }
 

@@ -18,7 +18,7 @@ import { Data } from '../../state/data.ts';
 import { type Dataset, nameOf, someOf, type Write } from '../../state/dataset.ts';
 import { isWithinBudget, type Loss, Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
-import { outlook } from '../../state/quorum.ts';
+import { outlook, toleratedOutages } from '../../state/quorum.ts';
 import { type Episode, Episodes, type Moment } from './episodes.ts';
 import { type Stall, Stalls } from './stalls.ts';
 
@@ -56,7 +56,8 @@ function stallCell({ ms, endMs, lines, wasHopeless, end }: Stall, { began, ended
     return cell(`until ${seconds(afterMs)} after the fault ended`, UNBOUNDED / 2 + afterMs, ...lines);
   }
   // A fault that was ended at once has not made the clients wait for its end.
-  const wasCutShort = end === 'with the fault' && ended.atMs - began.atMs > Math.max(ms / 2, BRIEF_MS);
+  const wasCutShort =
+    end === 'unseen' || (end === 'with the fault' && ended.atMs - began.atMs > Math.max(ms / 2, BRIEF_MS));
   return cell(`${wasCutShort ? 'at least' : 'up to'} ${seconds(ms)}`, ms, ...lines);
 }
 
@@ -116,7 +117,7 @@ class Table {
         stalled: stall && stallCell(stall, episode),
         back: wait && isLast ? this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : undefined,
       };
-      const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, usual.stalled) : usual;
+      const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, stall) : usual;
       this.context.incident(title, [
         { column: 'acknowledged writes lost', ...(cells.lost ?? unknown) },
         { column: 'writes stalled', ...(cells.stalled ?? unknown) },
@@ -155,15 +156,16 @@ class Table {
     return cell(`${how}, within ${seconds(ms)}`, ms + (hadHelp ? UNBOUNDED / 4 : 0), ...lines);
   }
 
-  #withMachineLost({ began }: Episode, stalled: Cell | undefined) {
-    const gone = this.#withoutLeader;
-    const hasFailover = replicationOf(this.driver).fixedLeader === undefined;
-    const servesAgain = hasFailover && stalled !== undefined && stalled.harm < UNBOUNDED / 2;
-    return {
-      lost: gone && lossCell(gone.losses, began.line, gone.line),
-      stalled: hasFailover ? stalled : cell('no failover', UNBOUNDED, began.line),
-      back: cell(servesAgain ? 'needs a new node' : 'needs an operator', UNBOUNDED / 2, began.line),
-    };
+  #withMachineLost(episode: Episode, stall: Stall | undefined) {
+    const [gone, { line }] = [this.#withoutLeader, episode.began];
+    const lost = gone && lossCell(gone.losses, line, gone.line);
+    const operator = cell('needs an operator', UNBOUNDED / 2, line);
+    if (replicationOf(this.driver).fixedLeader !== undefined || toleratedOutages(this.driver) === 0)
+      return { lost, stalled: cell('no failover', UNBOUNDED, line), back: operator };
+    if (stall === undefined || stall.end === 'unseen')
+      return { lost, stalled: stall && stallCell(stall, episode), back: undefined };
+    const back = stall.end === 'by itself' ? cell('needs a new node', UNBOUNDED / 4, line) : operator;
+    return { lost, stalled: stallCell(stall, episode), back };
   }
 
   /** Counts by the application's read if the others can serve, and else by their copies. The healing then brings the leader back. */
