@@ -46,7 +46,7 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
   if (is === 'garbled') return `a read returns garbled values for ${someOf(items)}`;
   if (is === 'behind') return `${node} never gets ${writes}`;
   if (is === 'invented')
-    return `a read returns ${someOf(items.map((item) => JSON.stringify(item.slice(0, 40))))}, which nobody wrote`;
+    return `a read returns garbled data: ${someOf(items.map((item) => JSON.stringify(item.slice(0, 40))))}, which nobody wrote`;
   if (is === 'refused') return `${node} does not start, also at a second try${detail}`;
   return `${node ?? 'the store'} answers no read${detail}`;
 }
