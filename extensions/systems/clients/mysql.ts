@@ -138,6 +138,15 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
   });
 }
 
+const ATTACHES = /CHANGE\s+(MASTER|REPLICATION\s+SOURCE)|createCluster/i;
+
+/** A replica that finds its primary down tries again only after a minute, unless it was attached with another interval. */
+function retriesMs(services: readonly ServiceView[]): readonly number[] {
+  return services
+    .filter((each) => each.says(ATTACHES))
+    .map((each) => 1000 * Number(each.setting([/(?:MASTER|SOURCE)_CONNECT_RETRY\s*=\s*(\d+)/i])?.value ?? 60));
+}
+
 function guess(nodes: readonly ServiceView[]): Guesses {
   const have = (pattern: RegExp) => nodes.some((node) => node.mentions(pattern) || node.says(pattern));
   const anyNode = ['any', 'no node is a fixed primary'] as const;
@@ -163,7 +172,7 @@ export const mysql: Protocol = {
   recognition: {
     servers: /mysql|mariadb|percona|galera|tikv/,
     starts: /\b(mysqld|mariadbd|galera_new_cluster|tikv)/,
-    replicates: /CHANGE\s+(MASTER|REPLICATION\s+SOURCE)|createCluster/i,
+    replicates: ATTACHES,
     portFrom: ['--port', 'MYSQL_TCP_PORT', 'MYSQL_PORT_NUMBER', 'MARIADB_PORT_NUMBER'],
     dataFrom: ['--datadir', '--data-dir'],
     dataFolders: /^\/var\/lib\/mysql$/,
@@ -173,6 +182,7 @@ export const mysql: Protocol = {
     ],
     databaseFrom: ['MARIADB_DATABASE', 'MYSQL_DATABASE'],
     isVoter: (service) => service.isLabelled(/garbd|arbit/),
+    waitsMs: retriesMs,
     guess,
   },
   open: async (options) => ({ client: await mysqlClient(options) }),

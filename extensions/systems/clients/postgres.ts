@@ -140,8 +140,10 @@ export const postgres: Protocol = {
     databaseFrom: ['POSTGRES_DB', 'POSTGRESQL_DATABASE'],
     presetData: ({ image }) => (/(^|\/)patroni(:|$)/.test(image) ? '/home/postgres' : undefined),
     // A leader's key expires after `ttl`, and the others notice that in their next round, ten seconds later.
-    failoverMs: (service) =>
-      isPatroni(service) ? 1000 * (Number(service.setting([/^[ \t]+ttl:[ \t]*(\d+)/m])?.value ?? 30) + 10) : undefined,
+    waitsMs: (services) =>
+      services
+        .filter(isPatroni)
+        .map((each) => 1000 * (Number(each.setting([/^[ \t]+ttl:[ \t]*(\d+)/m])?.value ?? 30) + 10)),
     isVoter: (service) => service.isLabelled(/etcd|consul|zookeeper|witness/),
     guess,
   },

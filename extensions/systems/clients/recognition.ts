@@ -60,8 +60,8 @@ export interface Recognition {
   isAuxiliary?(service: ServiceView): boolean;
   /** Whether a service helps to elect the leader without holding data. */
   isVoter?(service: ServiceView): boolean;
-  /** For how long this service waits before it replaces a silent leader, if it decides that. */
-  failoverMs?(service: ServiceView): number | undefined;
+  /** For how long these services wait before they replace a silent leader or connect to it again, each as it is set up. */
+  waitsMs?(services: readonly ServiceView[]): readonly number[];
   /** Why the client cannot test this node, if it cannot. */
   refusal?(node: ServiceView): Pick<Flaw, 'found' | 'expected'> | undefined;
   /** What `init compose` proposes beside, or in place of, its general guesses. */

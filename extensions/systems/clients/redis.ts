@@ -228,7 +228,7 @@ export const redis: Protocol<Settings> = {
     logins: [{ user: [], password: ['--requirepass', 'REDIS_PASSWORD', 'VALKEY_PASSWORD', directive('requirepass')] }],
     presetData: ({ image }) => /bitnami\w*\/(redis|valkey)/.exec(image)?.[1]?.replace(/.+/, '/bitnami/$&/data'),
     isVoter: isSentinel,
-    failoverMs: (service) => (isSentinel(service) ? downAfterMs(service) : undefined),
+    waitsMs: (services) => services.filter(isSentinel).map(downAfterMs),
     refusal: (node) =>
       isSharded(node)
         ? {

@@ -34,6 +34,8 @@ test.each<[string, Record<string, Service>, object, number]>([
     { client: 'redis' },
     30_000,
   ],
+  ["MySQL's default retry", { b: { command: ['CHANGE MASTER TO'] } }, {}, 80_000],
+  ['a quick retry', {}, { setup: [{ service: 'b', run: 'CHANGE MASTER TO MASTER_CONNECT_RETRY=1' }] }, 30_000],
   ['what the block says', { a: { image: 'patroni' } }, { client: 'postgres', settleMs: 9000 }, 9000],
 ])('the time to settle leaves room for %s', (_, services, block, expected) => {
   expect(settlingOf(clusterOf(services, block)).settleMs).toBe(expected);

@@ -10,7 +10,7 @@ import type { Roles } from './clients.ts';
 import type { Faults } from './faults.ts';
 import { ANY_NODE, hasFailover } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
-import { viewOf } from './file/view.ts';
+import { View, viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 import { soleLeader } from './startup.ts';
 
@@ -62,19 +62,19 @@ export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; r
   return { outsideVoters: block.outsideVoters ?? isAssumed, notes: notes.flatMap((note) => note || []) };
 }
 
-/** The longest that a restart or an election may take. The default leaves room for the failover that the file has set up. */
+/** The longest that a restart or an election may take. The default leaves room for the waits that the file has set up. */
 export function settlingOf({ block, project, protocol }: Cluster): {
   readonly settleMs: number;
   readonly notes: readonly string[];
 } {
-  const waits = Object.keys(project.services).flatMap(
-    (name) => protocol.recognition.failoverMs?.(viewOf(project, name)) ?? [],
-  );
+  const setup = (block.setup ?? []).map(({ service, run }) => new View(project, service, { command: [run].flat() }));
+  const services = Object.keys(project.services).map((name) => viewOf(project, name));
+  const waits = protocol.recognition.waitsMs?.([...services, ...setup]) ?? [];
   const waitMs = Math.min(Math.max(0, ...waits), LONGEST_WAIT_MS);
   if (block.settleMs !== undefined || waitMs + ELECTION_MS <= USUAL_SETTLE_MS)
     return { settleMs: block.settleMs ?? USUAL_SETTLE_MS, notes: [] };
   const settleMs = waitMs + ELECTION_MS;
-  const note = `A failover may take ${seconds(settleMs)}, since the settings replace a leader after ${seconds(waitMs)} (see settleMs in x-tabletproof).`;
+  const note = `Recovery may take ${seconds(settleMs)}, since the servers are set to wait ${seconds(waitMs)} for a leader that is gone (see settleMs in x-tabletproof).`;
   return { settleMs, notes: [note] };
 }
 
