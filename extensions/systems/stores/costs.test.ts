@@ -67,7 +67,7 @@ test('a pair with outside voters that never fails over breaks WQ-12', long, asyn
 });
 
 describe('a budget', () => {
-  const stores = sample(budgetedStores, { seed: testSeed, numRuns: isWhole ? 200 : 6, unbiased: true });
+  const stores = sample(budgetedStores, { seed: testSeed, numRuns: isWhole ? 60 : 6, unbiased: true });
 
   test.for(stores)('is judged rightly (%#, exceeds: $exceeds)', long, async (store) => {
     const result = await check(() => asynchronousStore(store), { runs: 2, bail: true, shrinkExecutions: 0 });

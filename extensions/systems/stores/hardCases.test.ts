@@ -85,3 +85,25 @@ test('reads that may lag must not go back, if they are declared monotonic', { ta
   expect(await kindsWith(alternating(false), { scenarios })).toEqual([]);
   expect(await kindsWith(alternating(true), { scenarios })).toEqual(['read goes back']);
 });
+
+test('the kit empties no second disk while the first node has not rejoined', { tags: 'long' }, async () => {
+  const emptied = new Set<number>();
+  const open = (): Replicated => {
+    const replicas = new Replicas(design);
+    let count = 0;
+    const replace = async (node: string): Promise<void> => {
+      // The node waits for an operator to take it back.
+      Object.assign(replicas.named(node), { isDamaged: true, isStopped: false }).changes.clear();
+      count += 1;
+      emptied.add(count);
+    };
+    return { ...replicatedStore({ ...design, hasLocalRead: false }, replicas), replace };
+  };
+  const { findings } = await check(open, {
+    scenarios: ['disks are replaced in turn'],
+    bail: true,
+    shrinkExecutions: 0,
+  });
+  expect([...emptied]).toEqual([1]);
+  expect(findings.map(({ failure }) => failure.message)).toEqual([expect.stringContaining('may not have rejoined')]);
+});
