@@ -30,6 +30,7 @@ const ADVICE = {
   deleteKey: TO_OVERWRITE,
   readKeys: TO_OVERWRITE,
   partition: 'the store has only one node',
+  replace: 'the store has only one node',
 };
 
 /** The node, and the commands that run on it. */

@@ -96,7 +96,8 @@ function withoutTheOthers(driver: Store): readonly StoreGoal[] {
 export const diskFull: Fault = {
   name,
   title: 'a full disk',
-  state: 'out of disk space',
+  // Writes may succeed between the return of room and the restart.
+  state: 'out of disk space or awaiting the restart after that',
   incident: 'ran out of disk space',
   reach: 'all',
   needs: ['fillDisk'],
