@@ -52,7 +52,7 @@ function happenedIn({ latest, denying, hasVariedData }: Runs): string {
 }
 
 function otherHarm({ damaged, hasLost, hasLostNewest }: Repository): readonly [text: string, harm: number] {
-  if (damaged?.isIncomplete) return ['a backup lacks data', 3];
+  if (damaged?.isIncomplete) return ['a backup differs from its source', 3];
   if (hasLost && !hasLostNewest) return ['an older backup is lost', 2];
   return damaged ? ['a partial backup is listed', 1] : ['none', 0];
 }

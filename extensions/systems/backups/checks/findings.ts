@@ -12,7 +12,7 @@ import { Runs } from './runs.ts';
 /** Each completes a harm. Its repair is given where one is common. */
 const causes = {
   calm: ['without any fault'],
-  incomplete: ['since the job leaves out data', 'if that is meant, see `notPromised`'],
+  incomplete: ['without any fault', 'if that is meant, see `notPromised`'],
   varied: ['with varied data'],
   machine: [
     'since a restore needs the lost machine',
@@ -56,7 +56,7 @@ type Cause = keyof typeof causes;
 /** The gravest first. */
 const harms = [
   'no backup is left',
-  'a backup lacks data',
+  'a backup differs from its source',
   'the newest backup is lost',
   'a run reports success without a backup',
   'a restore reports success with less data',
@@ -141,7 +141,8 @@ export class Findings implements View {
     const { restorable, hasLostNewest } = this.#repository;
     if (cause === 'restore') return 'a restore reports success with less data';
     if (property === 'SN-25') return 'a run reports success without a backup';
-    if (property === 'SP-3') return cause === 'incomplete' ? 'a backup lacks data' : 'a partial backup is listed';
+    if (property === 'SP-3')
+      return cause === 'incomplete' ? 'a backup differs from its source' : 'a partial backup is listed';
     if (property !== 'SN-2') return undefined;
     if (restorable.length === 0 || !OF_BACKUPS.test(kind)) return 'no backup is left';
     return hasLostNewest ? 'the newest backup is lost' : 'an older backup is lost';
@@ -216,6 +217,6 @@ export const RESTORE_KIND = 'restore succeeds with less data';
 
 /** Harm to the source or to a neighbour is as grave as missing data, and backups that stay too long are the slightest. */
 function gravityOf(property: string): number {
-  if (property === 'SP-10') return harms.indexOf('a backup lacks data');
+  if (property === 'SP-10') return harms.indexOf('a backup differs from its source');
   return property === 'SN-1' ? harms.indexOf('a run reports success without a backup') : harms.length;
 }

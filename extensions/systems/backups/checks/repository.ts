@@ -230,7 +230,9 @@ export class Repository implements View {
       this.restorable.length === 0
         ? `no backup can be restored: snapshot ${gone.id} was lost`
         : `snapshot ${gone.id} was lost ${this.#whyOwed(gone)}`;
-    const problem = (this.#last.find(({ id }) => id === gone.id) ?? this.damaged)?.problem;
+    const { problem } = this.hasChangedInPlace
+      ? {}
+      : (this.#last.find(({ id }) => id === gone.id) ?? this.damaged ?? {});
     const message = `${loss}, and the store holds ${this.contents}${problem ? `: ${problem}` : ''}`;
     return [{ property: 'SN-2', kind: 'snapshot lost too early', message, lines: [gone.line, this.line] }];
   }

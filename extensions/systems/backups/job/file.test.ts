@@ -33,6 +33,7 @@ test.each([
 
 test.each([
   ["keep: '2'\noverlaps: no", { keep: 2, overlaps: false }],
+  ['keep: 1\nrestores: modes\nkeptElsewhere: ~/key', { restores: ['modes'], keptElsewhere: ['~/key'] }],
   ['keep: all\nconsistent: Yes', { keep: 'all', consistent: true }],
   ['keepDays: 365\nenv: {A: no, B: "2"}', { keepDays: 365, env: { A: 'no', B: '2' } }],
   ['keepDaily: 7\nkeepWeekly: "4"\nkeepMonthly: 12', { keepDaily: 7, keepWeekly: 4, keepMonthly: 12 }],

@@ -164,11 +164,13 @@ const reserved = /^(SOURCE|SNAPSHOT|DESTINATION|BUCKET|HOME|NOW|RUN|AWS_ENDPOINT
 
 const flagKeys = ['overlaps', 'consistent', 'https'];
 const numberKeys = /^(keep.*|.*Seconds|sourceMegabytes|jobs)$/;
+const listKeys = ['restores', 'keptElsewhere'];
 const bucketKeys = ['https', 'bucket', 'prefix'] as const;
 
-/** People write `overlaps: no` as YAML 1.1 has it, and templates quote numbers. */
+/** People write `overlaps: no` as YAML 1.1 has it, and a list of one without brackets. Templates quote numbers. */
 function asMeant(key: string, value: unknown): unknown {
   if (typeof value !== 'string') return value;
+  if (listKeys.includes(key)) return [value];
   if (numberKeys.test(key) && /^\d{1,9}$/.test(value)) return Number(value);
   if (!flagKeys.includes(key) || !/^(yes|no|on|off|true|false)$/i.test(value)) return value;
   return /^(yes|on|true)$/i.test(value);
