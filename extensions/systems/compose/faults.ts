@@ -7,7 +7,6 @@
 import type { Proof } from '../../host/powerLoss.ts';
 import type { MachineFaults, Store } from '../stores/driver/store.ts';
 import { memoryFoldersOf } from './copy/dataFolders.ts';
-import { cutLinks } from './firewall.ts';
 import type { Blueprint, Stack } from './stack.ts';
 
 /** The members of a driver that inject faults. */
@@ -73,7 +72,7 @@ export function faultsOn(stack: Stack): Faults {
         ? `${node} ended after its stop signal`
         : `${node} did not end within its stop_grace_period, and was killed`,
     ...(!reasons.freeze && { freeze: (node, on) => stack.server(node).freeze(on) }),
-    ...(!reasons.partition && { cutLinks: (links) => cutLinks(stack.holders, links) }),
+    ...(!reasons.partition && { cutLinks: (links) => stack.firewall.cut(links) }),
     ...(!reasons.power && { cutPower, fillDisk, syncDisks: (nodes) => disks.sync(nodes) }),
     ...(!reasons.corruption && { damageFile: (node, how, pick) => disks.damage(node, how, pick) }),
   };

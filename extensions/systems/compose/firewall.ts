@@ -13,6 +13,8 @@ const TABLE = 'inet tabletproof';
 /** The network of a node, or of a service on its side. */
 export interface Holder {
   readonly node: string;
+  /** False for a service on the node's side, which goes on running when the node is down. */
+  readonly isNode: boolean;
   readonly hardwareAddresses: readonly string[];
   readonly shell: Shell;
 }
@@ -30,13 +32,42 @@ export async function dropFrom(shell: Shell, senders: readonly string[]): Promis
   return [...listing.matchAll(/packets (\d+)/g)].reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
-/** Drops the packets in exactly these directions. An empty list heals, and gives the proof of the cut that it ends. */
-export async function cutLinks(holders: readonly Holder[], links: readonly Link[]): Promise<string | undefined> {
-  const sendersTo = (receiver: string) =>
-    holders
-      .filter(({ node }) => links.some(([from, to]) => from === node && to === receiver))
-      .flatMap(({ hardwareAddresses }) => hardwareAddresses);
-  const counts = await Promise.all(holders.map(({ node, shell }) => dropFrom(shell, sendersTo(node))));
-  const dropped = counts.reduce((sum, count) => sum + count, 0);
-  return links.length === 0 && dropped > 0 ? `the firewall dropped ${counted(dropped, 'packet')}` : undefined;
+/** The links that are cut in one copy of a cluster. */
+export class Firewall {
+  readonly holders: Holder[] = [];
+  #wanted: readonly Link[] = [];
+  /**
+   * The healed links from nodes that are down. The kernel still sends what a killed server has left in its sockets,
+   * and would so hand the others writes that a lost machine takes with it.
+   */
+  #kept: readonly Link[] = [];
+
+  constructor(private readonly isDown: (node: string) => boolean) {}
+
+  /** Drops the packets in exactly these directions. An empty list heals, and gives the proof of the cut that it ends. */
+  async cut(links: readonly Link[]): Promise<string | undefined> {
+    this.#kept = [...this.#kept, ...this.#wanted].filter(([from]) => this.isDown(from));
+    this.#wanted = links;
+    const dropped = await this.#apply();
+    return links.length === 0 && dropped > 0 ? `the firewall dropped ${counted(dropped, 'packet')}` : undefined;
+  }
+
+  /** Must be called before a node is started again. */
+  async release(node: string): Promise<void> {
+    if (!this.#kept.some(([from]) => from === node)) return;
+    this.#kept = this.#kept.filter(([from]) => from !== node);
+    await this.#apply();
+  }
+
+  async #apply(): Promise<number> {
+    const links = [...this.#wanted, ...this.#kept];
+    const sendersTo = (receiver: string) =>
+      this.holders
+        .filter(({ node, isNode }) =>
+          (isNode ? links : this.#wanted).some(([from, to]) => from === node && to === receiver),
+        )
+        .flatMap(({ hardwareAddresses }) => hardwareAddresses);
+    const counts = await Promise.all(this.holders.map(({ node, shell }) => dropFrom(shell, sendersTo(node))));
+    return counts.reduce((sum, count) => sum + count, 0);
+  }
 }

@@ -47,6 +47,11 @@ export class Server {
     return server;
   }
 
+  /** Whether the kit has killed it or shut it down. */
+  get isStopped(): boolean {
+    return !this.#isWanted;
+  }
+
   /** Whether it should answer: it is neither stopped nor frozen. */
   get isServing(): boolean {
     return this.#isWanted && !this.#isFrozen && this.exitCode === undefined;

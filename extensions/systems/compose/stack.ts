@@ -34,7 +34,7 @@ import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
-import type { Holder } from './firewall.ts';
+import { Firewall } from './firewall.ts';
 import type { Images } from './images.ts';
 import { createFixedNetworks } from './networks.ts';
 import { Server } from './server.ts';
@@ -62,7 +62,7 @@ const exitOf = (node: string, code: number): Exit => ({ node, text: `${node} end
 export class Stack implements Resource {
   /** By the names of the client's endpoints, their ports on 127.0.0.1. */
   readonly ports: Record<string, number> = {};
-  readonly holders: Holder[] = [];
+  readonly firewall = new Firewall((node) => this.server(node).isStopped);
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
   readonly #servers = new Map<string, Server>();
@@ -124,6 +124,7 @@ export class Stack implements Resource {
   async recreate(node: string, change = (_: Launch): Launch => ({})): Promise<void> {
     await this.server(node).remove();
     await this.disks.wipe(node);
+    await this.firewall.release(node);
     const { services } = this.#file;
     await this.#up(
       { ...this.#file, services: { ...services, [node]: { ...services[node], ...change(services[node] ?? {}) } } },
@@ -260,7 +261,7 @@ export class Stack implements Resource {
       async runHooks(kind) {
         for (const hook of service[kind] ?? []) await within(HOOK_MS, () => execute(container, hook));
       },
-      beforeStart: () => this.disks.expectPresent(),
+      beforeStart: () => this.disks.expectPresent().then(() => this.firewall.release(node)),
     });
     this.#servers.set(node, server);
   }
@@ -278,7 +279,12 @@ export class Stack implements Resource {
     const networks = Object.values((await persistently(() => container.inspect())).NetworkSettings.Networks);
     const node = cluster.block.sides?.[service] ?? service;
     const hardwareAddresses = networks.map(({ MacAddress }) => MacAddress);
-    this.holders.push({ node, hardwareAddresses, shell: await Shell.open(container) });
+    this.firewall.holders.push({
+      node,
+      isNode: node === service,
+      hardwareAddresses,
+      shell: await Shell.open(container),
+    });
     if (node !== service) return;
     for (const host of [...namesOf(cluster, node), ...networks.map(({ IPAddress }) => IPAddress)])
       this.#nodesByHost.set(host, node);

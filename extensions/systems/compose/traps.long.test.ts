@@ -173,6 +173,15 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
     await expectReplicated('w2');
   });
 
+  test('a node that is killed while it is cut off stays silent until it is started', async () => {
+    await driver.cutLinks?.([['primary', 'replica']]);
+    await driver.stop('primary');
+    await driver.cutLinks?.([]);
+    expect(inside('replica-tabletproof-net', 'nft list ruleset')).toContain('drop');
+    await driver.start('primary');
+    await expectReplicated('w2b');
+  });
+
   test('a server that ends by itself is started again, as its restart policy says', async () => {
     const started = inspect('replica', '{{.State.StartedAt}}');
     docker('exec', '-d', containerOf('replica'), 'sh', '-c', 'valkey-cli -a "$VALKEY_PASSWORD" shutdown nosave');
