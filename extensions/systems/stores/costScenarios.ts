@@ -24,8 +24,11 @@ export function machineLossGoals(driver: Store, offered: readonly Fault[]): read
   const replicated = asReplicated(driver);
   if (replicated === undefined || isLeaderless(driver) || driver.nodes.length === 1) return [];
   const canCut = offered.some(({ name }) => name === 'partition');
+  // The links stay cut, or the sockets of the dead leader would still deliver its last writes. But the kit cannot tell
+  // which outside voters would share the leader's machine, so those must come back.
+  const voters = replicated.outsideVoters ? [stepsOf('reconnect')('leader')] : [];
   const outage = canCut
-    ? [stepsOf('partition')('leader'), hold(driver, LAG_MS), stop('leader'), stepsOf('reconnect')('leader')]
+    ? [stepsOf('partition')('leader'), hold(driver, LAG_MS), stop('leader'), ...voters]
     : [stop('leader')];
   const failover = replicated.fixedLeader === undefined ? [write] : [];
   const scenarios = scenario("the leader's machine is lost", writers, ...outage, ...failover, { do: 'countSurvivors' });

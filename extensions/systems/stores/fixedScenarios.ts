@@ -46,7 +46,9 @@ export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): r
   const further = ofFaults.flatMap((own) => own.slice(1));
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
   const last = [...gridGoals(offered, driver), ...membershipGoals(driver)];
-  if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
+  // A run that is short of time should have the table's main rows.
+  const [early, later] = [ofChecks.filter((goal) => goal.fillsTable), ofChecks.filter((goal) => !goal.fillsTable)];
+  if (sharded === undefined) return [...firsts, ...early, ...costs, ...later, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));
   return [...ofChecks, ...[...firsts, ...costs, ...last, ...ifTime].map(idleUnlessLoaded), ...lostDiskGoals(sharded)];
