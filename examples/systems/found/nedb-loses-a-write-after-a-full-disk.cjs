@@ -18,7 +18,10 @@ async function main(filename) {
 
   await insert('after');
   const restarted = new Datastore({ filename, autoload: true });
-  console.log('the next write is acknowledged, and after a restart it is', (await restarted.findOneAsync({ _id: 'after' })) ? 'there' : 'gone');
+  console.log(
+    'the next write is acknowledged, and after a restart it is',
+    (await restarted.findOneAsync({ _id: 'after' })) ? 'there' : 'gone',
+  );
 }
 
 const folder = mkdtempSync(`${tmpdir()}/nedb-`);

@@ -126,8 +126,11 @@ export class Repository implements View {
 
   /** Whether the id of one of those now gives the data of another night. */
   get hasChangedInPlace(): boolean {
+    // A mirror may use its name again. If its new state is incomplete, that is what has gone wrong.
+    const isMirror = ({ restorable, version }: ComparedSnapshot): boolean =>
+      !restorable && this.offered.filter((each) => each.version === version).length === 1;
     return this.#gone().some(([, { id, rank }]) =>
-      this.offered.some((each) => each.id === id && each.version !== rank),
+      this.offered.some((each) => each.id === id && each.version !== rank && !isMirror(each)),
     );
   }
 

@@ -49,7 +49,7 @@ export const crash: Fault = {
     const longOutage = {
       properties: ['SC-24', 'DU-1'],
       situation: situations.writtenInOutage,
-      isOptional: true,
+      isExtra: true,
       scenarios: scenario('a follower is down for long', writers, stop('follower1'), { do: 'outlast' }),
     };
     return [

@@ -170,7 +170,11 @@ export class Fence {
     const [program = '', ...words] = this.#wordsToEnter(['mount', 'pid']);
     const env = { PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
     try {
-      await promisify(execFile)(program, [...words, '/bin/sh', '-ec', script], { env });
+      // A folder with many entries makes a script that is too long for an argument.
+      const running = promisify(execFile)(program, [...words, '/bin/sh', '-ec', 'eval "$(cat)"'], { env });
+      // A shell that could not start closes its input, and its own error says more than that of the pipe.
+      running.child.stdin?.on('error', () => {}).end(script);
+      await running;
     } catch (error) {
       const told = error instanceof Error && 'stderr' in error ? String(error.stderr).trim() : '';
       throw new Error(told.split('\n')[0] || messageOf(error));

@@ -39,6 +39,14 @@ describe.runIf(await allowsFence())('in a fence', { tags: 'long' }, () => {
     expect([contents(), existsSync(join(root, 'a'))]).toEqual(['real,real,real', false]);
   });
 
+  test('a fixed path may have hundreds of neighbours', async () => {
+    const folder = tempFolder();
+    for (let nth = 0; nth < 300; nth += 1) mkdirSync(join(folder, `${nth}`.padEnd(100, '-')));
+    const paths = { [join(folder, 'data')]: '$SOURCE' };
+    mkdirSync(join(folder, 'data'));
+    expect(await outputOf(`ls ${folder} | wc -l`, { paths })).toBe('301\n');
+  });
+
   test('a source at a fixed path is a mount that can fail', async () => {
     const path = join(tempFolder(), 'data');
     mkdirSync(path);
