@@ -88,7 +88,7 @@ test('a certificate states what its history shows', { tags: 'long' }, async () =
   );
 });
 
-test('certify and doctor name the method that throws', async () => {
+test('certify and doctor name the method that throws', { tags: 'long' }, async () => {
   expect(await certify(`${sound}#throwing`)).toEqual(saying(2, "the driver's stop() threw"));
   expect(await cli('doctor', '--target', `${sound}#throwing`)).toEqual(saying(1, "the driver's stop() threw"));
 });
@@ -126,7 +126,7 @@ test('a system that never gets ready is quoted', async () => {
   expect(result.interrupted?.message).toContain('before any fault; a printed last: wrong password');
 });
 
-test('a subject does not pass while the driver lacks a method for it', async () => {
+test('a subject does not pass while the driver lacks a method for it', { tags: 'long' }, async () => {
   const open = () => ({ ...memoryCluster(), replace: undefined });
   const { target, result, seed } = await inFakeTime(() => searchSystem(open, { runs: 0 }));
   const record = caseRecord(reporting, target, result, { target: sound, seed });
@@ -161,7 +161,7 @@ test.each([
   expect(await cli('replay', file('own.json', JSON.stringify(fixture)), '--target', sound)).toEqual(saying(code, text));
 });
 
-test('scenarios are listed, and selected by a part of their names', async () => {
+test('scenarios are listed, and selected by a part of their names', { tags: 'long' }, async () => {
   expect(await cli('certify', '--target', sound, '--list')).toEqual(saying(0, 'all nodes crash three times'));
   expect(await certify(sound, '--scenario', 'Crash, idle')).toEqual(
     saying(0, 'other fixed scenarios (see --scenario)'),

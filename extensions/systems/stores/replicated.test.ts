@@ -141,13 +141,13 @@ test('a driver that has not declared its fixed leader is told so', async () => {
   expect(findings[0]?.failure.message).toContain('declare its fixed leader');
 });
 
-test.each(['compact', 'fullCopies'])('%s may be refused at first', async (method) => {
+test.each(['compact', 'fullCopies'])('%s may be refused at first', { tags: 'long' }, async (method) => {
   let calls = 0;
   const recovering = async () => (++calls % 2 ? Promise.reject(new Error('still recovering')) : 0);
   expect((await check(changed({ [method]: recovering }), { properties: ['SC-24', 'CL-1'] })).verdict).toBe('conforms');
 });
 
-test('one cluster serves all scenarios, and is closed', async () => {
+test('one cluster serves all scenarios, and is closed', { tags: 'long' }, async () => {
   const calls: string[] = [];
   await check(() => {
     calls.push('open');
@@ -156,13 +156,15 @@ test('one cluster serves all scenarios, and is closed', async () => {
   expect(calls).toEqual(['open', 'close']);
 });
 
-test('a missed deadline that does not recur on a fresh cluster is no violation', async () => {
+test('a missed deadline that does not recur on a fresh cluster is no violation', { tags: 'long' }, async () => {
   const flaws: Flaw[] = ['needs the log'];
   const result = await check(() => memoryCluster(...flaws.splice(0)), { properties: ['SC-24'] });
   expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
 });
 
-test('a deadline that is missed on two clusters, but never when it is repeated, gives unknown', async () => {
+test('a deadline that is missed on two clusters, but never when it is repeated, gives unknown', {
+  tags: 'long',
+}, async () => {
   let opened = 0;
   // The attempts to confirm each miss share one fresh cluster.
   const open = () => ([1, 3].includes(++opened) ? memoryCluster('needs the log') : memoryCluster());
@@ -206,13 +208,13 @@ test('random scenarios find and shrink what the fixed ones miss', { tags: 'long'
 });
 
 describe('what a driver declares', () => {
-  test('a promise that is not made is shown, and not checked', async () => {
+  test('a promise that is not made is shown, and not checked', { tags: 'long' }, async () => {
     const result = await check(changed({ notPromised: { 'CL-1': 'it has no log' } }, 'always copies in full'));
     expect(result).toMatchObject({ verdict: 'conforms', omitted: [{ id: 'CL-1', status: 'not promised' }] });
     expect(result.caught).not.toContain('a short outage costs a full copy');
   });
 
-  test('stale reads excuse a lag, but no loss', async () => {
+  test('stale reads excuse a lag, but no loss', { tags: 'long' }, async () => {
     const options = { properties: ['DU-1'], bail: true };
     expect((await check(changed({ staleReads: true }, 'reads any node'), options)).verdict).toBe('conforms');
     expect(failed(await check(changed({ staleReads: true }, 'memory only'), options))).toEqual(['DU-1']);

@@ -99,7 +99,7 @@ test('copies may outlast the deadline while they make progress', { tags: 'long' 
   );
 });
 
-test('without a failed write, the certificate says that it has seen none', async () => {
+test('without a failed write, the certificate says that it has seen none', { tags: 'long' }, async () => {
   const result = await check(changed({ readNode: undefined }), { properties: ['DU-1', 'WQ-6'] });
   expect(result.verdict).toBe('conforms');
   expect(result.unproven).toMatchObject([{ missing: ['a write was answered as failed'] }]);
@@ -160,7 +160,7 @@ test('a limit that is never needed decides nothing', { tags: 'long' }, async () 
   expect(withVerdict('unknown', await check(changed({ limits: { incoming: 50, outgoing: 50 } })))).toEqual(['SL-1']);
 });
 
-test('without throttling, the rest is checked', async () => {
+test('without throttling, the rest is checked', { tags: 'long' }, async () => {
   expect(withVerdict('pass', await check(changed({ throttle: undefined })))).toEqual([
     'WQ-6',
     'DU-1',
