@@ -49,10 +49,14 @@ interface Attached {
   readonly session: Session<Step>;
 }
 
-/** The engine says that time is over only when asked. */
+/** The engine says that time is over only when asked. The simulated clock of tests has `setTimeout`, but no `setInterval`. */
 async function watching<T>(isOver: () => boolean, end: () => void, work: () => Promise<T>): Promise<T> {
-  const timer = setInterval(() => isOver() && end(), POLL_MS);
-  return await work().finally(() => clearInterval(timer));
+  const poll = (): void => {
+    timer = setTimeout(poll, POLL_MS);
+    if (isOver()) end();
+  };
+  let timer = setTimeout(poll, POLL_MS);
+  return await work().finally(() => clearTimeout(timer));
 }
 
 /** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
