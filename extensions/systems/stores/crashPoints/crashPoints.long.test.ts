@@ -41,7 +41,7 @@ describe.skipIf(await straceObstacle())('crash points', () => {
       'renames first',
       'compaction',
       'DK-1',
-      /^power lost after rename\(log.new, log\), before its data was synced: \d+ ack.*\nallowed by XFS/,
+      /^power lost after rename\(log.new, log\), before its data was synced: [\d,]+ ack.*\nallowed by XFS/,
     ],
     ['no checksum', 'writes', 'DK-1', /which nobody wrote/],
     ['keeps a torn record', 'recovery', 'DK-1', /acknowledged writes? .* gone/],
