@@ -17,10 +17,13 @@ export interface JobHandle {
   readonly storesFiles: boolean;
 }
 
+/** Python draws eight letters, digits and underscores for a temporary name. One in twelve has only letters. */
+const DRAWN_BY_PYTHON = /(?<=[.-])[a-z\d_]{8}(?=\.tmp\b)|(?<=\btmp)[a-z\d_]{8}\b/g;
+
 /** A request without what differs from run to run: numbers, dates, hashes and Python's temporary names. */
 export function formOf(text: string): string {
   return text
-    .replace(/(?<=[.-])[a-z\d_]{8}(?=\.tmp\b)/g, (name) => (name.includes('_') ? '0' : name))
+    .replace(DRAWN_BY_PYTHON, '0')
     .replace(/[a-z\d]+/gi, (word) => (/\d|^[a-f]{2}$|^[a-f]{4,}$/.test(word) ? '*' : word))
     .replace(/\*([-_:.]\*)+/g, '*');
 }
@@ -97,7 +100,7 @@ export class Interception {
     const { fault, at, like } = this.disturbance;
     const lasts = fault === 'refuse-rest' || fault === 'full-disk';
     if (this.#hit) return lasts || (fault === 'refuse-retries' && text === this.#hit.text) ? fault : undefined;
-    if ((like !== undefined && like !== formOf(text)) || ++this.#alike < at) return undefined;
+    if ((like !== undefined && formOf(like) !== formOf(text)) || ++this.#alike < at) return undefined;
     this.#hit = { text, fault };
     this.#mark('begins', fault, `${fault} at ${text}`);
     return fault;

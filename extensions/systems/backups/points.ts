@@ -3,6 +3,7 @@
  * orders the points so that those most likely to show a flaw are tried first, since time may not suffice for all.
  */
 
+import { createHash } from 'node:crypto';
 import { eachFormFirst } from '../../../model/util/sampling.ts';
 import type { RequestFault } from './driver.ts';
 import { formOf } from './interception.ts';
@@ -49,11 +50,19 @@ export function mostTelling(points: readonly Point[]): Point | undefined {
 }
 
 /**
+ * The fault to which a form falls. That depends on the form alone, since the sweeps may run on several copies of the
+ * job, whose clean runs differ.
+ */
+function faultFor(form: string, sharing: readonly RequestFault[]): RequestFault | undefined {
+  return sharing[createHash('sha256').update(form).digest().readUInt32BE() % sharing.length];
+}
+
+/**
  * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
  * where a flaw most likely shows. Then comes the fault's `share` of the forms, then one request of each other form, then a
  * second; changes before reads, and late before early.
  *
- * @param sharing the faults that take the forms in turns, so that each form meets one of them.
+ * @param sharing the faults that share the forms, so that each form meets one of them.
  */
 export function byPriority(points: readonly Point[], fault: RequestFault, sharing: readonly RequestFault[]) {
   const isChange = ({ kind }: Point): boolean => kind === 'put' || kind === 'delete';
@@ -65,7 +74,7 @@ export function byPriority(points: readonly Point[], fault: RequestFault, sharin
     fault === 'refuse'
       ? forms.slice(0, 8)
       : forms.filter(({ kind }) => kind === 'put').slice(0, fault === 'kill' ? 2 : 1);
-  const share = new Set(forms.filter((_, nth) => sharing[nth % sharing.length] === fault));
+  const share = new Set(forms.filter(({ like }) => faultFor(like, sharing) === fault));
   const certain = new Set([...points.slice(-2), ...likely]);
   return {
     certain,

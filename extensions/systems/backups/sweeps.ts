@@ -86,10 +86,14 @@ export class RequestSweeps {
     const beganMs = performance.now();
     const usualMs = sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
     const tries = [...all].map((point) => ({ point, state: 0 }));
+    // The points that are certain come first, and take none of the time for the share.
+    let shareBeganMs = beganMs;
     for (const { point, state } of tries) {
-      const isOver = performance.now() - beganMs > (share.has(point) ? OVERTIME_FOR_FORMS : 1) * usualMs;
-      if (isOver && (state > 0 || !certain.has(point))) continue;
+      const isCertain = state === 0 && certain.has(point);
+      const endMs = share.has(point) ? shareBeganMs + OVERTIME_FOR_FORMS * usualMs : beganMs + usualMs;
+      if (!isCertain && performance.now() > endMs) continue;
       const states = await this.#try(point, fault, state, times);
+      if (isCertain) shareBeganMs = performance.now();
       // A disk that was recorded in part once will be so again.
       if (states === 0) return;
       if (state + 1 < states) tries.push({ point, state: state + 1 });
