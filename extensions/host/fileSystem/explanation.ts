@@ -57,6 +57,17 @@ function ruleOf(model: DiskModel, crash: Crash): string {
     : ruleTexts[crash.loss.rule];
 }
 
+/** The clause for a program that has called `sync_file_range` after a write which the crash takes. */
+function writebackClause({ recording }: DiskModel, crash: Crash, lost: ReadonlySet<Operation>): string {
+  const { operations, writebacks = [] } = recording;
+  const firstLost = new Map<number, number>();
+  for (const [index, each] of operations.entries())
+    if (each.kind === 'write' && lost.has(each) && !firstLost.has(each.inode)) firstLost.set(each.inode, index);
+  return writebacks.some(({ after, inode }) => after <= crash.after && after > (firstLost.get(inode) ?? after))
+    ? "; sync_file_range is no sync, since it neither saves a file's length nor empties the disk's cache"
+    : '';
+}
+
 /** The file systems on which a loss can happen. */
 export function fileSystemsOf(model: DiskModel, crash: Crash): string {
   const { rule } = crash.loss;
@@ -98,17 +109,22 @@ function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | un
 }
 
 function operationsAround(model: DiskModel, crash: Crash, lost: ReadonlySet<Operation>): readonly string[] {
-  const { operations } = model.recording;
+  const { operations, writebacks = [] } = model.recording;
   const first = Math.max(0, crash.after - SHOWN.before);
   const lostEarlier = operations.slice(0, first).filter((operation) => lost.has(operation));
   const inPart = ['one page', 'torn write', 'old length'].includes(crash.loss.rule) ? ' in part' : '';
   const lineOf = (operation: Operation): string => `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
+  const writebacksAfter = (index: number): readonly string[] => [
+    ...new Set(
+      writebacks.flatMap(({ after, path }) => (after === index + 1 ? `sync_file_range(${path}): no sync` : [])),
+    ),
+  ];
   const next = operations.slice(crash.after, crash.after + SHOWN.after);
   const crashMs = next[0]?.endedMs ?? 0;
   return [
     ...lostEarlier.slice(0, SHOWN.earlierLost).map(lineOf),
     ...(first > 0 ? ['...'] : []),
-    ...operations.slice(first, crash.after).map(lineOf),
+    ...operations.slice(first, crash.after).flatMap((each, nth) => [lineOf(each), ...writebacksAfter(first + nth)]),
     crash.loss.rule === 'nothing' ? '-- killed --' : '-- power lost --',
     ...next.map(({ text, beganMs }) => `${text}: ${beganMs < crashMs ? 'had not returned' : 'came later'}`),
   ];
@@ -123,7 +139,7 @@ export function explain(model: DiskModel, crash: Crash): Explanation {
   const when = last === undefined ? 'before the first change of a file' : `after ${last.text}`;
   return {
     text: `${what} ${when}${unsafePart(crash.loss, lost, last)}`,
-    rule: `${fileSystemsOf(model, crash)}: ${ruleOf(model, crash)}`,
+    rule: `${fileSystemsOf(model, crash)}: ${ruleOf(model, crash)}${writebackClause(model, crash, new Set(lost))}`,
     operations: operationsAround(model, crash, new Set(lost)),
   };
 }

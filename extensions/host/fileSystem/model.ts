@@ -6,7 +6,8 @@
  *
  * 1. A sync covers what had ended before the sync began, and counts once it has returned.
  * 2. A file's data is safe after `fsync` or `fdatasync` of that file, or after `sync`. A write with `O_SYNC` or `O_DSYNC`
- *    is safe when it returns. `O_DIRECT` makes nothing safe, since the write may wait in the disk's own cache.
+ *    is safe when it returns. `O_DIRECT` and `sync_file_range` make nothing safe, since the write may wait in the
+ *    disk's own cache.
  * 3. Names, truncations and attributes go through a journal, in their order. A sync commits the journal up to the
  *    latest change of its own file or folder, and no further; `journal.ts` has the details.
  * 4. A sync that fails marks the file's unsynced pages as clean, so that no later sync writes them.

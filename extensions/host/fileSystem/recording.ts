@@ -74,11 +74,23 @@ export type Operation = Change & {
   readonly place: CallPlace;
 };
 
+/**
+ * A call of `sync_file_range`. It saves no length of a file and empties no cache of a disk, so it is no operation. A
+ * finding shows it all the same, since its author may take it for a sync.
+ */
+export interface Writeback {
+  /** How many operations came before it. */
+  readonly after: number;
+  readonly inode: number;
+  readonly path: string;
+}
+
 /** One run of a program on a folder. */
 export interface Recording {
   /** The folder before the run, which counts as synced. It also has the inodes that the run creates, empty and nameless. */
   readonly before: Image;
   readonly operations: readonly Operation[];
+  readonly writebacks?: readonly Writeback[];
 }
 
 /** An inode without contents. */

@@ -151,3 +151,10 @@ export function readCalls(files: readonly string[]): readonly Call[] {
     .flatMap((file, nth) => new TraceReader(file, nth).calls)
     .sort((one, other) => effectiveMs(one) - effectiveMs(other));
 }
+
+/** The number with which an argument or a result begins. The arguments and the result of a read are printed in hexadecimal. */
+export const numberIn = (argument: string | undefined): number => Number(/^-?\w+/.exec(argument ?? '')?.[0]);
+
+/** The mode among the arguments of a call. */
+export const modeIn = (call: Call): number =>
+  Number.parseInt(/\b0[0-7]{2,}\b/.exec(call.args.join())?.[0] ?? '666', 8) & 0o7777;

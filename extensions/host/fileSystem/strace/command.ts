@@ -46,6 +46,7 @@ export const LAST_INJECTABLE = 65_535;
 const RECORDED = [
   '?open,?creat,openat,?openat2,dup,?dup2,dup3,fcntl,lseek,read,readv,mmap,msync',
   'write,writev,pwrite64,pwritev,pwritev2,truncate,ftruncate,fallocate,fsync,fdatasync,sync,syncfs',
+  '?sync_file_range,?sync_file_range2',
   '?rename,?renameat,renameat2,?unlink,unlinkat,?rmdir,?mkdir,mkdirat,?link,linkat,?symlink,symlinkat',
   '?chmod,fchmod,fchmodat,utimensat,umask,chdir,fchdir,clone,?clone3,?fork,?vfork',
 ].join();

@@ -5,7 +5,7 @@
 
 import { Draft } from '../draft.ts';
 import { differingPages, type Pages, pageIn } from '../pages.ts';
-import { type Change, type Image, PAGE } from '../recording.ts';
+import { type Change, type Image, type Operation, PAGE } from '../recording.ts';
 
 type Write = Change & { readonly kind: 'write' };
 
@@ -14,10 +14,14 @@ export class MappedFiles {
   /** By the inode of each such file: its latest copy, if it has one. */
   readonly #copies = new Map<number, Pages | undefined>();
   readonly #draft: Draft;
-  /** Most programs map nothing, so the changes are applied only when a copy is compared. */
-  readonly #unapplied: (Change & { readonly endedMs: number })[] = [];
+  /** Most programs map nothing, so the operations are applied only when a copy is compared. */
+  #applied = 0;
 
-  constructor(before: Image) {
+  /** @param operations those of the trace so far. The list grows. */
+  constructor(
+    before: Image,
+    private readonly operations: readonly Operation[],
+  ) {
     this.#draft = new Draft(before);
   }
 
@@ -30,18 +34,10 @@ export class MappedFiles {
     return this.#copies.has(inode);
   }
 
-  follow(change: Change & { readonly endedMs: number }): void {
-    if (change.kind === 'write' || change.kind === 'resize') this.#unapplied.push(change);
-    // A page that is cut off and then written again would look unchanged.
-    if (change.kind === 'resize' && this.has(change.inode)) this.#copies.set(change.inode, undefined);
-  }
-
   /** The writes that make a file like its copy, one for each run of pages. */
   writesFor(inode: number, copy: Pages): readonly Write[] {
-    for (const change of this.#unapplied.splice(0)) {
-      if (change.kind === 'write') this.#draft.write(change, () => true);
-      else this.#draft.change(change);
-    }
+    for (const operation of this.operations.slice(this.#applied)) this.#apply(operation);
+    this.#applied = this.operations.length;
     const { pages, size } = this.#draft.inode(inode);
     const earlier = this.#copies.get(inode);
     this.#copies.set(inode, copy);
@@ -57,5 +53,13 @@ export class MappedFiles {
       const offset = first * PAGE;
       return { kind: 'write', inode, offset, data: Buffer.concat(bytes).subarray(0, size - offset) };
     });
+  }
+
+  #apply(operation: Operation): void {
+    if (operation.kind === 'write') this.#draft.write(operation, () => true);
+    if (operation.kind !== 'resize') return;
+    this.#draft.change(operation);
+    // A page that is cut off and then written again would look unchanged.
+    if (this.has(operation.inode)) this.#copies.set(operation.inode, undefined);
   }
 }

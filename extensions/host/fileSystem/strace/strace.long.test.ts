@@ -7,6 +7,7 @@ import {
   crashStates,
   DiskModel,
   differences,
+  explain,
   Folder,
   injectionAt,
   straceObstacle,
@@ -87,6 +88,21 @@ describe.skipIf(await straceObstacle())('with strace', () => {
       return new DiskModel(trace).safeAfter(trace.operations.findIndex(({ kind }) => kind === 'write'));
     };
     expect([safe('dsync'), safe('direct')]).toEqual([2, Number.POSITIVE_INFINITY]);
+  });
+
+  test('sync_file_range makes nothing safe, and a finding says so', () => {
+    const writeBack = 'ctypes.CDLL(None).sync_file_range(f, ctypes.c_long(0), ctypes.c_long(0), 7)';
+    const { trace } = traced(
+      folderWith(SETUP),
+      python(`f = os.open("hard", os.O_WRONLY); os.write(f, b"x"); ${writeBack}`),
+    );
+    const { rule, operations } = explain(new DiskModel(trace), { after: 1, loss: { rule: 'everything' } });
+    expect(rule).toContain('sync_file_range is no sync');
+    expect(operations).toEqual([
+      'write(hard, 1 bytes at 0): lost',
+      'sync_file_range(hard): no sync',
+      '-- power lost --',
+    ]);
   });
 
   const script = 'echo a >f; echo pipe | cat >/dev/null; echo b >>f; echo c >>f; sync f';

@@ -4,7 +4,7 @@
  */
 
 import { posix } from 'node:path';
-import { type Call, textOf } from './calls.ts';
+import { type Call, numberIn, textOf } from './calls.ts';
 
 /** An open file. Descriptors that were duplicated or inherited share it. */
 export interface OpenFile {
@@ -43,6 +43,18 @@ export class Threads {
       files: flags.includes('CLONE_FILES') ? files : new Map(files),
       context: flags.includes('CLONE_FS') ? context : { ...context },
     });
+  }
+
+  /** Takes a call that duplicates a descriptor, or changes its position or flags. */
+  followDescriptor(call: Call): void {
+    const { name, args, result } = call;
+    const { files } = this.of(call);
+    const file = files.get(numberIn(args[0]));
+    const value = numberIn(result);
+    if (name.startsWith('dup') || args[1]?.startsWith('F_DUPFD')) files.set(value, file);
+    else if (file && name === 'lseek') file.position = value;
+    else if (file && name.startsWith('read')) file.position += value;
+    else if (file && args[1] === 'F_SETFL') file.appends = args.join().includes('O_APPEND');
   }
 
   /**
