@@ -6,7 +6,7 @@ import { incidentTables } from '../../reports/cases/incidents.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
 import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
-import { findingText, listTexts, propertyTable } from '../../reports/cases/text.ts';
+import { findingText, listTexts, noteText, propertyTable } from '../../reports/cases/text.ts';
 import { caseView, writeCaseReport } from '../../reports/cases/view.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { counted, plain } from '../../reports/text.ts';
@@ -93,7 +93,9 @@ function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOpti
     ...report.findings.map((each) =>
       verbose || ['violation', 'unconfirmed', 'untried'].includes(each.status)
         ? findingText(each)
-        : plain(each.heading),
+        : each.status === 'note'
+          ? noteText(each)
+          : plain(each.heading),
     ),
     ...listTexts(report, verbose ? Number.POSITIVE_INFINITY : undefined),
     ...(verbose && report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),

@@ -200,6 +200,12 @@ export function findingText(finding: ReportedFinding): string {
   return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
+/** A finding that decides no verdict, in brief. */
+export function noteText({ heading, failure, command }: ReportedFinding): string {
+  const lines = [...labelled('seen', failure.message.split('\n', 1)), ...labelled('replay', [command])];
+  return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
+}
+
 /** `report.md`. Timelines and logs are long, so only the `trace.md` of each finding has them. */
 export function caseMarkdown(report: CaseReport): string {
   const hits = hitTable(report.record.faults, report.record.result.totals?.hits);

@@ -1,6 +1,6 @@
 /** What a certificate states: only what happened in its scenarios, and what they were meant to show but did not. */
 import { distinctBy } from '../../../model/util/lists.ts';
-import { type CaseGoalResult, type CaseResult, EXTRA_NOT_RUN } from './result.ts';
+import { type CaseGoalResult, type CaseResult, EXTRA_NOT_RUN, failedFirst } from './result.ts';
 import type { Evidence } from './summary.ts';
 
 /** What one fixed scenario has shown. */
@@ -36,11 +36,17 @@ export function factsOf({ summaries = [], goals }: CaseResult): readonly Claim[]
 }
 
 /** @param passed the ids of the properties that pass. The verdict on any other property already says what it lacks. */
-export function unseenIn({ goals, evidence = [] }: CaseResult, passed: readonly string[]): readonly UnprovenClaim[] {
+export function unseenIn(
+  { goals, findings, evidence = [] }: CaseResult,
+  passed: readonly string[],
+): readonly UnprovenClaim[] {
   const isShown = (wanted: string): boolean => evidence.some(({ situation }) => situation === wanted);
   const missingFor = ({ obstacle, situation, proof = [] }: CaseGoalResult): readonly string[] =>
     obstacle === undefined ? proof.filter((each) => !isShown(each)) : [situation];
+  // A note tells itself what its scenario has shown.
+  const noted = findings.flatMap(({ status, failure }) => (status === 'note' ? failedFirst(failure.property) : []));
   const unseen = goals
+    .filter(({ obstacle = '' }) => !noted.includes(obstacle))
     .filter(({ decides, obstacle }) => obstacle !== EXTRA_NOT_RUN && decides.every((id) => passed.includes(id)))
     .map((goal) => ({ bug: goal.name ?? goal.situation, missing: missingFor(goal), obstacle: goal.obstacle }))
     .filter(({ missing }) => missing.length > 0);

@@ -62,7 +62,7 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
     ...(isStrict && { strictPosix: true }),
   };
   const message = [
-    `${crash}: ${consequenceOf(outcome)}`,
+    `${crash}: ${consequenceOf(outcome)}${isNote(trial) ? ' (nothing was acknowledged yet, so this breaks no promise)' : ''}`,
     `allowed by ${rule}`,
     ...operations.map((line) => `  ${line}`),
     ...(property === 'DK-3' ? ["if the design leaves such a file to an operator, add 'DK-3' to notPromised"] : []),

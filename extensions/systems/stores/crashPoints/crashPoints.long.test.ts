@@ -142,8 +142,10 @@ describe.skipIf(await straceObstacle())('crash points', () => {
   test('a crash in the first start that leaves a store without writes unable to start is only noted', async () => {
     const open = async () => ({ ...(await logStore('trusts its synced marker')), crashPointsMs: 1500 });
     const scenarios = ['crash points: writes', 'first-start'];
-    const { verdict, findings } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
+    const { verdict, findings, unproven } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
     expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'DK-2' } }]]);
+    expect(findings[0]?.failure.message).toMatch(/^.*so this breaks no promise/);
+    expect(unproven).toEqual([]);
   });
 
   test('a driver that does not promise to survive a power loss gets crash points only by name', async () => {
