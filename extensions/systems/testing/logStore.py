@@ -1,7 +1,7 @@
 """One node of a store for the tests of crash points, with a switch for each flaw. usage: logStore.py 'FLAW[ and FLAW]' PORT
 
 It appends each id to a log as a record with a checksum, and now and then rewrites the log.
-A client sends one line, `put ID`, `get` or `compact`, and gets one back.
+A client sends one line, `put ID`, `get`, `term` or `compact`, and gets one back.
 """
 import errno
 import mmap
@@ -101,6 +101,10 @@ if not os.path.exists('marker'):
         marker.flush()
         if 'trusts its marker' not in flaws:
             os.fsync(marker.fileno())
+if 'counts its starts' in flaws:
+    with open('starts', 'ab', buffering=0) as starts:
+        starts.write(b'.')
+        os.fsync(starts.fileno())
 log = os.open(LOG, os.O_RDWR | os.O_CREAT | os.O_APPEND)
 keys = recover(os.pread(log, os.fstat(log).st_size, 0))
 if 'keeps a torn record' not in flaws:
@@ -122,4 +126,5 @@ while True:
                 continue
         elif verb == b'compact':
             compact()
-        client.sendall(b' '.join([b'ok', *(keys if verb == b'get' else [])]))
+        words = [b'%d' % os.path.getsize('starts')] if verb == b'term' else keys if verb == b'get' else []
+        client.sendall(b' '.join([b'ok', *words]))

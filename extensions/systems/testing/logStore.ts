@@ -13,7 +13,7 @@ import type { Replicated } from '../stores/driver/store.ts';
 const server = fileURLToPath(new URL('logStore.py', import.meta.url));
 
 /** One node for each flaw, or for `none`. The client sends each write to all of them, and reads from the first. */
-export async function logStore(...flaws: readonly string[]): Promise<Replicated> {
+export async function logStore(...flaws: readonly string[]): Promise<Replicated & { term(): Promise<number> }> {
   const processes = new Processes();
   // The python3 of a version manager is a script, which would take longer than the server at each of hundreds of starts.
   const python = execFileSync('python3', ['-Sc', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
@@ -39,6 +39,7 @@ export async function logStore(...flaws: readonly string[]): Promise<Replicated>
     write: (id) => askAll(`put ${id}`).then(() => 'ok'),
     read: () => ask('a', 'get'),
     readNode: (node) => ask(node, 'get'),
+    term: async () => Number((await ask('a', 'term'))[0]),
     compact: () => askAll('compact'),
     start,
     stop: processes.stop,

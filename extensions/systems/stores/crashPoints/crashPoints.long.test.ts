@@ -14,6 +14,7 @@ import type { Step } from '../../scenarios/check.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { logStore } from '../../testing/logStore.ts';
 import type { Replicated } from '../driver/store.ts';
+import { RESTARTED_FOR_CLIENT } from './memory.ts';
 import { searches as allSearches, type Search } from './observations.ts';
 import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
 
@@ -33,6 +34,23 @@ async function play(open: () => Promise<Replicated>, steps: readonly Step[], out
 
 const search = (flaws: readonly string[], parameters: SearchParameters, out?: string) =>
   play(() => logStore(...flaws), [stepOf(parameters)], out);
+
+/** A store whose term rises with each start. Its client refuses a lower term than one that it has seen. */
+async function withElections(flaw: string): Promise<Replicated> {
+  const store = await logStore(`counts its starts and ${flaw}`);
+  let latest = 0;
+  async function expectLatestTerm(): Promise<void> {
+    const term = await store.term();
+    if (term < latest) throw new Error(`term ${term} is older than term ${latest}`);
+    latest = term;
+  }
+  return {
+    ...store,
+    settleMs: 2000,
+    write: (id) => expectLatestTerm().then(() => store.write(id)),
+    read: () => expectLatestTerm().then(() => store.read()),
+  };
+}
 
 describe.skipIf(await straceObstacle())('crash points', () => {
   test.each<[string, Search, string, RegExp]>([
@@ -76,7 +94,17 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     expect([...facts.keys()]).toContainEqual(expect.stringMatching(/started on [1-9].*through mmap to log/));
   });
 
-  test('a client that refuses a store which was set back gets the store no violation', async () => {
+  test('a store whose client refuses an earlier election gets its verdict', async () => {
+    const steps = (ms: number) => [stepOf({ ms }), stepOf({ during: 'failed-calls', ms }), { do: 'write' }];
+    const { violations, obstacle, facts } = await play(() => withElections('none'), steps(0));
+    expect([violations, obstacle]).toEqual([[], undefined]);
+    expect([...facts.keys()].filter((fact) => fact.includes(RESTARTED_FOR_CLIENT))).toHaveLength(2);
+    // This loss needs writes that the client lets through after the folders were set back.
+    const flawed = await play(() => withElections('appends to a fragment'), steps(LONG_ENOUGH_MS).slice(1));
+    expect(flawed.violations).toMatchObject([{ property: 'DK-4' }]);
+  });
+
+  test('a client that refuses for good a store which was set back gets the store no violation', async () => {
     const open = async (): Promise<Replicated> => {
       const store = await logStore('none');
       let most = 0;

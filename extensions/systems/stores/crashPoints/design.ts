@@ -5,7 +5,7 @@
  */
 
 import { allowanceFor } from '../driver/budget.ts';
-import { asReplicated } from '../driver/design.ts';
+import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { isDynamic, isLazy, toleratedOutages } from '../state/quorum.ts';
 import { FAULT } from './step.ts';
@@ -45,4 +45,9 @@ export function mayNeedOperator(driver: Store): boolean {
   const replicated = asReplicated(driver);
   if (replicated === undefined || replicated.nodes.length === 1) return false;
   return isDynamic(replicated) && replicated.restoreQuorum === undefined;
+}
+
+/** Whether all nodes serve again after a crash without anybody's help. */
+export function restartsUnaided(driver: Store): boolean {
+  return !mayNeedOperator(driver) && replicationOf(driver).restoreQuorum === undefined;
 }

@@ -3,16 +3,18 @@
  * refuses a recording that has missed changes to the files, or whose store keeps its data outside the nodes' folders.
  */
 
+import { formOfText } from '../../../../model/util/sampling.ts';
 import type { Run } from '../../history/run.ts';
 import type { Acknowledgement, Built, RecordingOptions, Summary } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { canLoseLeader, graceMs } from './design.ts';
+import { canLoseLeader, graceMs, restartsUnaided } from './design.ts';
+import { catchUpWithClient } from './memory.ts';
 import { NotRecorded, type Replacement, type Stage, scripts, startAndWrite } from './moments.ts';
-import type { Moment } from './observations.ts';
+import type { Moment, Outcome } from './observations.ts';
 import { LARGEST_PICK, type SearchOptions } from './step.ts';
-import { tryState } from './trial.ts';
+import { type Demand, tryState } from './trial.ts';
 
 /** The systems whose data was shown to lie in their folders. */
 const located = new WeakSet<Run>();
@@ -81,8 +83,7 @@ export class Recorder {
     return recorded;
   }
 
-  /** False if the failure that is asked for does not exist. */
-  begin(options: RecordingOptions): Promise<boolean> {
+  begin(options: RecordingOptions): Promise<void> {
     this.stage.writer.beginRecording();
     return this.stage.servers.ask('record', options);
   }
@@ -124,9 +125,7 @@ export class Recorder {
     const { servers } = this.stage;
     if (this.hasLocatedData) return;
     const later = new Set(acknowledged.map(({ id }) => id));
-    await servers.ask('restore');
-    const demand = { acknowledged: [], wasSent: (id: string) => !later.has(id), patienceMs: 2 * servers.run.settleMs };
-    const { is, text } = await tryState(this.stage, demand);
+    const { is, text } = await this.#setBack((id) => !later.has(id));
     if (is === 'invented')
       throw new NotRecorded(
         "the data does not lie in the nodes' folders: with the folders set back, the store still had later writes",
@@ -134,5 +133,22 @@ export class Recorder {
     if (is !== 'kept')
       throw new NotRecorded(`the store does not serve on a copy of its folders${text ? `: ${text}` : ''}`);
     located.add(servers.run);
+  }
+
+  /** Starts the store on the saved folders. A further start comes first, so that a client which remembers elections shows that now. */
+  async #setBack(wasSent: Demand['wasSent']): Promise<Outcome> {
+    const { servers } = this.stage;
+    const { settleMs } = servers.run;
+    const beganMs = performance.now();
+    const anything = { acknowledged: [], wasSent: () => true, patienceMs: settleMs };
+    const hasServed = restartsUnaided(servers.driver) && (await tryState(this.stage, anything)).is === 'kept';
+    const startMs = performance.now() - beganMs;
+    await servers.ask('restore');
+    const demand = { acknowledged: [], wasSent, patienceMs: 2 * settleMs };
+    const outcome = await tryState(this.stage, demand);
+    if (!hasServed || outcome.is !== 'silent' || outcome.text === undefined) return outcome;
+    await servers.ask('restore');
+    await catchUpWithClient(servers, { form: formOfText(outcome.text), startMs });
+    return tryState(this.stage, demand);
   }
 }

@@ -11,12 +11,12 @@
  */
 
 import { type Run, seconds, withCauses } from '../../history/run.ts';
-import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { graceMs, mayNeedOperator } from './design.ts';
+import { graceMs, restartsUnaided } from './design.ts';
 import { type Pace, perform, plots, rehearse } from './failedCalls.ts';
 import { Findings, Judge } from './judge.ts';
+import { catchUpWithClient, RESTARTED_FOR_CLIENT, remembers } from './memory.ts';
 import { NotRecorded, type Stage } from './moments.ts';
 import { type FailureSearch, failsCalls, type Moment, observed, type Searched } from './observations.ts';
 import { acknowledgedBy, MappingsFound, type Recorded, Recorder } from './recorder.ts';
@@ -64,6 +64,7 @@ class CrashSearch {
     const sentBefore = writer.sent.length;
     try {
       const extent = await this.#search();
+      if (remembers(servers)) this.#findings.limits.add(RESTARTED_FOR_CLIENT);
       const tried = { tried: this.#tried, formsTried: this.#formsTried.size, limits: [...this.#findings.limits] };
       observed.searched.record(servers.run, { search, ...extent, ...tried });
     } catch (error) {
@@ -76,6 +77,7 @@ class CrashSearch {
     for (const id of mayShow) servers.run.record({ type: 'call', method: 'write', args: [id] });
     writer.pending.clear();
     await servers.ask('end');
+    await catchUpWithClient(servers);
   }
 
   /** Unless the step is optional, the run then goes on without the fault, or has no verdict if the user has named it. */
@@ -131,11 +133,22 @@ class CrashSearch {
     const recorded = await this.#recorder.record('writes');
     const nth = await servers.ask('findPowerLoss', STATES_TO_RECOVER_FROM);
     const judged = nth === undefined ? undefined : await this.#judgeOf(recorded).judge({ nth });
-    if (nth === undefined || judged?.outcome.is !== 'kept') return servers.ask('restore');
+    if (nth === undefined || judged?.outcome.is !== 'kept') return this.#beginAsSaved();
     this.#recorder.earlier = acknowledgedBy(servers.driver, recorded, await servers.ask('build', { nth }));
   }
 
+  async #beginAsSaved(): Promise<void> {
+    await this.stage.servers.ask('restore');
+    await catchUpWithClient(this.stage.servers);
+  }
+
+  /** For a recording that needs the folders exactly as they were, and so no restart before it. */
+  #expectNoMemory(): void {
+    if (remembers(this.stage.servers)) throw new NotRecorded('the client refuses a store that was set back');
+  }
+
   async #beginAnew(): Promise<void> {
+    this.#expectNoMemory();
     if (!(await this.stage.servers.ask('restoreFirst')))
       throw new NotRecorded('another program fills the folders before the first start of their servers');
     this.#recorder.earlier = [];
@@ -148,6 +161,7 @@ class CrashSearch {
     await this.#recorder.findLeader();
     const clean = await this.#recorder.finish();
     await this.#recorder.expectDataInFolders(clean);
+    if (search === 'failed-recovery') this.#expectNoMemory();
     const forms = await this.stage.servers.ask('planFailures', plots[search].period(pace));
     const distinct = new Set(forms);
     const hasTime = this.#clock(forms.findLastIndex((form, point) => forms.indexOf(form) === point) + 1);
@@ -166,7 +180,10 @@ class CrashSearch {
 
   /** Runs the store again with one call failing. Gives undefined if that call was not hit. */
   async #recordFailure(search: FailureSearch, point: number, pace: Pace): Promise<Recorded | undefined> {
-    for (let attempt = 0; await this.#recorder.begin({ delayMs: 0, failure: { point, attempt } }); attempt += 1) {
+    const { servers } = this.stage;
+    for (let attempt = 0; await servers.ask('rewind', { point, attempt }); attempt += 1) {
+      await catchUpWithClient(servers);
+      await this.#recorder.begin({ delayMs: 0, failure: { point, attempt } });
       await perform(this.stage, search, pace);
       const recorded = await this.#recorder.finish();
       if (recorded.failures.length > 0) return recorded;
@@ -208,7 +225,7 @@ export async function searchCrashPoints(
  * @throws ClientRemembers if its servers run and no read is answered, of which the other checks would accuse the store.
  */
 export async function expectService(driver: Store, run: Run): Promise<void> {
-  if (mayNeedOperator(driver) || replicationOf(driver).restoreQuorum !== undefined) return;
+  if (!restartsUnaided(driver)) return;
   let refusal: string | undefined;
   const answers = async (): Promise<boolean> => {
     try {

@@ -29,18 +29,20 @@ export class Unjudgeable extends MethodFailure {
   }
 }
 
-/** No real crash sets a store back, so a client may rightly refuse it. No further step may use such a system. */
+/** No real crash sets a store back, so a client may rightly refuse it. If restarts do not help, no further step may use the system. */
 export class ClientRemembers extends Unjudgeable {
   /** @param refusal what the read has thrown. */
   constructor(run: Run, refusal: string | undefined) {
     const advice = "let the driver's stop() make a new client once all nodes are down";
     const seen = `the store answers no read on folders on which it has served before${refusal ? ` (${refusal})` : ''}`;
-    super(run, `${seen}, so its client seems to remember a later state, such as an election; ${advice}`);
+    super(run, `${seen}, so its client seems to remember a later state; ${advice}`);
   }
 }
 
 /** The servers of one open store. */
 export class Servers {
+  /** How often nodes were started. */
+  starts = 0;
   /** The nodes whose `start` has thrown. */
   readonly #unstarted = new Map<string, string>();
 
@@ -71,6 +73,7 @@ export class Servers {
       if (outcome.is === 'pending') throw new DriverError('start', problemOf(outcome, 2 * this.run.settleMs));
       if (outcome.is === 'rejected') this.#unstarted.set(node, `start(${node}) threw: ${withCauses(outcome.error)}`);
     };
+    this.starts += 1;
     await Promise.all(nodes.map(startOne));
   }
 

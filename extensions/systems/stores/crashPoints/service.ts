@@ -16,6 +16,7 @@ import {
 import { type Machine, nodeOf } from '../../../host/machine.ts';
 import { isRunning } from '../../../host/processes/output.ts';
 import type {
+  Aim,
   Built,
   CallCrashPoints,
   Choice,
@@ -83,7 +84,7 @@ class CrashPointService implements CrashPointCalls {
   #built: readonly Image[] = [];
   #recorded: Recorded | undefined;
   #points: readonly FailurePoint[] = [];
-  /** The folders at the start of the latest recording in which no call was to fail. */
+  /** The folders at the start of the latest recording. */
   #rehearsed: readonly Image[] = [];
   /** The calls with which the store has synced files that it maps for writing. Once there are any, its syncs are watched. */
   readonly #syncsOfMappings = new Set<string>();
@@ -132,14 +133,18 @@ class CrashPointService implements CrashPointCalls {
     return true;
   }
 
-  record({ delayMs, failure }: RecordingOptions): boolean {
+  rewind({ point, attempt }: Aim): boolean {
+    const options = this.#points[point]?.attempts[attempt];
+    // An injection would take the place of the stop that lets the kit see what these calls sync.
+    if (options === undefined || this.#syncsOfMappings.has(options.injection?.call ?? '')) return false;
+    this.#write(this.#rehearsed);
+    return true;
+  }
+
+  record({ delayMs, failure }: RecordingOptions): void {
     const point = failure && this.#points[failure.point];
     const attempt = failure && point?.attempts[failure.attempt];
-    if (failure && attempt === undefined) return false;
-    // An injection would take the place of the stop that lets the kit see what these calls sync.
-    if (this.#syncsOfMappings.has(attempt?.injection?.call ?? '')) return false;
-    if (failure) this.#write(this.#rehearsed);
-    else this.#rehearsed = this.#read();
+    this.#rehearsed = this.#read();
     this.#isPartial = attempt?.injection?.path !== undefined;
     const { names } = this.#tracer;
     const files = Math.max(1, ...this.#saved.map(({ size }) => size));
@@ -149,7 +154,6 @@ class CrashPointService implements CrashPointCalls {
     };
     const isHit = (name: string, nth: number): boolean => names[point?.disk ?? -1] === name && nth === point?.program;
     this.#tracer.begin((name, nth) => (isHit(name, nth) ? { ...usual, ...attempt } : usual));
-    return true;
   }
 
   finish(ending: Ending): Summary | string {

@@ -8,6 +8,7 @@ import { asReplicated } from '../driver/design.ts';
 import { ids } from '../workloads/ids.ts';
 import { fetchValue } from '../workloads/values.ts';
 import { catchesUp } from './design.ts';
+import { startAccepted } from './memory.ts';
 import type { Stage } from './moments.ts';
 import type { Outcome } from './observations.ts';
 import type { Waited } from './servers.ts';
@@ -49,7 +50,7 @@ class Restart {
   async outcome(): Promise<Outcome> {
     const { servers } = this.stage;
     const restarted = new Set<string>();
-    await servers.start(this.#running);
+    await startAccepted(servers, this.#running, this.demand.patienceMs);
     for (;;) {
       const waited = await this.#look();
       const exit = waited.is === 'exited' ? waited.exit : await servers.exitAmong(this.#running);

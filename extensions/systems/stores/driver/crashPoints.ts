@@ -25,12 +25,19 @@ export interface Choice {
   readonly form?: string | undefined;
 }
 
+/** A call that is to fail. */
+export interface Aim {
+  /** The index of a point of `planFailures`. */
+  readonly point: number;
+  /** Which of the ways to hit it is taken. */
+  readonly attempt: number;
+}
+
 /** How the next programs are recorded. */
 export interface RecordingOptions {
   /** How long each sync is held up. */
   readonly delayMs: number;
-  /** The index of a point of `planFailures`, and which of the ways to hit it is taken. The folders are set back to where that plan began. */
-  readonly failure?: { readonly point: number; readonly attempt: number };
+  readonly failure?: Aim;
 }
 
 /** The part of a recording whose calls are to fail. */
@@ -101,8 +108,10 @@ export interface CrashPointCalls {
   end(): void;
   /** Puts back the folders as they were before the first start of their servers. False if they are not known. */
   restoreFirst(): boolean;
-  /** Records the programs that are started from now on. False if there is no such way to hit the point. */
-  record(options: RecordingOptions): boolean;
+  /** Puts back the folders as they were when the latest recording began. False if there is no such way to hit a call. */
+  rewind(aim: Aim): boolean;
+  /** Records the programs that are started from now on. */
+  record(options: RecordingOptions): void;
   /** Whether the call that is to fail in this recording has done so. */
   hasFailed(): boolean;
   /** Ends the recording, and enumerates its states. Gives a sentence instead if it has missed something. */

@@ -9,13 +9,13 @@ import { between, flag, oneOf, optional, text } from '../../../../model/util/sch
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
 import { wasSearched } from '../crashPoints/check.ts';
-import { mayNeedOperator } from '../crashPoints/design.ts';
+import { restartsUnaided } from '../crashPoints/design.ts';
 import { failsCalls, type Search, searches } from '../crashPoints/observations.ts';
 import { expectService, searchCrashPoints } from '../crashPoints/search.ts';
 import { appliesTo, titleOf } from '../crashPoints/searches.ts';
 import { serviceOn } from '../crashPoints/service.ts';
 import { type CrashPointsStep, LARGEST_PICK, FAULT as name, type SearchParameters } from '../crashPoints/step.ts';
-import { asSharded, replicationOf } from '../driver/design.ts';
+import { asSharded } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
@@ -105,7 +105,7 @@ function goals(driver: Store): readonly FixedGoal<Store, CrashPointsStep>[] {
 
 /** A search restarts all nodes a dozen times. Where that is slow by design, it would use up the time of the other faults. */
 function obstacle(driver: Store): string | undefined {
-  const isQuick = !asSharded(driver) && replicationOf(driver).restoreQuorum === undefined && !mayNeedOperator(driver);
+  const isQuick = !asSharded(driver) && restartsUnaided(driver);
   if (isQuick || driver.crashPointsMs !== undefined) return undefined;
   return `each restart of such a cluster takes long; add ${name} to --nemesis`;
 }
