@@ -46,7 +46,17 @@ export const folderOrders = {
     'commands',
     'cli',
   ],
-  'extensions/systems/stores': ['driver', 'workloads', 'state', 'goals', 'cluster', 'crashPoints', 'faults', 'checks'],
+  'extensions/systems/stores': [
+    'driver',
+    'workloads',
+    'state',
+    'goals',
+    'cluster',
+    'crashPoints',
+    'faults',
+    'procedures',
+    'checks',
+  ],
 } as const;
 
 const withoutReference = ban(

@@ -86,9 +86,10 @@ function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoa
 /** The properties of the checks whose fault the run leaves out. The report lists that fault as not tried. */
 function propertiesWithoutFault(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
   const names = offeredBy(offered, kind.faults ?? []).map(({ name }) => name);
-  return kind.checks.flatMap(({ fault, properties }) =>
-    fault === undefined || names.includes(fault) ? [] : properties,
-  );
+  return kind.checks.flatMap(({ fault, method, properties }) => {
+    const hasMethod = method === undefined || Reflect.get(offered, method) !== undefined;
+    return hasMethod && (fault === undefined || names.includes(fault)) ? [] : properties;
+  });
 }
 
 function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly string[] {

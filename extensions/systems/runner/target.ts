@@ -207,7 +207,10 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
       options.purpose === 'confirm' && system?.serves('confirm') === true && system.hasOnlyPlayed(scenario);
     const confirming = this.#lanes.find((each) => each.running === undefined && isConfirming(each));
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
-    const needsFresh = (isRerun && confirming === undefined) || scenario.earlier !== undefined;
+    const needsFresh =
+      (isRerun && confirming === undefined) ||
+      scenario.earlier !== undefined ||
+      this.#kind.needsFresh?.(scenario.steps) === true;
     const isPreferred = ({ system }: Lane) =>
       system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh;
     const lane = confirming ?? this.#freeLane(isPreferred);

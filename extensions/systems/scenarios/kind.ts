@@ -68,6 +68,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   goals?(driver: Driver, ofChecks: readonly FixedGoal<Driver, S>[]): readonly FixedGoal<Driver, S>[];
   /** The fault that a fixed scenario is about. One scenario of each fault runs before a second of any. */
   faultOf?(steps: readonly S[]): string;
+  /** Whether these steps must be played on a system that has played no others. */
+  needsFresh?(steps: readonly Step[]): boolean;
   /** What a fault could hit, such as `the leader`, so that the report can name what it has not. */
   targetsOf?(fault: NamedFault, driver: Driver): readonly string[];
   /** How many random scenarios run unless the user says so; 5 when absent. */

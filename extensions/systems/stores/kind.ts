@@ -18,6 +18,8 @@ import type { StoreStep } from './goals/step.ts';
 import { targetsOf } from './grid.ts';
 import { dispensable, placementMembers, problemsOf, quorumMembers, storeMembers } from './members.ts';
 import { notTried } from './notTried.ts';
+import { procedureGoals } from './procedures/scenarios.ts';
+import { rehearses } from './procedures/steps.ts';
 import { StoreSession } from './session.ts';
 import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
 import { swarm } from './swarm.ts';
@@ -31,6 +33,8 @@ function countedFor<Driver extends Store>(subjects: readonly SubjectName[], chec
 }
 
 function faultOf(steps: readonly StoreStep[]): string {
+  // Each scenario of a procedure stands for itself, so that all of them run before the second one of any fault.
+  if (rehearses(steps)) return JSON.stringify(steps);
   const has = (name: string): boolean => steps.some((step) => step.do === name);
   return has('replace') ? 'empty disk' : (faultIn(steps)?.name ?? (has('lose') ? 'empty disk' : 'crash'));
 }
@@ -47,7 +51,8 @@ export const plain = {
   afterViolationMs: 270_000,
   dispensable,
   problems: problemsOf,
-  goals: fixedScenarios,
+  goals: (driver, ofChecks) => [...procedureGoals(driver), ...fixedScenarios(driver, ofChecks)],
+  needsFresh: rehearses,
   faultOf,
   targetsOf: (fault: Fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),
   notTried,

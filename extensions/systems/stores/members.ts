@@ -5,6 +5,7 @@ import { closest, didYouMean } from '../../../model/util/closest.ts';
 import type { MemberTypes } from '../scenarios/kind.ts';
 import { budgetSchema, MACHINE_LOSS } from './driver/budget.ts';
 import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
+import { changedBy, proceduresSchema } from './driver/procedures.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
@@ -43,6 +44,11 @@ export const storeMembers: MemberTypes<Store> = {
   crashPoints: 'function?',
   crashPointsMs: 'count?',
   strictPosix: 'boolean?',
+  procedures: 'object?',
+  runStep: 'function?',
+  runRecovery: 'function?',
+  killStep: 'function?',
+  openMoves: 'function?',
 };
 
 /** The members that a quorum adds. */
@@ -117,6 +123,20 @@ function budgetProblems({ budget }: Store): readonly string[] {
   return 'value' in checked ? [] : [checked.malformed];
 }
 
+const asProcedures = validatorOf(proceduresSchema, 'procedures');
+
+function procedureProblems({ procedures, runStep, nodes }: Store): readonly string[] {
+  if (procedures === undefined) return [];
+  if (runStep === undefined) return ['procedures must be spread into the driver, as in ...procedures({ ... })'];
+  const checked = asProcedures(procedures);
+  if (!('value' in checked)) return [checked.malformed];
+  return Object.entries(procedures).flatMap(([name, { steps, nodes: parties = [] }]) => {
+    const known = [...nodes, ...steps.flatMap(({ adds = [] }) => adds)];
+    const stray = [...parties, ...steps.flatMap(changedBy)].find((node) => !known.includes(node));
+    return stray === undefined ? [] : `the procedure ${name} names ${stray}, which is no node`;
+  });
+}
+
 /** What is wrong with a driver whose members have the right types. */
 export function problemsOf(driver: Store): readonly string[] {
   const [replicated, sharded] = [asReplicated(driver), asSharded(driver)];
@@ -124,7 +144,7 @@ export function problemsOf(driver: Store): readonly string[] {
   const tooMany = Object.entries({ quorum: quorumOf(driver), replicas: sharded?.replicas ?? 1 }).flatMap(
     ([name, count]) => (count > length ? `${name} is ${count}, but there are only ${length} nodes` : []),
   );
-  const common = [...tooMany, ...budgetProblems(driver)];
+  const common = [...tooMany, ...budgetProblems(driver), ...procedureProblems(driver)];
   if (sharded) return [...common, ...limitProblems(sharded)];
   return [...common, ...(replicated ? leaderProblems(replicated) : plainProblems(driver))];
 }

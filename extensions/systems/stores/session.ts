@@ -14,6 +14,7 @@ import { faults } from './faults/index.ts';
 import { inject } from './faults/steps.ts';
 import type { FaultStep, StoreStep } from './goals/step.ts';
 import { PlacementSteps } from './placementSteps.ts';
+import { isRehearsalStep, RehearsalSteps } from './procedures/steps.ts';
 import { missingCopies } from './state/copies.ts';
 import { cannotRefill, longestOutageMs, outlook } from './state/quorum.ts';
 import { describeStep } from './steps.ts';
@@ -25,6 +26,7 @@ const LATER_WRITES = 4;
 export class StoreSession implements Session<StoreStep> {
   readonly #cluster: Cluster;
   readonly #placement: PlacementSteps | undefined;
+  readonly #rehearsal: RehearsalSteps;
 
   constructor(
     private readonly driver: Store,
@@ -33,6 +35,8 @@ export class StoreSession implements Session<StoreStep> {
     const sharded = asSharded(driver);
     this.#placement = sharded && new PlacementSteps(sharded, run, new PlacementCluster(sharded, run, faults));
     this.#cluster = this.#placement?.cluster ?? new Cluster(driver, run, faults, Liveness);
+    const look = async () => this.#placement?.cluster.liveness.poll();
+    this.#rehearsal = new RehearsalSteps(driver, run, this.#cluster, look);
   }
 
   begin(): Promise<void> {
@@ -49,6 +53,7 @@ export class StoreSession implements Session<StoreStep> {
 
   async apply(step: StoreStep): Promise<void> {
     const cluster = this.#cluster;
+    if (isRehearsalStep(step)) return this.#rehearsal.apply(step);
     if ('nodes' in step) return this.#inject(step);
     switch (step.do) {
       case 'write':
@@ -84,6 +89,7 @@ export class StoreSession implements Session<StoreStep> {
   async heal(): Promise<void> {
     const [cluster, isNew] = [this.#cluster, this.run.step < 0];
     if (isNew) await cluster.liveness.ready();
+    await this.#rehearsal.finish();
     await cluster.heal();
     if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
     if (cluster.isWornOut) this.run.isReusable = false;

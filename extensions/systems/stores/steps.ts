@@ -30,6 +30,13 @@ import {
   type StoreStep,
   wordsFor,
 } from './goals/step.ts';
+import {
+  describeRehearsalStep,
+  earlierMoments,
+  isRehearsalStep,
+  lackingToRehearse,
+  rehearsalCases,
+} from './procedures/steps.ts';
 
 const node = matching(`^(leader|(follower|node)[1-9][0-9]{0,2}|${[...movingRoles.keys()].join('|')})$`);
 
@@ -78,7 +85,11 @@ const start: [string, [string, AnyMembers]] = [
 
 /** The schema of a step in a fixture. */
 export const stepSchema: SchemaOf<StoreStep> = unionOf('do', [
-  ...new Map([...Object.entries({ ...ownCases, ...placementCases }), ...faultCases(faults, nodes), start]),
+  ...new Map([
+    ...Object.entries({ ...ownCases, ...placementCases, ...rehearsalCases }),
+    ...faultCases(faults, nodes),
+    start,
+  ]),
 ]);
 
 const words = {
@@ -99,6 +110,7 @@ const words = {
 
 /** The step in words. */
 export function describeStep(step: StoreStep, nameOf = wordsFor): string {
+  if (isRehearsalStep(step)) return describeRehearsalStep(step);
   if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step);
   switch (step.do) {
     case 'write':
@@ -146,6 +158,7 @@ function refsIn(step: StoreStep): readonly string[] {
 
 /** What a driver lacks to take a step of a fixture. */
 export function lacking(step: StoreStep, driver: Store): readonly string[] {
+  if (isRehearsalStep(step)) return lackingToRehearse(step, driver);
   const known = [...rolesOf(driver), ...placesOf(driver), ...movingRoles.keys()];
   const unknown = refsIn(step).filter((each) => !known.includes(each));
   if ('nodes' in step)
@@ -154,8 +167,9 @@ export function lacking(step: StoreStep, driver: Store): readonly string[] {
   return [...unknown, ...(needs[step.do] ?? []).filter((member) => has(member) === undefined)];
 }
 
-/** The same fault on fewer nodes. */
+/** The same fault on fewer nodes, or the same procedure with an earlier interruption. */
 export function simplerSteps(step: StoreStep): readonly StoreStep[] {
+  if (isRehearsalStep(step)) return earlierMoments(step);
   if (!('nodes' in step) || step.nodes.length === 1) return [];
   return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
 }

@@ -14,6 +14,7 @@ import { actionOf, besideLoneFaults, mixedActions, randomStep } from './faults/s
 import { placesOf } from './goals/goals.ts';
 import { heal, rolesOf } from './goals/shorthands.ts';
 import type { NodeRef, StoreStep } from './goals/step.ts';
+import { besideProcedures } from './procedures/scenarios.ts';
 import { canSeeRefill, isDynamic } from './state/quorum.ts';
 
 /** A fault, what happens under it, and whether it ends before the next one begins. */
@@ -139,9 +140,6 @@ function byPlacement(
 export function swarm(driver: Store, length: number): fc.Arbitrary<DrawnScenario<StoreStep>> {
   const sharded = asSharded(driver);
   const faults = offeredBy(driver, faultsFor(sharded !== undefined));
-  return besideLoneFaults(
-    sharded ? byPlacement(sharded, faults, length) : byRoles(driver, faults, length),
-    faults,
-    driver,
-  );
+  const mixed = sharded ? byPlacement(sharded, faults, length) : byRoles(driver, faults, length);
+  return besideProcedures(besideLoneFaults(mixed, faults, driver), driver);
 }

@@ -16,6 +16,7 @@ import { catchUp } from './placement/catchUp.ts';
 import { contents } from './placement/contents.ts';
 import { moves, slots } from './placement/copies.ts';
 import { recovery } from './placement/recovery.ts';
+import { procedures } from './procedures.ts';
 import { proofs } from './proofs.ts';
 import { acknowledgements } from './quorum/acknowledgements.ts';
 import { availability } from './quorum/availability.ts';
@@ -31,7 +32,7 @@ const observers = [narration, proofs, hits, facts].map(
 /** The checks of every store, around those that its design adds. */
 function around<Driver extends Store>(added: readonly StoreCheck<Driver>[]): readonly StoreCheck<Driver>[] {
   // `ownWrites` comes before `keptWrites`, to which a driver that mangles its ids would seem to lose them.
-  return [...observers, costs, ownWrites, keptWrites, monotonicReads, ...added, coverage, crashStates];
+  return [...observers, costs, ownWrites, keptWrites, monotonicReads, ...added, procedures, coverage, crashStates];
 }
 
 /** The checks of a store with only nodes, writes and reads. */

@@ -80,6 +80,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     return isWornOut(this.client) || this.#mayBeRefilling || this.nodes.membership.hasChanged;
   }
 
+  get isLoaded(): boolean {
+    return this.load.isRunning;
+  }
+
   /** Starts the load, and lets it come up to speed. */
   async startLoad(): Promise<void> {
     this.load.start(4 * this.liveness.patienceMs);
@@ -191,7 +195,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   }
 
   /** Ends the faults in the reverse order of their list, so that `crash` starts the nodes which the others have left stopped. */
-  protected async endFaults(except?: string): Promise<void> {
+  async endFaults(except?: string): Promise<void> {
     for (const fault of this.faults.toReversed()) if (fault.name !== except) await fault.end?.(this.nodes);
   }
 

@@ -35,8 +35,13 @@ export type PlacementStep =
   | { readonly do: 'crash' | 'lose'; readonly node: number }
   | { readonly do: 'stayIdle' | 'start' | 'throttle' | 'watch' | 'interrupt' | 'settle' };
 
+/** The steps that rehearse an operator's procedure. */
+export type RehearsalStep =
+  | { readonly do: 'writeOldData' | 'killCommand' | 'finishProcedure' }
+  | { readonly do: 'runProcedure'; readonly name: string; readonly step?: number; readonly ms?: number };
+
 /** `stepSchema` says what each does. */
-export type StoreStep = OwnStep | PlacementStep | FaultStep;
+export type StoreStep = OwnStep | PlacementStep | RehearsalStep | FaultStep;
 
 /** The longest time that a step `wait` may let pass. */
 export const LONGEST_WAIT_MS = 600_000;

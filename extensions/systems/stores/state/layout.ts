@@ -79,6 +79,7 @@ export class Layout implements View {
     else if (event.type === 'fault') this.isUnreliable ||= this.#isInStepOfMachines;
     else if (event.type === 'exited' || (event.type === 'call' && event.method === 'removeNode'))
       this.isUnreliable = true;
+    else if (event.type === 'observed' && event.what === 'members') this.isUnreliable = true;
     else if (event.type === 'call' && event.method === 'replace') this.empty = { node: event.node ?? '', line };
     else if (isSettled(event)) [this.ended, this.empty, this.isUnreliable] = [[], undefined, false];
     if (event.type !== 'answer' || event.error !== undefined) return;

@@ -5,7 +5,7 @@
 
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { Effect, FaultEvent, HistoryEvent } from '../../history/events.ts';
-import { Membership } from './membership.ts';
+import { asMembers, Membership } from './membership.ts';
 
 /** One fault on one node. */
 export interface Outage {
@@ -37,16 +37,16 @@ export class Outages implements View {
   cutMs = 0;
   /** The nodes of the cluster. */
   readonly members: readonly string[];
-  readonly #left: ReadonlySet<string>;
+  readonly #membership: Membership;
 
   constructor(context: CheckContext) {
-    const { nodes, left } = context.view(Membership);
-    this.members = nodes;
-    this.#left = left;
+    this.#membership = context.view(Membership);
+    this.members = this.#membership.nodes;
   }
 
   readonly follow: Follower = (event, line) => {
-    if (event.type === 'exited' && !this.#left.has(event.node)) this.exited.set(event.node, event.text);
+    if (event.type === 'exited' && !this.#membership.left.has(event.node)) this.exited.set(event.node, event.text);
+    else if (event.type === 'observed' && event.what === 'members') this.#takeStarts(asMembers(event.value).started);
     else if (event.type === 'waited' && event.for === 'contents' && this.isFaultless) {
       this.disturbed.clear();
       this.cutMs = 0;
@@ -59,6 +59,11 @@ export class Outages implements View {
 
   get isFaultless(): boolean {
     return this.all.length === 0 && this.links.length === 0;
+  }
+
+  /** Whether a procedure may have changed which node leads and how many make a quorum. */
+  get isRearranged(): boolean {
+    return this.#membership.isRearranged;
   }
 
   /** The faults that cut links. */
@@ -106,6 +111,11 @@ export class Outages implements View {
     const reached = new Set([first]);
     for (const from of reached) for (const to of able) if (!this.isCut(from, to, since)) reached.add(to);
     return [...reached];
+  }
+
+  #takeStarts(started: readonly string[]): void {
+    for (const node of started) this.disturbed.add(node);
+    for (const node of [...started, ...this.#membership.left]) this.exited.delete(node);
   }
 
   #takeNodeFault(event: FaultEvent, line: number): void {

@@ -78,7 +78,7 @@ export function possibleHolders(driver: Store, outages: Outages, since?: number)
 
 /** Whether a write sent at a line can be on a quorum. */
 export function canReachQuorum(driver: Store, outages: Outages, since?: number): boolean {
-  if (outages.isFaultless) return true;
+  if (outages.isFaultless || outages.isRearranged) return true;
   const acknowledged = possibleHolders(driver, outages, since).length;
   return referenceWriteRules.loadSucceeds([{ acknowledged, quorum: quorumOf(driver) }]);
 }
@@ -131,6 +131,7 @@ function isCleanSplit(majority: readonly string[], outages: Outages): boolean {
 /** Whether writes must succeed now. They only may where a node or a link is in doubt, or where elections may not end. */
 export function outlook(driver: Store, outages: Outages): 'must' | 'may' | 'need not' {
   if (outages.isFaultless) return 'must';
+  if (outages.isRearranged) return 'may';
   if (asReplicated(driver) === undefined) return canReachQuorum(driver, outages) ? 'may' : 'need not';
   const able = ableToLead(driver, outages);
   if (able.length === 0) return 'need not';

@@ -1,6 +1,7 @@
 /**
  * Cuts a history into episodes, which are the rows of a report's table. An episode begins with a fault on a cluster that
- * has none, and lasts until the next one begins or the cluster has come to rest.
+ * has none, and lasts until the next one begins or the cluster has come to rest. An operator's procedure is an episode
+ * too, to which the faults that interrupt it belong.
  */
 
 import type { CheckContext, Follower, View } from '../../../history/checker.ts';
@@ -9,6 +10,7 @@ import { seconds } from '../../../history/run.ts';
 import { faults } from '../../faults/index.ts';
 import { Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
+import { type Milestone, Progress } from '../../state/progress.ts';
 import { Hits, targets } from '../hits.ts';
 
 /** The steps that are no fault's, but stop a node. */
@@ -36,6 +38,8 @@ export interface Episode {
   readonly aims: Map<string, { readonly nodes: readonly string[]; readonly target: string }>;
   /** All nodes that had a fault, also those that a step has stopped on its way. */
   readonly nodes: Set<string>;
+  /** The procedure that ran in it, with what has become of that. */
+  readonly procedure?: { readonly name: string; readonly reached: Set<Milestone['is']> };
 }
 
 /** The episodes since the cluster last came to rest. */
@@ -46,17 +50,21 @@ export class Episodes implements View {
   readonly #outages: Outages;
   readonly #hits: Hits;
   readonly #losses: Losses;
+  readonly #progress: Progress;
 
   constructor(private readonly context: CheckContext) {
     this.#outages = context.view(Outages);
     this.#hits = context.view(Hits);
     this.#losses = context.view(Losses);
+    this.#progress = context.view(Progress);
   }
 
   readonly follow: Follower = (event, line) => {
     if (this.#isOver) this.all = [];
     this.#isOver = event.type === 'ended' || (event.type === 'waited' && event.for === 'contents');
+    const { reached } = this.#progress;
     if (event.type === 'scenario') this.#steps = event.steps;
+    else if (reached) this.#takeMilestone(reached, { line, atMs: event.atMs });
     else if (event.type === 'fault') this.#take(event, { line, atMs: event.atMs });
   };
 
@@ -66,8 +74,9 @@ export class Episodes implements View {
   }
 
   /** The episode in the words of its row; undefined if it has none. */
-  titleOf({ aims, nodes, faults: names }: Episode): string | undefined {
+  titleOf({ aims, nodes, faults: names, procedure }: Episode): string | undefined {
     const [first, ...others] = aims;
+    if (procedure) return this.#titleOfProcedure(procedure, first?.[0]);
     if (first === undefined) return undefined;
     if (this.#losses.losesMachine) {
       const lag = this.#steps.flatMap((step) => ('ms' in step && names.has('partition') ? Number(step.ms) : []))[0];
@@ -76,6 +85,21 @@ export class Episodes implements View {
     if (others.length > 0) return 'several faults overlapped';
     const [what, aim] = first;
     return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+  }
+
+  /** The roles change during a procedure, so the row does not say which node a fault has hit. */
+  #titleOfProcedure({ name, reached }: NonNullable<Episode['procedure']>, fault: string | undefined): string {
+    const cause = fault ? `a node ${fault}` : reached.has('killed') && 'its command was killed';
+    if (!cause) return `the procedure ${name} ran`;
+    return `the procedure ${name} was interrupted: ${cause}${reached.has('unfinished') ? ', and it was left unfinished' : ''}`;
+  }
+
+  #takeMilestone({ name, is }: Milestone, began: Moment): void {
+    if (is === 'step' && this.current?.procedure === undefined) {
+      const procedure = { name, reached: new Set<Milestone['is']>() };
+      this.all.push({ began, faults: new Set(), aims: new Map(), nodes: new Set(), procedure });
+    }
+    this.current?.procedure?.reached.add(is);
   }
 
   #take(event: FaultEvent, now: Moment): void {

@@ -1,16 +1,22 @@
-/** Measures for how long no write was acknowledged in each episode, and judges that by the driver's budget. */
+/**
+ * Measures for how long no write was acknowledged in each episode, and judges that by the driver's budget. A store with
+ * shards has stalled for as long as any of them has.
+ */
 
 import type { CheckContext } from '../../../history/checker.ts';
 import type { HistoryEvent } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
 import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
-import { asSharded } from '../../driver/design.ts';
+import { asReplicated, asSharded } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import { Data } from '../../state/data.ts';
 import { Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook } from '../../state/quorum.ts';
 import { type Episode, Episodes, type Moment } from './episodes.ts';
+
+/** So many acknowledgements in a row for each node are all but certain to include one of every shard. */
+const IN_A_ROW_PER_NODE = 20;
 
 /** The longest time without an acknowledgement. */
 export interface Stall {
@@ -34,6 +40,8 @@ export class Stalls {
   #promisedMs: number | undefined = 0;
   /** The episode in which the stall that is under way has begun. */
   #episode: Episode | undefined;
+  /** Since a store that may have shards has refused a write: the acknowledgements in a row, with the first of them. */
+  #inARow: { count: number; first?: Moment } | undefined;
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #episodes: Episodes;
@@ -56,8 +64,8 @@ export class Stalls {
 
   take(event: HistoryEvent, line: number, method: string | undefined): void {
     const { atMs } = event;
-    if (this.#data.written?.answer === 'ok') this.#served({ line, atMs });
-    else if (event.type === 'fault') this.#changed({ line, atMs });
+    if (this.#data.written) this.#answered(this.#data.written.answer === 'ok', { line, atMs });
+    else if (event.type === 'fault' || this.#episodes.current?.began.line === line) this.#changed({ line, atMs });
     else if (event.type === 'observed' && event.what === 'load') this.#load(event.value === true);
     else if (event.type === 'ended') this.#measure({ line, atMs }, 'unseen');
     else if (event.type === 'waited' && event.for === 'service' && !this.#data.hasWrittenSince(event.since))
@@ -65,7 +73,28 @@ export class Stalls {
     else if (method === 'restoreQuorum') this.#promisedMs = atMs;
   }
 
+  /** The acknowledgements of the other shards must not end the stall of one. */
+  #answered(isAcknowledged: boolean, now: Moment): void {
+    const [inARow, { length }] = [this.#inARow, this.#outages.members];
+    const mayHaveShards = asReplicated(this.driver) === undefined && length > 1;
+    if (!isAcknowledged) this.#inARow = mayHaveShards && this.#isLoaded ? { count: 0 } : undefined;
+    else if (inARow === undefined) this.#served(now);
+    else {
+      inARow.first ??= now;
+      inARow.count += 1;
+      if (inARow.count < IN_A_ROW_PER_NODE * length) return;
+      this.#endRefusals();
+      this.#since &&= now;
+    }
+  }
+
+  #endRefusals(): void {
+    if (this.#inARow?.first) this.#served(this.#inARow.first);
+    this.#inARow = undefined;
+  }
+
   #load(isOn: boolean): void {
+    this.#endRefusals();
     this.#isLoaded = isOn;
     this.#since = undefined;
   }
@@ -81,7 +110,7 @@ export class Stalls {
   }
 
   #changed(now: Moment): void {
-    this.#judge(now);
+    this.#judge(this.#inARow?.first ?? now);
     const { current } = this.#episodes;
     if (this.#episode !== current) {
       // A stall that one episode has begun and the next prolongs says nothing of either.
@@ -108,7 +137,9 @@ export class Stalls {
     const [since, episode, { budget }] = [this.#since, this.#episode, this.driver];
     if (budget === undefined || since === undefined || episode === undefined || this.#promisedMs === undefined) return;
     const ms = now.atMs - Math.max(since.atMs, this.#promisedMs);
-    const names = this.#losses.losesMachine ? [MACHINE_LOSS] : [...episode.faults];
+    const names = this.#losses.losesMachine
+      ? [MACHINE_LOSS]
+      : [...episode.faults, ...(episode.procedure ? ['procedure'] : [])];
     const allowedMs = Math.max(
       ...names.map((name) => allowanceFor(budget, name).stalledMs ?? Number.POSITIVE_INFINITY),
     );
@@ -117,7 +148,7 @@ export class Stalls {
     this.context.suspect({
       property: asSharded(this.driver) ? 'SC-24' : 'WQ-12',
       kind: 'stall beyond the budget',
-      message: `no write was acknowledged for ${seconds(ms)} after ${cause}, and the budget is ${seconds(allowedMs)}`,
+      message: `${this.#inARow ? 'some writes were refused' : 'no write was acknowledged'} for ${seconds(ms)} after ${cause}, and the budget is ${seconds(allowedMs)}`,
       isLate: true,
       lines: [since.line, episode.began.line, now.line],
     });

@@ -31,7 +31,7 @@ const UNBOUNDED = 1e9;
 const BRIEF_MS = 500;
 
 /** The methods by which a driver does an operator's work. */
-const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget']);
+const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget', 'runRecovery']);
 
 function cell(text: string, harm: number, ...lines: readonly number[]): Cell {
   return { text, harm, evidence: { lines } };
@@ -89,6 +89,7 @@ class Table {
 
   readonly follow: Follower = (event, line, call) => {
     this.#stalls.take(event, line, call?.method);
+    if (this.#episodes.current?.began.line === line) this.#isTold = false;
     if (event.type === 'call' && operatorMethods.has(event.method)) this.#operatorLine = line;
     else if (event.type === 'fault' && event.edge === 'begins') [this.#stoppedLine, this.#isTold] = [line, false];
     else if (event.type === 'scenario') this.#steps = event.steps.length;
@@ -139,7 +140,7 @@ class Table {
 
   #lossesOf(episode: Episode, lost: readonly Loss[]): readonly Loss[] {
     const isOwn = ({ strike }: Loss): boolean =>
-      this.#episodes.all.findLast(({ began }) => began.line <= (strike?.line ?? 0)) === episode;
+      this.#episodes.all.findLast(({ began }) => began.line <= (strike?.line ?? Number.POSITIVE_INFINITY)) === episode;
     return [...this.#allowed, ...lost].filter(isOwn);
   }
 

@@ -1,0 +1,120 @@
+/** Makes the scenarios of a driver's procedures: each undisturbed, and then interrupted in each of its steps. */
+
+import * as fc from 'fast-check';
+import { offeredBy } from '../../scenarios/faultSelection.ts';
+import type { DrawnScenario } from '../../scenarios/kind.ts';
+import { changedBy, type Procedure, type ProcedureStep } from '../driver/procedures.ts';
+import type { Store } from '../driver/store.ts';
+import { crash } from '../faults/crash.ts';
+import { freeze } from '../faults/freeze.ts';
+import { partition } from '../faults/partition.ts';
+import { placesOf } from '../goals/goals.ts';
+import { hold, rolesOf, type StoreGoal, scenario } from '../goals/shorthands.ts';
+import { LONGEST_WAIT_MS, type NodeRef, type StoreStep, wordsFor } from '../goals/step.ts';
+
+/** How far into a step the fixed scenarios interrupt it. A command needs some of this time to start. */
+const USUAL_MOMENT_MS = 600;
+/** Random moments are spread evenly over the powers of two up to this one, since steps last from instants to minutes. */
+const LATEST_MOMENT_BITS = 14;
+
+const verbs = new Map([
+  [crash, 'crashes'],
+  [partition, 'is cut off'],
+  [freeze, 'freezes'],
+]);
+
+/** The situation that something has shown a procedure to have done its work. */
+export function hadEffect(name: string): string {
+  return `the procedure ${name} had an effect`;
+}
+
+/** The situation that a procedure was interrupted. A command may be too brief to be killed. */
+export function wasInterrupted(name: string): string {
+  return `the procedure ${name} was interrupted`;
+}
+
+/** The actions of the faults that this driver offers, each with its words. */
+function faultsOn(driver: Store): readonly { readonly action: string; readonly verb: string }[] {
+  return offeredBy(driver, [...verbs.keys()])
+    .filter((fault) => fault !== partition || driver.nodes.length > 1)
+    .map((fault) => ({ action: fault.actions[0]?.name ?? '', verb: verbs.get(fault) ?? '' }));
+}
+
+/** The nodes that take part in a step, and are still there by then. */
+function partiesTo({ nodes, steps }: Procedure, index: number, driver: Store): readonly NodeRef[] {
+  const gone = steps.slice(0, index + 1).flatMap(({ removes = [] }) => removes);
+  const isParty = (node = ''): boolean => (nodes ?? driver.nodes).includes(node) && !gone.includes(node);
+  const named = placesOf(driver).filter((_, nth) => isParty(driver.nodes[nth]));
+  const { restarts = [], adds = [] } = steps[index] ?? {};
+  const started = restarts.length + adds.length > 0 ? ['lastStarted'] : [];
+  const old = nodes === undefined && gone.length === 0 ? ['leader', ...rolesOf(driver).slice(0, -1)] : named;
+  return [...started, ...(old.length + started.length > 0 ? old : ['lastStarted'])];
+}
+
+const canBeKilled = (step: ProcedureStep | undefined, { killStep }: Store): boolean =>
+  killStep !== undefined && step !== undefined && !step.isCondition && changedBy(step).length === 0;
+
+function interrupted(name: string, index: number, ms: number, by: readonly StoreStep[]): readonly StoreStep[] {
+  return [{ do: 'writeOldData' }, { do: 'runProcedure', name, step: index + 1, ms }, ...by, { do: 'finishProcedure' }];
+}
+
+/** Each fault comes once in each step, and the nodes take turns. Random scenarios try the other pairs. */
+function interruptionGoals(name: string, procedure: Procedure, driver: Store): readonly StoreGoal[] {
+  const ms = Math.ceil(Math.min(USUAL_MOMENT_MS, driver.settleMs / 20));
+  const outage = { do: 'wait', ms: Math.min(Math.ceil(driver.settleMs / 4), LONGEST_WAIT_MS) } as const;
+  return procedure.steps.flatMap((step, index) => {
+    const goal = (what: string, ...by: readonly StoreStep[]): StoreGoal => ({
+      properties: ['DU-1', 'OP-1'],
+      situation: wasInterrupted(name),
+      isOptional: true,
+      scenarios: scenario(`${name}, step ${index + 1}: ${what}`, ...interrupted(name, index, ms, by)),
+    });
+    const parties = partiesTo(procedure, index, driver);
+    const ofFaults = faultsOn(driver).map(({ action, verb }, nth) => {
+      const node = parties[(index + nth) % parties.length] ?? 'leader';
+      const who = driver.nodes[placesOf(driver).indexOf(node)] ?? wordsFor(node);
+      return goal(`${who} ${verb}`, { do: action, nodes: [node] }, outage);
+    });
+    const kill = goal('the command is killed', { do: 'killCommand' }, hold(driver, 2000));
+    return canBeKilled(step, driver) ? [...ofFaults, kill] : ofFaults;
+  });
+}
+
+/** The goals of all procedures. The undisturbed runs come first, since they find most, and show a runbook's own mistakes. */
+export function procedureGoals(driver: Store): readonly StoreGoal[] {
+  const all = Object.entries(driver.procedures ?? {});
+  const undisturbed = all.map(
+    ([name]): StoreGoal => ({
+      properties: ['DU-1', 'OP-1', 'WQ-6', 'WQ-12', 'SC-24', 'CL-4'],
+      situation: hadEffect(name),
+      fillsTable: true,
+      scenarios: scenario(`${name}, undisturbed`, { do: 'writeOldData' }, { do: 'runProcedure', name }),
+    }),
+  );
+  return [...undisturbed, ...all.flatMap(([name, procedure]) => interruptionGoals(name, procedure, driver))];
+}
+
+function randomInterruption(name: string, procedure: Procedure, index: number, driver: Store) {
+  const moment = fc.nat(LATEST_MOMENT_BITS).chain((bits) => fc.nat(2 ** bits));
+  const outage = fc.nat(Math.min(driver.settleMs, LONGEST_WAIT_MS));
+  const faults = faultsOn(driver).map(({ action }) =>
+    fc.constantFrom(...partiesTo(procedure, index, driver)).map((node): StoreStep => ({ do: action, nodes: [node] })),
+  );
+  const kill = canBeKilled(procedure.steps[index], driver) ? [fc.constant<StoreStep>({ do: 'killCommand' })] : [];
+  return fc
+    .tuple(moment, fc.oneof(...faults, ...kill), outage)
+    .map(([ms, by, lastingMs]) => ({ steps: interrupted(name, index, ms, [by, { do: 'wait', ms: lastingMs }]) }));
+}
+
+/** Gives three quarters of the random scenarios to interrupted procedures, if the driver has any. */
+export function besideProcedures(
+  others: fc.Arbitrary<DrawnScenario<StoreStep>>,
+  driver: Store,
+): fc.Arbitrary<DrawnScenario<StoreStep>> {
+  const all = Object.entries(driver.procedures ?? {}).flatMap(([name, procedure]) =>
+    procedure.steps.map((_, index) => randomInterruption(name, procedure, index, driver)),
+  );
+  return all.length === 0
+    ? others
+    : fc.oneof({ weight: 1, arbitrary: others }, { weight: 3, arbitrary: fc.oneof(...all) });
+}
