@@ -55,7 +55,7 @@ base() {
 
 valkey() {
   begin valkey
-  add valkey-server valkey-cli
+  add valkey-server valkey-cli grep
   chown 999:999 "$root/data"
   # As in the published image, clients of other hosts need no password.
   entrypoint <<'END'
@@ -67,7 +67,9 @@ END
 
 etcd() {
   begin
-  add etcd
+  add etcd etcdctl
+  mkdir -p "$root/usr/local/bin"
+  ln "$root"/usr/bin/etcd* "$root/usr/local/bin"
   finish quay.io/coreos/etcd:v3.6.4
 }
 

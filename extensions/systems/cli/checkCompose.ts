@@ -11,6 +11,7 @@ import { storageFor } from '../compose/copy/storage.ts';
 import { checkBlockForm } from '../compose/file/block.ts';
 import { clusterIn } from '../compose/file/cluster.ts';
 import { placed, readComposeFiles } from '../compose/file/read.ts';
+import { runbooksOf } from '../compose/file/runbooks.ts';
 
 /**
  * A second file, which has only the block, is checked against the schema alone.
@@ -30,6 +31,6 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
  */
 export async function checkComposeFiles(target: string): Promise<CheckedFile> {
   const cluster = clusterIn(await readComposeFiles(target));
-  storageFor(cluster, new Map());
+  for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
   return { kind: 'compose file', warnings: placed(cluster.files, missingFiles(cluster)) };
 }

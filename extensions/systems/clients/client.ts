@@ -23,6 +23,8 @@ export interface ClientOptions {
    * With neither this nor `leader`, calls go to any node.
    */
   readonly failover?: boolean | (() => Promise<string | undefined>) | undefined;
+  /** Whether a node gets calls now. A procedure may add or remove nodes. */
+  readonly isInUse?: ((server: string) => boolean) | undefined;
   /** For S3, the access key. */
   readonly user?: string | undefined;
   /** For S3, the secret key. It is kept out of reports. */

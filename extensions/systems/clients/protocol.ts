@@ -51,6 +51,8 @@ export interface Protocol<Settings extends object = object> {
    * - `none`: any node.
    */
   readonly leadership: 'primary' | 'elected' | 'none';
+  /** Whether each node holds only a part of the data, whatever the block says. */
+  readonly isSharded?: boolean;
   /** The schemas of `Settings`. A key with "password" in its name is kept out of reports. */
   readonly keys?: AnyMembers;
   readonly recognition: Recognition;

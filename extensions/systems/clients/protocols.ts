@@ -7,10 +7,11 @@ import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
 import type { Protocol } from './protocol.ts';
 import { redis } from './redis.ts';
+import { redisCluster } from './redisCluster.ts';
 import { s3 } from './s3.ts';
 
 /** Where several stores stand in one file, the earlier ones mostly use the later ones, so `init compose` prefers them. */
-export const protocols: readonly Protocol[] = [postgres, mysql, mongodb, s3, redis, etcd, commands];
+export const protocols: readonly Protocol[] = [postgres, mysql, mongodb, s3, redisCluster, redis, etcd, commands];
 
 /** @throws RangeError if no client has this name. */
 export function protocolNamed(name: string): Protocol {

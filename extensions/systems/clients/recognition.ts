@@ -40,6 +40,8 @@ export type Guesses = Readonly<Record<string, readonly [value: unknown, reason: 
 export interface Recognition {
   /** Matches the names of its images and programs. */
   readonly servers: RegExp;
+  /** Where two clients know the same servers: whether a service is one for this client. */
+  isOwn?(service: ServiceView): boolean;
   /** Matches a script that starts such a server. One that runs another program of the image makes no node. */
   readonly starts?: RegExp;
   /** Matches a script or a setting that makes one server follow another. */

@@ -50,7 +50,8 @@ export function isRedisRefusal(error: unknown): boolean {
   return memberOf(error, 'name') === 'ReplyError' && REFUSAL.test(messageOf(error));
 }
 
-async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
+/** How connections to the servers are made. */
+export async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
   const ioredis = await library.load();
   return {
     async connect(server, onLost) {
@@ -198,7 +199,8 @@ function downAfterMs(sentinel: ServiceView): number {
   return Number(sentinel.setting(sources)?.value) || (/bitnami/.test(sentinel.image) ? 60_000 : 30_000);
 }
 
-function isSharded(node: ServiceView): boolean {
+/** Whether a server is part of a Redis Cluster. */
+export function isSharded(node: ServiceView): boolean {
   const isEnabled = node.setting(['--cluster-enabled', directive('cluster-enabled')])?.value === 'yes';
   return isEnabled || node.mentions(/^(REDIS|VALKEY)_NODES$|(redis|valkey)-cluster$/);
 }
@@ -232,8 +234,8 @@ export const redis: Protocol<Settings> = {
     refusal: (node) =>
       isSharded(node)
         ? {
-            found: `${node.name} is part of a Redis Cluster, which is sharded and redirects clients to the addresses of containers`,
-            expected: 'a primary with its replicas',
+            found: `${node.name} is part of a Redis Cluster, which is sharded`,
+            expected: 'a primary with its replicas, or client: redis-cluster',
           }
         : undefined,
     guess(_, others) {

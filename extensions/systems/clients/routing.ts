@@ -59,7 +59,7 @@ export function selfDeclaredLeader(nodes: readonly string[], leads: (node: strin
 }
 
 /** Spares each call a round of questions. */
-function remembering(findLeader: FindLeader): FindLeader {
+export function remembering(findLeader: FindLeader): FindLeader {
   let leader: string | undefined;
   let foundMs = 0;
   return async () => {
@@ -90,5 +90,5 @@ export function routesFor(options: ClientOptions, askNodes: FindLeader): Routes 
   }
   const direct = leader === undefined ? nodes : [leader];
   const servers = entry.length > 0 ? entry : direct;
-  return { write: balancer(servers), read: balancer(servers), roles };
+  return { write: balancer(servers, options.isInUse), read: balancer(servers, options.isInUse), roles };
 }

@@ -2,6 +2,7 @@
 
 import type { ClientOptions } from '../clients/client.ts';
 import type { OpenClient } from '../clients/protocol.ts';
+import { serviceIn } from './file/block.ts';
 import type { Endpoint } from './file/cluster.ts';
 import type { Stack } from './stack.ts';
 
@@ -12,11 +13,12 @@ const namesOf = (endpoints: readonly Endpoint[]) => endpoints.map(({ name }) => 
 
 /** The client gets the whole block, in which it finds its own keys. */
 export function openClient(stack: Stack, { leader, failover }: Roles): Promise<OpenClient> {
-  const { protocol, block, login, nodeEndpoints, entry, locators } = stack.blueprint.cluster;
+  const { protocol, block, login, nodeEndpoints, entry, locators } = stack.blueprint.runbooks.whole;
   const { user, password, database } = login;
   const servers = { nodes: namesOf(nodeEndpoints), entry: namesOf(entry), addresses: stack.ports };
+  const isInUse = (server: string) => stack.has(serviceIn(server));
   return protocol.open(
-    { ...block, ...servers, leader, failover, user, password, database },
+    { ...block, ...servers, isInUse, leader, failover, user, password, database },
     { locators: namesOf(locators), nodeAt: (host) => stack.nodeAt(host), launch: (...args) => stack.launch(...args) },
   );
 }

@@ -4,14 +4,18 @@
  */
 
 import type { OpenSystem } from '../scenarios/driver.ts';
-import type { Replicated } from '../stores/driver/store.ts';
+import type { Replicated, Store } from '../stores/driver/store.ts';
 
 /**
  * The cluster of a compose file with a block `x-tabletproof`, for `conformance` and `checkSystem`.
+ * @typeParam Driver `Store` for a sharded cluster, which has no quorum.
  * @param files merged in this order, as by `docker compose -f`.
  */
-export function composeSystem(...files: readonly [string, ...string[]]): OpenSystem<Replicated> {
-  let loading: Promise<OpenSystem<Replicated>> | undefined;
+export function composeSystem<Driver extends Store = Replicated>(
+  ...files: readonly [string, ...string[]]
+): OpenSystem<Driver>;
+export function composeSystem(...files: readonly [string, ...string[]]): OpenSystem<Store> {
+  let loading: Promise<OpenSystem<Store>> | undefined;
   return async () => {
     const { loadCompose } = await import('./open.ts');
     loading ??= loadCompose(files.join(','));

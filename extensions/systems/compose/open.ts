@@ -8,20 +8,22 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
-import type { Replicated } from '../stores/driver/store.ts';
+import type { Replicated, Store } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
-import { openClient } from './clients.ts';
+import { openClient, type Roles } from './clients.ts';
 import { notesOn } from './copy/notes.ts';
 import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { Engine } from './engine/engine.ts';
 import { faultsOn } from './faults.ts';
-import { ANY_NODE } from './file/block.ts';
+import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
+import { runbooksOf } from './file/runbooks.ts';
 import { imagesOf, toolImage } from './images.ts';
+import { ComposeOperator } from './operator.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
-import { type Blueprint, Stack } from './stack.ts';
+import { type Blueprint, type Materials, Stack } from './stack.ts';
 import { expectJoined, patiently, runSetup } from './startup.ts';
 
 /** A run mostly waits, so small clusters run side by side. */
@@ -33,13 +35,27 @@ const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable
 
 async function blueprintOf(target: string): Promise<Blueprint> {
   const cluster = clusterIn(await readComposeFiles(target));
-  expectOrdinaryMounts(cluster);
+  const runbooks = await runbooksOf(cluster);
+  [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
   const engine = await Engine.open();
-  const images = await imagesOf(engine, cluster);
-  const storage = storageFor(cluster, images.volumes);
+  async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
+    const images = await imagesOf(engine, stage);
+    return { images, storage: storageFor(stage, images.volumes, before?.storage) };
+  }
+  const materials = await materialsOf(runbooks.whole);
+  const stages = new Map<Cluster, Materials>();
+  for (const stage of runbooks.stages) stages.set(stage, await materialsOf(stage, materials));
   const tools = await toolImage(engine);
-  return { cluster, storage, engine, images, toolImage: tools, obstacles: await obstaclesIn(engine, tools) };
+  return {
+    cluster,
+    runbooks,
+    ...materials,
+    stages,
+    engine,
+    toolImage: tools,
+    obstacles: await obstaclesIn(engine, tools),
+  };
 }
 
 /** The members of the driver that the block declares. */
@@ -50,7 +66,10 @@ function declarationsOf(cluster: Cluster) {
   return {
     nodes,
     jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
-    notPromised: { 'CL-1': 'a compose file does not say how full copies are counted', ...block.notPromised },
+    notPromised: {
+      ...(!isSharded(block) && { 'CL-1': 'a compose file does not say how full copies are counted' }),
+      ...block.notPromised,
+    },
     ...(block.budget !== undefined && { budget: block.budget }),
     ...(block.outageMs !== undefined && { outageMs: block.outageMs }),
     ...(writeTimeoutMs !== undefined && { writeTimeoutMs }),
@@ -96,7 +115,27 @@ function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient) {
   };
 }
 
-async function openCopy(blueprint: Blueprint): Promise<Replicated> {
+/** The driver of a compose file. It has a quorum unless the cluster is sharded. */
+export type ComposeDriver = Store & Partial<Replicated>;
+
+/** Where a procedure may move the leader, the client follows it, although the driver names the roles that it began with. */
+async function clientFor(stack: Stack, roles: Roles, operator: ComposeOperator) {
+  const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
+  const hasLeader = roles.leader !== undefined || roles.failover === true;
+  const canAsk = protocol.leadership === 'primary' && nodeEndpoints.length > 0 && locatorsIn(block).length === 0;
+  const follows = block.procedures !== undefined && hasLeader && canAsk;
+  const opened: OpenClient = await openClient(
+    stack,
+    follows ? { failover: operator.leaderFinder(() => opened.client, roles.leader) } : roles,
+  );
+  const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
+  const { leader: _, ...withoutLeader } = operations;
+  if (isSharded(block)) return { opened, operations: withoutLeader };
+  const isFixed = follows && roles.leader !== undefined;
+  return { opened, operations: isFixed ? { ...withoutLeader, fixedLeader: roles.leader } : operations };
+}
+
+async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
   const { cluster, storage } = blueprint;
   Scope.host()?.leave('containers');
   const stack = new Stack(blueprint);
@@ -108,8 +147,8 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
   await runSetup(stack, scout, cluster.setup);
   const { roles, quorum, assumedLeader, notes } = await designOf(stack, scout);
   await scout.close();
-  const opened = await openClient(stack, roles);
-  const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
+  const operator = new ComposeOperator(stack);
+  const { opened, operations } = await clientFor(stack, roles, operator);
   if (cluster.block.leader === ANY_NODE) await expectJoined(stack, operations);
 
   const faults = faultsOn(stack);
@@ -119,13 +158,21 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
     ...declarationsOf(cluster),
     ...operations,
     ...faults,
-    ...(assumedLeader !== undefined && watchingForFailover(stack, opened.client, assumedLeader, faults)),
+    ...(assumedLeader !== undefined &&
+      watchingForFailover(stack, opened.client, assumedLeader, faults, () => operator.hasBegun)),
     ...operatorOf(stack, opened),
+    ...operator.members,
     unavailable: { ...lackingMembers(cluster), ...faults.unavailable },
-    quorum,
+    ...(quorum !== undefined && { quorum }),
     settleMs: settling.settleMs,
     ...(voting.outsideVoters && { outsideVoters: true }),
-    notes: [...cluster.notes, ...notesOn(cluster, storage), ...notes, ...voting.notes, ...settling.notes],
+    notes: [
+      ...cluster.notes,
+      ...notesOn(blueprint.runbooks.whole, storage),
+      ...notes,
+      ...voting.notes,
+      ...settling.notes,
+    ],
     close: () => opened.client.close().then(() => stack.close()),
   };
 }
@@ -136,7 +183,7 @@ async function openCopy(blueprint: Blueprint): Promise<Replicated> {
  * @throws DataError if the files are wrong or unsafe.
  * @throws TargetError if Compose, the engine, an image or a library is missing.
  */
-export async function loadCompose(target: string): Promise<OpenSystem<Replicated>> {
+export async function loadCompose(target: string): Promise<OpenSystem<ComposeDriver>> {
   const blueprint = await blueprintOf(target);
   return () => openCopy(blueprint).catch(asTargetError);
 }

@@ -8,7 +8,7 @@ import type { Client } from '../clients/client.ts';
 import { seconds } from '../history/run.ts';
 import type { Roles } from './clients.ts';
 import type { Faults } from './faults.ts';
-import { ANY_NODE, hasFailover } from './file/block.ts';
+import { ANY_NODE, hasFailover, isSharded } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { View, viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
@@ -22,7 +22,8 @@ const LONGEST_WAIT_MS = 600_000;
 /** The roles, with what was assumed about them. */
 export interface Design {
   readonly roles: Roles;
-  readonly quorum: number;
+  /** Absent if the cluster is sharded. */
+  readonly quorum?: number;
   /** The node that was found to lead, and is only assumed to do so for good. */
   readonly assumedLeader?: string;
   readonly notes: readonly string[];
@@ -51,7 +52,7 @@ function votersOf({ project, protocol, nodes, locators }: Cluster): readonly str
 /** Whether one of two nodes must be able to go on alone, with what was assumed about the voters. */
 export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; readonly notes: readonly string[] } {
   const { block, nodes } = cluster;
-  const voters = hasFailover(block) ? votersOf(cluster) : [];
+  const voters = hasFailover(block) && !isSharded(block) ? votersOf(cluster) : [];
   const isAssumed = block.outsideVoters === undefined && nodes.length === 2 && voters.length > 0;
   const unplaced = voters.filter((voter) => block.sides?.[voter] === undefined);
   const notes = [
@@ -81,6 +82,7 @@ export function settlingOf({ block, project, protocol }: Cluster): {
 /** Waits until the nodes have their roles. */
 export async function designOf(stack: Stack, client: Client): Promise<Design> {
   const { block, protocol, nodes } = stack.blueprint.cluster;
+  if (isSharded(block)) return { roles: {}, notes: [] };
   const design = await rolesOf(stack, client);
   if (block.quorum !== undefined) return { ...design, quorum: block.quorum };
   // Replication from a leader is asynchronous unless somebody says otherwise.
@@ -93,10 +95,18 @@ export async function designOf(stack: Stack, client: Client): Promise<Design> {
 /**
  * Ends the run if another node has taken over from a leader that was only assumed to be fixed.
  * The client would go on writing to the old one, and a sound cluster would be blamed for refusing that.
+ * @param mayHaveMoved says whether a procedure has begun, which may move the leader on purpose.
  */
-export function watchingForFailover(stack: Stack, client: Client, leader: string, faults: Faults): Partial<Faults> {
+export function watchingForFailover(
+  stack: Stack,
+  client: Client,
+  leader: string,
+  faults: Faults,
+  mayHaveMoved = () => false,
+): Partial<Faults> {
   const others = stack.blueprint.cluster.nodes.filter((node) => node !== leader);
   async function expectNoFailover(): Promise<void> {
+    if (mayHaveMoved()) return;
     const serving = others.filter((node) => stack.server(node).isServing);
     const answers = await Promise.all(serving.map((node) => client.leads(node).catch(() => false)));
     const successor = serving.find((_, nth) => answers[nth]);

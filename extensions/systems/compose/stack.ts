@@ -28,11 +28,13 @@ import { Disks } from './disks.ts';
 import { persistently } from './engine/attempts.ts';
 import { accepting, type Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
-import { execute, launchIn, textOf } from './engine/exec.ts';
+import { execute, executeUntil, launchIn, textOf } from './engine/exec.ts';
 import { COPY_LABEL } from './engine/removal.ts';
 import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
+import { without } from './file/project.ts';
+import type { Change, Runbooks } from './file/runbooks.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import { Firewall } from './firewall.ts';
 import type { Images } from './images.ts';
@@ -47,12 +49,20 @@ const MAY_PASS = /is unhealthy|error during connect|context deadline|timed? ?out
 const UP_PAUSES_MS = [2000, 5000, 10_000, 20_000];
 const HOOK_MS = 20_000;
 
-/** All that the copies of a cluster have in common. */
-export interface Blueprint {
-  readonly cluster: Cluster;
+/** What the services of a cluster are made from. */
+export interface Materials {
   readonly storage: Storage;
-  readonly engine: Engine;
   readonly images: Images;
+}
+
+/** All that the copies of a cluster have in common. Its own materials cover the services that procedures add, too. */
+export interface Blueprint extends Materials {
+  /** The cluster as it is started. */
+  readonly cluster: Cluster;
+  readonly runbooks: Runbooks;
+  /** For the cluster after each file that a procedure applies. */
+  readonly stages: ReadonlyMap<Cluster, Materials>;
+  readonly engine: Engine;
   readonly toolImage: string;
   readonly obstacles: Obstacles;
 }
@@ -65,6 +75,9 @@ export class Stack implements Resource {
   readonly firewall = new Firewall((node) => this.server(node).isStopped);
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
+  #filesFolder = '';
+  /** The services that a procedure has removed, or has yet to add. */
+  readonly #absent = new Set<string>();
   readonly #servers = new Map<string, Server>();
   /** The node of each address and name in the networks. */
   readonly #nodesByHost = new Map<string, string>();
@@ -91,21 +104,23 @@ export class Stack implements Resource {
 
   /** Starts all services as `docker compose up` does, with their dependencies and health checks. */
   async start(): Promise<void> {
-    const { cluster, storage, engine, images, toolImage, obstacles } = this.blueprint;
+    const { cluster, runbooks, storage, engine, toolImage, obstacles } = this.blueprint;
+    const { whole } = runbooks;
     const gigabytes = cluster.block.diskGigabytes ?? USUAL_DISK_GIGABYTES;
     const onLoopDevices = obstacles.loopDevices === undefined;
     const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes };
-    this.#disks = await this.#make(() => Disks.create(options, storage.disks));
-    const { name, labels } = this.#lease;
-    const filesFolder = storage.files.length === 0 ? '' : await this.#make(() => this.#createFilesVolume());
-    await this.#make(() => createFixedNetworks(engine.docker, this.#lease, cluster));
-    const hasFirewall = obstacles.firewall === undefined;
-    this.#file = rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });
-    await this.#up(this.#file);
+    this.#disks = await this.#make(() => Disks.create(options, [...storage.places.disks.values()]));
+    if (storage.files.length > 0) this.#filesFolder = await this.#make(() => this.#createFilesVolume());
+    await this.#make(() => createFixedNetworks(engine.docker, this.#lease, whole));
+    this.#file = this.#rewritten(whole, this.blueprint);
+    // A later service has its address and its disks from the start, like a machine that waits for its server.
+    const later = Object.keys(without(whole.project.services, Object.keys(cluster.project.services)));
+    for (const service of later) this.#absent.add(service);
+    await this.#up({ ...this.#file, services: without(this.#file.services, later) });
     await Promise.all([
       this.#findPorts(),
       ...cluster.nodes.map((node) => this.#takeOver(node)),
-      ...heldServices(cluster).map((service) => this.#findNetwork(service)),
+      ...heldServices(whole).map((service) => this.#findNetwork(service)),
     ]);
   }
 
@@ -113,6 +128,11 @@ export class Stack implements Resource {
     const server = this.#servers.get(node);
     if (server === undefined) throw new Error(`${node} is no node`);
     return server;
+  }
+
+  /** Whether a service belongs to the cluster now. */
+  has(service: string): boolean {
+    return !this.#absent.has(service);
   }
 
   /** The node that has this address or name within the networks. */
@@ -134,6 +154,27 @@ export class Stack implements Resource {
     await this.#takeOver(node);
   }
 
+  /** Shuts services down, and starts services by the settings of an applied file. All disks keep their data. */
+  async apply({ to, stopped, started }: Change): Promise<void> {
+    const next = this.#rewritten(to, this.blueprint.stages.get(to) ?? this.blueprint);
+    const { services, volumes } = this.#file;
+    for (const service of stopped) if (!started.includes(service)) this.#absent.add(service);
+    await Promise.all(stopped.map((service) => this.#retire(service)));
+    const recreated = started.map((name) => {
+      const { networks } = services[name] ?? {};
+      return [name, { ...next.services[name], ...(networks && { networks }), depends_on: {} }];
+    });
+    const granted = (kind: 'configs' | 'secrets') => ({ ...Object(this.#file[kind]), ...Object(next[kind]) });
+    this.#file = {
+      ...{ ...this.#file, configs: granted('configs'), secrets: granted('secrets') },
+      services: { ...services, ...Object.fromEntries(recreated) },
+      volumes: { ...Object(volumes), ...Object(next.volumes) },
+    };
+    if (started.length > 0) await this.#up(this.#file, '--no-deps', ...started);
+    await Promise.all(started.flatMap((name) => (to.nodes.includes(name) ? this.#takeOver(name, to) : [])));
+    for (const service of started) this.#absent.delete(service);
+  }
+
   /** Kills the running containers of these services while some work is done, and then starts them again. */
   async without<Result>(services: readonly string[], work: () => Promise<Result>): Promise<Result> {
     const running =
@@ -148,13 +189,16 @@ export class Stack implements Resource {
     return result;
   }
 
-  /** @throws Error with the end of its output if the command fails. */
-  async run({ service, run }: Command): Promise<void> {
+  /**
+   * @param signal kills the command.
+   * @throws Error with the end of its output if the command fails.
+   */
+  async run({ service, run }: Command, signal: AbortSignal = new AbortController().signal): Promise<void> {
     const command = typeof run === 'string' ? ['sh', '-ec', run] : run;
-    const { exitCode, output } = await execute(await this.#containerOf(service), { command });
+    const { exitCode, output } = await executeUntil(signal, await this.#containerOf(service), command);
     if (exitCode === 0) return;
     const said = withoutPasswords(output).trim().slice(-400);
-    throw new Error(`a command in ${service} ended with exit code ${exitCode}: ${said}`);
+    throw new Error(`a command in ${service} ended with exit code ${exitCode}${said && `: ${said}`}`);
   }
 
   /** Starts a shell command whose input and output the caller has. */
@@ -165,7 +209,7 @@ export class Stack implements Resource {
 
   /** The end of the log of each of the user's services. */
   async logs(): Promise<readonly ProgramLog[]> {
-    const own = (await this.#list()).filter(({ service }) => service in this.blueprint.cluster.project.services);
+    const own = (await this.#list()).filter(({ service }) => service in this.blueprint.runbooks.whole.project.services);
     const logs = own.map(async ({ service, container }) => {
       const frames = await persistently(() =>
         container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES }),
@@ -196,6 +240,20 @@ export class Stack implements Resource {
     for (const server of this.#servers.values()) server.abandon();
     this.#closed ??= this.#making.then(() => this.#lease.release());
     return this.#closed;
+  }
+
+  #rewritten(cluster: Cluster, { storage, images }: Materials): Rewritten {
+    const [{ name, labels }, { toolImage, obstacles }] = [this.#lease, this.blueprint];
+    const [hasFirewall, filesFolder] = [obstacles.firewall === undefined, this.#filesFolder];
+    return rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });
+  }
+
+  /** Stops a service as `docker compose stop` would, and removes its container. */
+  async #retire(service: string): Promise<void> {
+    const [server, container] = [this.#servers.get(service), await this.#containerOf(service)];
+    await (server?.shutDown() ?? persistently(() => container.stop()).catch(accepting(304)));
+    if (server) server.exitCode = undefined;
+    await persistently(() => container.remove({ v: true })).catch(accepting(404));
   }
 
   #make<Made>(work: () => Promise<Made>): Promise<Made> {
@@ -253,8 +311,8 @@ export class Stack implements Resource {
     return found.container;
   }
 
-  async #takeOver(node: string): Promise<void> {
-    const service = this.blueprint.cluster.project.services[node] ?? {};
+  async #takeOver(node: string, { project } = this.blueprint.cluster): Promise<void> {
+    const service = project.services[node] ?? {};
     const container = await this.#containerOf(node);
     const server = await Server.of(container, {
       isRestarted: (exitCode, restarts) => isRestarted(service, exitCode, restarts),
@@ -269,12 +327,12 @@ export class Stack implements Resource {
   async #findPorts(): Promise<void> {
     const gate = await this.#containerOf(GATE);
     const { Ports } = (await persistently(() => gate.inspect())).NetworkSettings;
-    for (const [{ name }, port] of gatePorts(this.blueprint.cluster))
+    for (const [{ name }, port] of gatePorts(this.blueprint.runbooks.whole))
       this.ports[name] = Number(Ports[`${port}/tcp`]?.[0]?.HostPort);
   }
 
   async #findNetwork(service: string): Promise<void> {
-    const { cluster } = this.blueprint;
+    const cluster = this.blueprint.runbooks.whole;
     const container = await this.#containerOf(holderOf(service));
     const networks = Object.values((await persistently(() => container.inspect())).NetworkSettings.Networks);
     const node = cluster.block.sides?.[service] ?? service;

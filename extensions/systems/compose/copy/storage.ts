@@ -72,21 +72,31 @@ function pathFlaw(service: string, key: string, path: string, error: unknown): F
   return refusal(service, key, `has ${path || 'a path'}, which ${reason}`);
 }
 
+/** What the copy has in the place of the file's mounts. A file that a procedure applies finds the same again. */
+interface Places {
+  readonly disks: Map<string, Disk>;
+  readonly volumes: Map<string, Volume>;
+  readonly files: string[];
+}
+
 /** The mounts of a cluster's copy. */
 export class Storage {
   readonly disks: Disk[] = [];
   /** The files of the host that are copied. A mount of the type `file` has the index of one as its source. */
-  readonly files: string[] = [];
+  readonly files: string[];
   readonly flaws: Flaw[] = [];
   readonly #mounts = new Map<string, readonly Mount[]>();
-  readonly #volumes = new Map<string, Volume>();
+  readonly #volumes: Map<string, Volume>;
   /** By the key of a source, the disks that replace it. There are several if nodes share a folder. */
   readonly #disksBySource = new Map<string, Disk[]>();
 
   constructor(
     private readonly cluster: Cluster,
     private readonly images: ImageVolumes,
+    readonly places: Places = { disks: new Map(), volumes: new Map(), files: [] },
   ) {
+    this.files = places.files;
+    this.#volumes = places.volumes;
     for (const node of cluster.nodes) this.#guarded(node, '', () => this.#addDisks(node));
     for (const disks of this.#disksBySource.values()) this.#expectApart(disks);
     for (const [name, service] of Object.entries(cluster.project.services)) {
@@ -111,9 +121,13 @@ export class Storage {
       if (bound !== undefined && /^\/(dev\/shm|run)(\/|$)/.test(bound))
         throw new UnsafePath(`lies in the host's memory, at ${bound}`);
       const access = mount?.type === 'bind' ? statOf(mount.source ?? '') : undefined;
-      const disk = { volume: `disk${this.disks.length + 1}`, node, folder, access, sharers: [] };
+      const [{ disks }, key] = [this.places, mount && this.#keyOf(mount)];
+      // A named volume stays the same disk if an upgrade mounts it elsewhere.
+      const identity = `${node} ${key ?? folder}`;
+      const known = disks.get(identity) ?? { volume: `disk${disks.size + 1}`, node, folder, access, sharers: [] };
+      const disk = { ...known, folder };
+      disks.set(identity, known);
       this.disks.push(disk);
-      const key = mount && this.#keyOf(mount);
       if (key !== undefined) this.#disksBySource.set(key, [...(this.#disksBySource.get(key) ?? []), disk]);
     }
   }
@@ -245,9 +259,12 @@ export function expectOrdinaryMounts({ files, project }: Cluster): void {
   if (flaws.length > 0) throw errorOf(files, flaws);
 }
 
-/** @throws DataError with each mount that cannot be made safe. */
-export function storageFor(cluster: Cluster, images: ImageVolumes): Storage {
-  const storage = new Storage(cluster, images);
+/**
+ * @param before that of the same cluster before a file was applied.
+ * @throws DataError with each mount that cannot be made safe.
+ */
+export function storageFor(cluster: Cluster, images: ImageVolumes, before?: Storage): Storage {
+  const storage = new Storage(cluster, images, before?.places);
   if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
   return storage;
 }

@@ -1,5 +1,6 @@
 /** Runs one command in a container, as `docker exec` does. */
 
+import { randomUUID } from 'node:crypto';
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
@@ -36,6 +37,24 @@ export async function execute(
   const exec = await persistently(() => container.exec(optionsOf(execution)));
   const output = await textOf(await buffer(await exec.start({})));
   return { exitCode: (await persistently(() => exec.inspect())).ExitCode, output };
+}
+
+/** The engine cannot end a command, so a shell beside it kills each process that has inherited a variable. */
+const KILL_MARKED = `for process in /proc/[0-9]*; do
+  while IFS= read -r line || [ -n "$line" ]; do
+    case $line in *"$1"*) kill -9 "\${process#/proc/}" ;; esac
+  done <"$process/environ"
+  line=
+done 2>/dev/null`;
+
+/** The same for a command that `signal` kills with all its processes. In an image without a shell, it runs on. */
+export async function executeUntil(signal: AbortSignal, container: Container, command: readonly string[]) {
+  const mark = randomUUID();
+  const kill = () => void execute(container, { command: ['sh', '-c', KILL_MARKED, 'sh', mark] }).catch(() => undefined);
+  signal.throwIfAborted();
+  signal.addEventListener('abort', kill);
+  const running = execute(container, { command, environment: { TABLETPROOF_COMMAND: mark } });
+  return running.finally(() => signal.removeEventListener('abort', kill));
 }
 
 /** Starts a command with pipes for its input and output. Its errors end the sentence that tells how it has failed. */

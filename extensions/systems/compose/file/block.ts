@@ -27,6 +27,7 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { protocolNamed, protocols } from '../../clients/protocols.ts';
 import type { Budget } from '../../stores/driver/budget.ts';
 import { storeBudgetSchema } from '../../stores/members.ts';
+import { commandSchema, type WrittenProcedures, writtenProceduresSchema } from './procedures.ts';
 import { mapValues, type Project, replicasOf } from './project.ts';
 
 /** The value of `leader` for a cluster in which every node takes writes. */
@@ -48,6 +49,7 @@ export interface Block {
   readonly failover?: boolean;
   readonly outsideVoters?: boolean;
   readonly quorum?: number;
+  readonly sharded?: boolean;
   readonly budget?: Budget;
   readonly data?: OneOrMore | Readonly<Record<string, OneOrMore>>;
   readonly port?: number | Readonly<Record<string, number>>;
@@ -60,6 +62,7 @@ export interface Block {
   readonly skip?: readonly string[];
   readonly setup?: readonly Command[];
   readonly repair?: readonly Command[];
+  readonly procedures?: WrittenProcedures;
   readonly staleReads?: boolean;
   readonly monotonicReads?: boolean;
   readonly dynamicQuorum?: boolean;
@@ -81,10 +84,7 @@ const milliseconds = between(1000, 3_600_000);
 const commands = listOf(
   closed<Command>({
     service: described('In whose container it runs.', name),
-    run: described(
-      'A script for `sh -c`, or a program with its arguments.',
-      either(text(20_000, 1), listOf(text(), 200, 1)),
-    ),
+    run: described('A script for `sh -c`, or a program with its arguments.', commandSchema),
   }),
 );
 
@@ -96,6 +96,7 @@ const commonKeys: Members<Block> = {
   outsideVoters: optional('Whether services beside two nodes decide their failover, as Sentinels do.', flag),
   budget: optional(storeBudgetSchema),
   quorum: optional('How many nodes, the leader included, hold a write when it is acknowledged.', between(1, 99)),
+  sharded: optional('Whether each node holds only a part of the data, so that there is no one quorum or leader.', flag),
   data: optional('The data folders in the containers: for all nodes, or by node.', either(folders, mapOf(folders))),
   port: optional("The port in the containers, if it is not the protocol's usual one.", either(port, mapOf(port))),
   entry: optional(
@@ -110,6 +111,10 @@ const commonKeys: Members<Block> = {
   skip: optional('Services that are not started.', names),
   setup: optional("Commands after the start, in order. A node's run again when it gets an empty disk.", commands),
   repair: optional("An operator's repair, which runs once faults are over.", commands),
+  procedures: optional(
+    "An operator's runbooks by their names, which are rehearsed and interrupted.",
+    writtenProceduresSchema,
+  ),
   staleReads: optional('Whether reads may lag.', flag),
   monotonicReads: optional('Promises that what was once read stays.', flag),
   dynamicQuorum: optional('Whether the quorum is a majority of the last membership, as in Galera.', flag),
@@ -128,6 +133,8 @@ const allKeys: AnyMembers = { ...commonKeys, ...clientKeys };
 export const blockSchema = closed<Block>({ ...commonKeys, ...clientKeys });
 
 const checkForm = checkOfWritten<Block>(blockSchema.json);
+
+const REPLICATION_KEYS = ['quorum', 'leader', 'failover', 'outsideVoters', 'dynamicQuorum', 'lazyRepair'] as const;
 
 const PASSWORD_KEY = /password/i;
 
@@ -164,6 +171,11 @@ export function hasFailover(block: Block): boolean {
   return (
     block.failover === true || locatorsIn(block).length > 0 || protocolNamed(block.client).leadership === 'elected'
   );
+}
+
+/** Whether each node holds only a part of the data. */
+export function isSharded(block: Block): boolean {
+  return block.sharded === true || protocolNamed(block.client).isSharded === true;
 }
 
 /** The values of the keys that are passwords. */
@@ -238,7 +250,13 @@ function contradictions(block: Block, project: Project): readonly Flaw[] {
   const nodes = block.nodes.flatMap((node) => containersOf(project, node));
   const flaw = (key: string, found: string, expected: string): Flaw => ({ pointer: `/${key}`, found, expected });
   const strayKeys = Object.keys(block).filter((key) => !hasKey(protocol, key));
+  const ofReplicas = isSharded(block) ? REPLICATION_KEYS.filter((key) => block[key] !== undefined) : [];
   return [
+    ...ofReplicas.map((key) => flaw(key, `${key} in a sharded cluster`, 'it only where each node holds all data')),
+    block.sharded === true &&
+      protocol.leadership !== 'none' &&
+      entry === undefined &&
+      flaw('sharded', `the client ${client} cannot find the shard of a key`, 'an entry that does'),
     ...strayKeys.map((key) =>
       flaw(key, `the client ${client} has no ${key}`, `it only with ${clientsWith(key).join(', ')}`),
     ),

@@ -78,11 +78,11 @@ function withOneContainerEach(project: Project, skip: readonly string[]): Projec
 }
 
 /** Nodes that the kit cannot treat as the machines of a replicated store. */
-function unfitNodes({ client, nodes, sides = {} }: Block, project: Project): readonly Flaw[] {
+function unfitNodes({ client, nodes, sides = {}, sharded }: Block, project: Project): readonly Flaw[] {
   const { services } = project;
   const { recognition } = protocolNamed(client);
   const refused = nodes.flatMap((node) => {
-    const refusal = recognition.refusal?.(viewOf(project, node));
+    const refusal = sharded ? undefined : recognition.refusal?.(viewOf(project, node));
     return refusal === undefined ? [] : { pointer: `/services/${node}`, ...refusal };
   });
   const joined = [...nodes, ...Object.keys(sides)].filter((name) =>
@@ -145,7 +145,15 @@ export function clusterIn(files: ComposeFiles): Cluster {
   if (given['x-tabletproof'] === undefined) throw withoutBlock(files);
   const checked = checkBlock(given);
   if ('flaws' in checked) throw errorOf(files, checked.flaws);
-  const block = checked.value;
+  return clusterWith(files, checked.value);
+}
+
+/**
+ * The cluster of these files by a block that was checked.
+ * @throws DataError if the files ask for something unsafe.
+ */
+export function clusterWith(files: ComposeFiles, block: Block): Cluster {
+  const given = files.project;
   const { skip = [], leader } = block;
   const protocol = protocolNamed(block.client);
   const started = Object.entries(given.services).filter(
@@ -158,7 +166,8 @@ export function clusterIn(files: ComposeFiles): Cluster {
   const nodes = block.nodes.flatMap((node) => containersOf(given, node));
   const usualPort = typeof block.port === 'number' ? block.port : protocol.port;
   const entry = endpointsAt(given, [block.entry ?? []].flat(), () => usualPort);
-  const speakers = block.ownCopies === false || protocol.port === 0 ? [] : nodes;
+  const isBehindEntry = block.ownCopies === false || (block.sharded === true && entry.length > 0);
+  const speakers = isBehindEntry || protocol.port === 0 ? [] : nodes;
   const leaderFirst = [...nodes.filter((node) => node === leader), ...nodes, ...entry.map(({ service }) => service)];
   const { from, login } = findLogin(block, project, leaderFirst);
   noteBlockSecrets(block, login);

@@ -50,7 +50,9 @@ function startsServer(view: View, starts: RegExp | undefined): boolean | undefin
 function protocolOf(view: View): Protocol | undefined {
   if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
   const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
-  const [protocol] = labels.flatMap((label) => protocols.filter(({ recognition }) => recognition.servers.test(label)));
+  const [protocol] = labels.flatMap((label) =>
+    protocols.filter(({ recognition }) => recognition.servers.test(label) && recognition.isOwn?.(view) !== false),
+  );
   if (protocol === undefined) return undefined;
   const { recognition } = protocol;
   if (recognition.isAuxiliary?.(view) || recognition.isVoter?.(view) || view.isLabelled(DASHBOARD)) return undefined;
@@ -68,7 +70,18 @@ function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Gues
     : {};
 }
 
-function quorumGuess({ leadership }: Protocol, count: number, own: Guesses): Guesses {
+/** Several pools of MinIO, each a range of servers, share the objects between them. */
+const hasPools = ({ words }: View): boolean =>
+  words.filter((word) => /^https?:.*\{\d+\.\.\.\d+\}/.test(word)).length > 1;
+
+function quorumGuess(
+  { leadership, isSharded }: Protocol,
+  nodes: readonly View[],
+  count: number,
+  own: Guesses,
+): Guesses {
+  if (isSharded) return {};
+  if (nodes.some(hasPools)) return { sharded: [true, 'each pool holds a part of the objects'] };
   return leadership === 'primary' && own.leader?.[0] !== 'any'
     ? { quorum: [1, 'nodes that hold an acknowledged write; raise it if replication is synchronous'] }
     : { quorum: [Math.floor(count / 2) + 1, 'nodes that hold an acknowledged write; this is a majority'] };
@@ -150,7 +163,7 @@ function blockFor(project: Project, protocol: Protocol, nodes: readonly View[], 
       nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
       ...(isLocated ? {} : leaderGuess(protocol, nodes, own)),
       ...own,
-      ...quorumGuess(protocol, containers.length, own),
+      ...quorumGuess(protocol, nodes, containers.length, own),
       ...(proxy !== undefined && { entry: [proxy, 'it looks like the proxy that the application uses'] }),
       ...sidesGuess(containers, containersOfAll(project, voters)),
       ...dataGuess(project, protocol, nodes),

@@ -80,7 +80,13 @@ async function mergedByCompose(paths: readonly string[]): Promise<ComposeOutput>
 export async function readComposeFiles(target: string): Promise<ComposeFiles> {
   const [first = '', ...others] = namedFiles(target);
   const override = overrideOf([first, ...others]);
-  const paths = [first, ...(override === undefined ? [] : [override]), ...others];
+  const files = await readMerged([first, ...(override === undefined ? [] : [override]), ...others]);
+  return override === undefined ? files : { ...files, notes: [`${override} was merged in.`, ...files.notes] };
+}
+
+/** The same for exactly these files. */
+export async function readMerged(paths: readonly string[]): Promise<ComposeFiles> {
+  const [first = ''] = paths;
   const { output, warnings } = await mergedByCompose(paths);
   // Compose doubles each dollar sign, so that its output can be read again.
   const checked = checkProject(jsonIn(output.replaceAll('$$', '$')));
@@ -89,13 +95,12 @@ export async function readComposeFiles(target: string): Promise<ComposeFiles> {
     throw new DataError(first, { pointer: '', found, expected: 'services, and Compose 2.24 or newer' });
   }
   noteSecretsOf(checked.value);
-  const notes = [...(override === undefined ? [] : [`${override} was merged in.`]), ...unsetVariables(warnings)];
-  return { paths, folder: dirname(resolve(first)), project: checked.value, notes };
+  return { paths, folder: dirname(resolve(first)), project: checked.value, notes: unsetVariables(warnings) };
 }
 
-/** Whether the text of a file has something at this pointer, or at least at its first two steps. */
+/** Whether the text of a file has something at this pointer, or at least at its first two steps, or at its procedure. */
 function mentions(value: unknown, pointer: string): boolean {
-  const steps = pointer.split('/').slice(1, 3);
+  const steps = pointer.split('/').slice(1, pointer.startsWith('/x-tabletproof/procedures/') ? 4 : 3);
   const child = (parent: unknown, step: string) =>
     typeof parent === 'object' && parent !== null ? Reflect.get(parent, step) : undefined;
   return steps.reduce(child, value) !== undefined;
@@ -114,6 +119,12 @@ function errorAt(paths: readonly string[], flaw: Flaw): DataError {
 /** These flaws at their lines, as warnings. Those that no file has a line for are put at the top. */
 export function placed({ paths }: ComposeFiles, flaws: readonly Flaw[]): readonly PlacedFlaw[] {
   return flaws.map((flaw) => ({ line: 1, column: 1, ...errorAt(paths, flaw).flaw }));
+}
+
+/** Where the files have what a pointer means, as `FILE:LINE`. */
+export function placeOf({ paths }: ComposeFiles, pointer: string): string {
+  const { path, flaw } = errorAt(paths, { pointer, found: '', expected: '' });
+  return [path, ...('line' in flaw ? [flaw.line] : [])].join(':');
 }
 
 /** One error with all of these flaws, each at its line in the last file that has it. */

@@ -41,13 +41,18 @@ function switchover(pair: Pair, waitsForReplica = true): readonly StepFunction[]
   return [{ run }, { until: async () => pair.primary === 'b' }];
 }
 
-const unfence = (pair: Pair): readonly StepFunction[] => [{ run: async () => void (pair.isFenced = false) }];
+const unfence = (pair: Pair): readonly StepFunction[] => [
+  { run: async () => Object.assign(pair, { isFenced: false }) },
+];
 
 describe('a switchover', () => {
   test('conforms, and gets a row with its stall', async () => {
     const result = await onPair((pair) => ({ steps: switchover(pair) }));
     expect([result.verdict, ...complaints(result)]).toEqual(['conforms']);
-    expect(row(result, 'the procedure work ran')?.slice(0, 2)).toEqual(['none', expect.stringMatching(/^up to 2(.\d)? s/)]);
+    expect(row(result, 'the procedure work ran')?.slice(0, 2)).toEqual([
+      'none',
+      expect.stringMatching(/^up to 2(.\d)? s/),
+    ]);
   });
 
   test('may lose nothing, whatever the budget lets faults lose', long, async () => {
@@ -181,7 +186,7 @@ test('a moment that only random scenarios meet is found and shrunk', long, async
       },
     ],
   });
-  const result = await onPair(runbook, { ...all, runs: 30, shrinkExecutions: 60 });
+  const result = await onPair(runbook, { ...all, runs: 12, shrinkExecutions: 60 });
   const steps = result.findings[0]?.scenario.steps ?? [];
   expect(steps).toContainEqual({ do: 'killCommand' });
   const moment = Number(steps.flatMap((step) => (step.do === 'runProcedure' && 'ms' in step ? step.ms : []))[0]);

@@ -81,8 +81,9 @@ export class Rehearsal {
     if (this.#progress.isInterrupted) await this.#recover();
     await this.#advanceTo(this.procedure.steps.length);
     if (this.#progress.isOver) return;
-    this.#tell('finished', `${this.name} ran to its end`);
     await this.#states.hold();
+    if (!this.#progress.isInterrupted) await this.#noteNewLeader();
+    this.#tell('finished', `${this.name} ran to its end`);
     await this.#awaitMoves();
   }
 
@@ -183,6 +184,12 @@ export class Rehearsal {
     const advice = this.procedure.recover?.length ? 'in spite of its recovery' : 'and lists nothing under recover';
     this.#tell('no service', `the store refuses writes for ${seconds(run.settleMs)}; ${when}, ${advice}`);
     throw new Stopped(`${when}, and the store refuses writes`);
+  }
+
+  async #noteNewLeader(): Promise<void> {
+    const { nodes, roles, liveness } = this.cluster;
+    const [former, leader] = [nodes.membership.leader, await roles.leader(4 * liveness.patienceMs)];
+    if (leader !== undefined && leader !== former) this.#tell('effect', `${leader} leads in the place of ${former}`);
   }
 
   async #awaitMoves(): Promise<void> {

@@ -1,0 +1,3 @@
+services:
+  minio:
+    command: server /new{1...4}

@@ -1,0 +1,2 @@
+services:
+  etcd3: { scale: 0 }

@@ -1,0 +1,29 @@
+# A rolling upgrade of etcd, from the release FROM to the release TO.
+x-etcd: &etcd
+  image: quay.io/coreos/etcd:${FROM:-v3.5.21}
+  volumes: [/etcd-data]
+  environment:
+    ETCD_DATA_DIR: /etcd-data
+    ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
+    ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
+    ETCD_INITIAL_CLUSTER: etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380
+
+services:
+  etcd1:
+    <<: *etcd
+    command: etcd --name etcd1 --initial-advertise-peer-urls http://etcd1:2380 --advertise-client-urls http://etcd1:2379
+  etcd2:
+    <<: *etcd
+    command: etcd --name etcd2 --initial-advertise-peer-urls http://etcd2:2380 --advertise-client-urls http://etcd2:2379
+  etcd3:
+    <<: *etcd
+    command: etcd --name etcd3 --initial-advertise-peer-urls http://etcd3:2380 --advertise-client-urls http://etcd3:2379
+
+x-tabletproof:
+  client: etcd
+  nodes: [etcd1, etcd2, etcd3]
+  quorum: 2
+  procedures:
+    upgrade:
+      steps:
+        - apply: next-release.yaml
