@@ -90,6 +90,13 @@ test('help and version are no errors', async () => {
   }
 });
 
+test('the help of certify is grouped by its readers', async () => {
+  const { out } = await tabletproof(['certify', '--help']);
+  expect(out).toMatch(
+    /^For every target:$.*--target.*^If you implement.*--profile.*^If you run a store.*--nemesis.*^If you work on StarRocks.*--tune/ms,
+  );
+});
+
 test('mutants tells who caught what, as a table and as JSON', { tags: 'long' }, async () => {
   const { code, out } = await tabletproof([
     'mutants',

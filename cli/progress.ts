@@ -119,6 +119,13 @@ export class SearchProgress implements ProgressLine, Terminal {
     this.#terminal.write(`${inert([text, ...details].map((line) => plain(line)).join('\n  '))}\n`);
   }
 
+  /** Writes a heading, and below it a text that keeps its layout. */
+  sayAbove(heading: string, block: string): void {
+    if (this.#hasEnded) return;
+    this.clear();
+    this.#terminal.write(`${inert(`${plain(heading)}\n\n${block}`)}\n\n`);
+  }
+
   /** For targets that print while they start. What two builds both say is written once. */
   write(text: string): void {
     this.say(text);

@@ -131,6 +131,7 @@ async function search(given: Search, session: Session, context: Context): Promis
     isBrief: given.isBrief,
     afterViolationMs: given.afterViolationMs,
     onCase: follower.begin,
+    onMeasured: follower.measured,
     onProgress: (soFar, phase) => {
       latest = soFar;
       if (!session.signal.aborted) follower.update(soFar, phase);

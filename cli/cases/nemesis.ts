@@ -12,7 +12,7 @@ function nemesisValue(text: string, earlier: readonly string[] = []): readonly s
 
 /** Adds `--nemesis`, for the kinds of target that list it in their `options`, and those with faults of disks. It must follow `--config`, which may name the target. */
 export function withNemesis(command: Command): Command {
-  const text = 'further faults for system:, backend:, cluster: and frontend:, such as power,disk-full, or all or none';
+  const text = 'the faults to inject beside crashes and freezes, such as power,disk-full, or all or none';
   return command.option('--nemesis <faults>', text, nemesisValue).hook('preAction', async () => {
     if (command.getOptionValueSource('nemesis') !== 'cli') return;
     const target: string = command.getOptionValue('target') ?? '';

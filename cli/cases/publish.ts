@@ -25,6 +25,8 @@ const phaseWords = {
   confirm: 'confirming',
   replay: 'replaying on a fresh system',
 };
+/** A quicker run shows its table only at its end. */
+const SLOW_SECONDS = 20;
 const verdictColors = { conforms: 'green', violates: 'red', unknown: 'yellow' } as const;
 
 /** Shows progress, names each violation at once, and saves the report when a finding changes, so that a kill loses none. */
@@ -46,13 +48,21 @@ export function followSearch(
       scenario = `${number}${total < UNLIMITED_RUNS ? `/${total}` : ''}: ${name}`;
       progress.show(`${scenario}, ${counted(named.size, 'finding')}`);
     },
+    /** The rest of a slow run takes many minutes more. */
+    measured: (soFar: CaseResult): void => {
+      save.call(soFar);
+      if (progress.seconds < SLOW_SECONDS) return;
+      const heading = 'the table is full; the run goes on to a verdict, and Ctrl-C ends it with a report';
+      for (const table of incidentTables(caseReport(kind, recorded(soFar), { out, complete: false })))
+        progress.sayAbove(heading, alignedTable(...table));
+    },
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
       if (saved === undefined || state.some((each, nth) => each !== saved?.[nth])) save.call(soFar);
       saved = state;
       for (const { status, failure } of soFar.findings) {
         const key = findingKey(failure);
-        if (status === 'untried') progress.say(`running a case again, to decide whether this counts: ${key}`);
+        if (status === 'untried') progress.say(`a case will run again, to decide whether this counts: ${key}`);
         if (status !== 'violation' || named.has(key)) continue;
         named.add(key);
         progress.say(`found after ${progress.seconds} s: ${failure.kind} (${failure.property})`);

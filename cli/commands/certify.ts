@@ -57,6 +57,7 @@ import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts'
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 import type { OtherFrontends } from '../threads/otherFrontends.ts';
 import { timeBudget } from '../timeBudget.ts';
+import { withGroupedHelp } from './certifyHelp.ts';
 
 type CertifyOptions = ReportingOptions &
   TargetOptions &
@@ -68,22 +69,9 @@ type CertifyOptions = ReportingOptions &
   Pick<TargetChoices, 'nemesis'> &
   Pick<TargetWishes, 'diskFaults'> & { readonly list?: true };
 
-const otherDefaults = `
-Some targets have other defaults:
-  system:    --runs 5 and --length 10 (sharded: 2 and 6, backups: 3 and 6),
-             --shrink 30, --time 15m
-  backend:   --runs unlimited, --time 5m
-  cluster:   --runs unlimited, --time 570s
-  frontend:  a fixed list of scenarios, unless --runs or --seed is given;
-             --shrink 5000; --jobs 2 if the machine allows
-  module:, stdio:, mysql:  --jobs 1
---runs lifts a default time limit. On a running StarRocks, --time without --runs
-searches for all of that time.`;
-
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
-  command.addHelpText('after', otherDefaults);
-  withCertifyOptions(command).action(async (options: CertifyOptions) => {
+  withGroupedHelp(withCertifyOptions(command)).action(async (options: CertifyOptions) => {
     const entry = caseTargetFor(options.target);
     if (entry !== undefined) {
       const { certifyCases } = await import('../cases/certify.ts');

@@ -26,6 +26,8 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** Whether cases are left without which there is no verdict. Neither the time nor `bail` keeps them from running. */
   readonly hasRequiredCases?: () => boolean;
+  /** Whether cases are left that the user waits for. They get all time up to `endMs`, whatever has been found. */
+  readonly isMeasuring?: () => boolean;
 }
 
 /** The time that the later phases need. It grows with what is found, so it is asked for anew each time. */
@@ -58,8 +60,8 @@ export class Budget {
 
   /** When everything must be over. */
   get endMs(): EndMs {
-    const { signal, endMs, afterViolationMs = never } = this.#limits;
-    return signal?.aborted ? 0 : Math.min(endMs, this.#violatedAtMs + afterViolationMs);
+    const { signal, endMs, afterViolationMs = never, isMeasuring } = this.#limits;
+    return signal?.aborted ? 0 : Math.min(endMs, isMeasuring?.() ? never : this.#violatedAtMs + afterViolationMs);
   }
 
   /** When repeating and shrinking must end. */
@@ -75,6 +77,7 @@ export class Budget {
   /** When new cases must end. */
   get searchEndMs(): EndMs {
     if (this.#limits.hasRequiredCases?.()) return never;
+    if (this.#limits.isMeasuring?.()) return this.endMs;
     return this.hasBailed ? 0 : this.plannedSearchEndMs;
   }
 

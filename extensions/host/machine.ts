@@ -106,6 +106,7 @@ export class Machine implements Host {
     const period = { fromMs: Date.now() + 1, toMs: Number.POSITIVE_INFINITY };
     // Commands beside a running server are clients, of which there may be thousands.
     if (isServer || !isRunning(member.server)) member.periods.push(period);
+    if (isServer) this.network?.release(name);
     const child = spawn({
       group: isServer ? this.network?.groupOf(name) : undefined,
       wrapper: this.wrapperFor?.(name, program),

@@ -1,5 +1,6 @@
 import type { Budget } from '../budget.ts';
 import type { Shard } from '../jobs.ts';
+import type { Measurements } from './measurements.ts';
 import type { CaseResult } from './result.ts';
 import type { Purpose } from './summary.ts';
 import type { CaseFailure, CaseTarget } from './target.ts';
@@ -39,6 +40,8 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly skipsGoals?: boolean;
   /** Called as a case begins. */
   readonly onCase?: ((place: CasePlace) => void) | undefined;
+  /** Called once the cases that measure something have all run. */
+  readonly onMeasured?: ((soFar: CaseResult<Case, F>) => void) | undefined;
   /** Called whenever the result has changed, so that a process that is killed has not lost it. */
   readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: Purpose) => void) | undefined;
 }
@@ -49,4 +52,5 @@ export interface CaseContext<Case, Run, F extends CaseFailure> {
   readonly options: CaseOptions<Case, Run, F>;
   readonly budget: Budget;
   readonly result: CaseResult<Case, F>;
+  readonly measurements: Measurements<Case>;
 }

@@ -44,7 +44,8 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     const tried = new Set<F>();
     const isWaiting = ({ failure }: Finding<Case, F>) =>
       !tried.has(failure) && !this.#deciding.has(findingKey(failure));
-    while (!this.#context.budget.hasBailed) {
+    const { budget, measurements } = this.#context;
+    while (!budget.hasBailed && measurements.waiting === 0) {
       const finding = this.#oracle.withStatus('untried').find(isWaiting);
       if (finding === undefined) return;
       const key = findingKey(finding.failure);

@@ -31,7 +31,7 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 }
 
 /** What became of a goal. It was reached unless it has an obstacle. */
-export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra' | 'outlastsFailure'> {
+export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra' | 'measureRank'> {
   /** That of its first case. Released shards lack it. */
   readonly name?: string | undefined;
   readonly evidence?: Evidence;
@@ -41,7 +41,7 @@ export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | '
 
 /** A goal without its cases, as results keep it. */
 export function goalResult(given: Goal<unknown>): CaseGoalResult {
-  const { cases, family: _family, isExtra: _isExtra, outlastsFailure: _outlasts, ...goal } = given;
+  const { cases, family: _family, isExtra: _isExtra, measureRank: _rank, ...goal } = given;
   return { ...goal, name: cases[0]?.name };
 }
 

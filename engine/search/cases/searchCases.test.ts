@@ -316,3 +316,31 @@ describe('where each run takes ten seconds', () => {
     });
   });
 });
+
+describe('goals that measure something', () => {
+  const goal = (name: string, scenario: number[], measureRank?: number) => ({
+    ...{ situation: 'zero was stored', decides: ['P-1'], cases: [{ name, scenario }] },
+    ...(measureRank !== undefined && { measureRank }),
+  });
+  const goals = [goal('other', [0, 1]), goal('second', [0, 2], 2), goal('first', [0, 50], 1)];
+
+  async function order(bail: boolean): Promise<readonly string[]> {
+    const seen: string[] = [];
+    const fails = (numbers: number[], { purpose }: RunOptions): boolean => {
+      seen.push(`${purpose} ${numbers[1]}`);
+      return hasLarge(numbers);
+    };
+    const onMeasured = () => void seen.push('measured');
+    const target = { ...failingIf(fails, { mustRecur: true }), goals };
+    await searched(target, { runs: 0, shrinkExecutions: 0, bail, onMeasured });
+    return seen;
+  }
+
+  test('run first, and before any finding is confirmed', async () => {
+    expect(await order(false)).toEqual(['search 50', 'search 2', 'confirm 50', 'measured', 'search 1']);
+  });
+
+  test('keep their places with bail', async () => {
+    expect(await order(true)).toEqual(['search 1', 'search 2', 'search 50', 'confirm 50']);
+  });
+});

@@ -51,7 +51,7 @@ export interface Cost<Proof = Evidence> {
   /** The head of its column. */
   readonly column: string;
   readonly text: string;
-  /** Of several costs in one cell the greatest is shown. 0 is no harm, and -1 says that it was not measured. */
+  /** Of several costs in one cell the greatest is shown. 0 is no harm, and less says that it was not measured. */
   readonly harm: number;
   /** The events that show it. */
   readonly evidence: Proof;

@@ -57,8 +57,11 @@ export interface Goal<Case> {
   readonly isOptional?: boolean;
   /** It is optional, and runs only if there is time. The report lists it as not tried otherwise, and the verdict does not wait for it. */
   readonly isExtra?: boolean;
-  /** Its cases measure something, so they run even if one of its properties has failed. */
-  readonly outlastsFailure?: boolean;
+  /**
+   * Its first case measures something that the user waits for. Such cases run before all others, the lowest rank first,
+   * and no finding is run again until all have begun. `bail` turns that off.
+   */
+  readonly measureRank?: number;
   /** Goals of one family have alike alternatives. The alternative that has worked for one is tried first for the others. */
   readonly family?: string;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */

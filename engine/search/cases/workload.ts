@@ -101,6 +101,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #beganMs = performance.now();
   /** The runs of each case, by its name. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
+  /** The groups of goals that a lane has taken up. */
+  readonly #taken = new Set<readonly Goal<Case>[]>();
   /** For each family of goals, the place of the alternative that has last shown its situation. */
   readonly #proven = new Map<string | undefined, number>();
 
@@ -111,23 +113,30 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   }
 
   parts(): readonly Trials<Case>[] {
-    const { target, options } = this.#context;
+    const { target, options, measurements } = this.#context;
     const goals = options.skipsGoals ? [] : (target.goals ?? []);
-    const groups = new Set(sharingCases(goals.filter(({ obstacle }) => obstacle === undefined)));
+    const groups = sharingCases(goals.filter(({ obstacle }) => obstacle === undefined));
     return [
       ...(options.stored ?? []).map((scenario, nth) => this.#repeat(`stored case ${nth + 1}`, scenario)),
-      ...[...groups].map(() => this.#pursueNext(groups, goals)),
+      ...Array.from({ length: measurements.waiting }, () => this.#measureNext(groups, goals)),
+      ...groups.map((group) => this.#pursueAll(group, goals)),
     ];
   }
 
-  /** Once there is a violation, the verdict is settled and little time may be left. Cases that measure something then go first. */
-  *#pursueNext(waiting: Set<readonly Goal<Case>[]>, all: readonly Goal<Case>[]): Trials<Case> {
-    const isSettled = this.#context.result.findings.some(({ status }) => status === 'violation');
-    const groups = [...waiting];
-    const next = groups.find((group) => isSettled && group.some(({ outlastsFailure }) => outlastsFailure)) ?? groups[0];
-    if (next === undefined) return;
-    waiting.delete(next);
-    yield* this.#pursueAll(next, all);
+  /** A group that needs further runs is left for its usual turn while other measurements wait. */
+  *#measureNext(groups: readonly (readonly Goal<Case>[])[], all: readonly Goal<Case>[]): Trials<Case> {
+    const { measurements, options, budget, result } = this.#context;
+    const goal = measurements.begin();
+    const [group, first] = [groups.find((each) => each.some((one) => one === goal)), goal?.cases[0]];
+    if (group === undefined || first === undefined) return measurements.end();
+    this.#taken.add(group);
+    const checked = yield* this.#run(this.#placeOf(first.name, first.name), first.scenario, 0);
+    const wasCutShort = budget.isSearchOver;
+    measurements.end();
+    if (measurements.isComplete && !wasCutShort) options.onMeasured?.(result);
+    this.#taken.delete(group);
+    const isDone = checked !== undefined && group.every((each) => reachedGoal(each, checked));
+    if (isDone || measurements.waiting === 0) yield* this.#pursueAll(group, all);
   }
 
   *#repeat(name: string, scenario: Case): Trials<Case> {
@@ -137,6 +146,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
 
   *#pursueAll(group: readonly Goal<Case>[], all: readonly Goal<Case>[]): Trials<Case> {
     const { budget, result } = this.#context;
+    if (this.#taken.has(group)) return;
+    this.#taken.add(group);
     for (const goal of group) {
       if (goal.isExtra && !this.#hasTimeForExtra()) continue;
       const outcome = yield* this.#pursue(goal);
@@ -180,8 +191,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
    * Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed.
    * That does not hold where the target tells causes apart, since those cases may show another cause.
    */
-  #reasonToSkip({ decides, isOptional, situation, outlastsFailure }: Goal<Case>): string | undefined {
-    if (outlastsFailure) return undefined;
+  #reasonToSkip({ decides, isOptional, situation, cases }: Goal<Case>): string | undefined {
+    if (cases.every(({ name }) => this.#runs.has(name))) return undefined;
     const { findings, goals } = this.#context.result;
     const violated = findings.flatMap(({ status, failure }) =>
       status === 'violation' && !failure.cause ? failure.property : [],

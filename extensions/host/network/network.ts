@@ -11,6 +11,8 @@ const TABLE = 'inet tabletproof';
 const APPLY = 'printf "%s\\n" "$@" | nft -f -';
 const CALLER = 0x10000;
 
+type Link = readonly [from: string, to: string];
+
 /** A connection may reuse the ports of an unanswered one, so its first packet clears the mark. */
 const emptyTable = [
   `add table ${TABLE}`,
@@ -18,6 +20,7 @@ const emptyTable = [
   `add table ${TABLE}`,
   `add chain ${TABLE} marks { type filter hook output priority 0; }`,
   `add chain ${TABLE} cuts { type filter hook input priority 0; }`,
+  `add chain ${TABLE} kept { type filter hook input priority 1; }`,
   `add rule ${TABLE} marks tcp flags == syn ct mark set 0`,
 ];
 
@@ -39,12 +42,12 @@ function marking(number: number): readonly string[] {
   ];
 }
 
-function dropping(from: number, to: number, udpPorts: readonly number[]): readonly string[] {
+function dropping(from: number, to: number, udpPorts: readonly number[], chain = 'cuts'): readonly string[] {
   return [
     `ct direction original ct mark ${from * CALLER + to}`,
     `ct direction reply ct mark ${to * CALLER + from}`,
     ...udpPorts.map((port) => `meta mark ${from} udp dport ${port}`),
-  ].map((match) => `add rule ${TABLE} cuts ${match} counter drop`);
+  ].map((match) => `add rule ${TABLE} ${chain} ${match} counter drop`);
 }
 
 /** A server that never answers a datagram leaves no mark, so its ports are looked up. */
@@ -67,6 +70,12 @@ function udpPortsOf(processes: readonly number[]): readonly number[] {
 /** The links between the servers in this namespace. A new one replaces the last. */
 export class Network {
   readonly #numbers = new Map<string, number>();
+  #cut: readonly Link[] = [];
+  /**
+   * The healed links from servers that are down. The kernel still sends what a killed server has left in its sockets,
+   * and would so hand the others writes that a lost machine takes with it.
+   */
+  #kept: readonly Link[] = [];
 
   /** What to install or allow for partitions, if anything. */
   static obstacle(): Promise<string | undefined> {
@@ -85,7 +94,7 @@ export class Network {
   }
 
   /** Drops the packets in exactly these directions. An empty list gives the proof of the cut that it ends. */
-  async cut(links: readonly (readonly [from: string, to: string])[]): Promise<string | undefined> {
+  async cut(links: readonly Link[]): Promise<string | undefined> {
     const ports = new Map(
       [...new Set(links.flat())].map((server) => [server, udpPortsOf(this.#markedProcesses(server))]),
     );
@@ -93,9 +102,23 @@ export class Network {
       dropping(this.#numberOf(from), this.#numberOf(to), ports.get(to) ?? []),
     );
     const script = links.length === 0 ? `nft list chain ${TABLE} cuts; ${APPLY}` : APPLY;
-    const listing = await administer(script, `flush chain ${TABLE} cuts`, ...rules);
+    this.#kept = [...this.#kept, ...this.#cut.filter(([from]) => this.processesOf(from).length === 0)];
+    this.#cut = links;
+    const listing = await administer(script, `flush chain ${TABLE} cuts`, ...rules, ...this.#keptRules());
     const dropped = [...listing.matchAll(/packets (\d+)/g)].reduce((sum, [, count]) => sum + Number(count), 0);
     return dropped === 0 ? undefined : `the firewall dropped ${counted(dropped, 'packet')}`;
+  }
+
+  /** Must be called before a server is started again. */
+  release(server: string): void {
+    if (!this.#kept.some(([from]) => from === server)) return;
+    this.#kept = this.#kept.filter(([from]) => from !== server);
+    administerSync(APPLY, ...this.#keptRules());
+  }
+
+  #keptRules(): readonly string[] {
+    const rules = this.#kept.flatMap(([from, to]) => dropping(this.#numberOf(from), this.#numberOf(to), [], 'kept'));
+    return [`flush chain ${TABLE} kept`, ...rules];
   }
 
   /** A server that escaped the cut would be accused of acknowledging writes without a quorum. */

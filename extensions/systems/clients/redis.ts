@@ -18,6 +18,7 @@ import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { ServiceView } from './recognition.ts';
 import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
+import { awaitDiscovery } from './sentinelDiscovery.ts';
 
 const library = optionalLibrary('ioredis', async () => await import('ioredis'));
 
@@ -110,10 +111,11 @@ async function monitoredBy(
 
 /** Sentinel's protocol for clients: ask a Sentinel for the primary, and then verify its role. */
 function leaderBySentinels(options: RedisOptions, client: Pick<RedisClient, 'command' | 'leads'>): FindLeader {
-  return leaderFinder(options.sentinels ?? [], async (sentinel) => {
-    const node = await monitoredBy(options, client, sentinel);
-    return (await client.leads(node)) ? node : undefined;
-  });
+  // A frozen primary never confirms its role, which must not keep the Sentinels from being asked for its successor.
+  const ifLeading = new Map(options.nodes.map((node) => [node, selfDeclaredLeader([node], client.leads)]));
+  return leaderFinder(options.sentinels ?? [], async (sentinel) =>
+    ifLeading.get(await monitoredBy(options, client, sentinel))?.(),
+  );
 }
 
 function versionIn(info: string): string {
@@ -170,7 +172,9 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
         if (sentinels.length > 0) await firstOf(sentinels, (sentinel) => monitoredBy(options, { command }, sentinel));
         return routes.read((server) => command(server, 'INFO', 'server'));
       }, waitMs);
-      return { ...operationsOn(options, routes, forWrites, forReads), serverVersion: versionIn(String(info)) };
+      const serverVersion = versionIn(String(info));
+      await awaitDiscovery(sentinels, nodes.length - 1, (sentinel) => command(sentinel, 'SENTINEL', 'MASTERS'));
+      return { ...operationsOn(options, routes, forWrites, forReads), serverVersion };
     },
     leads,
     command,

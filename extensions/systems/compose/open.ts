@@ -26,8 +26,8 @@ import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts'
 import { type Blueprint, type Materials, Stack } from './stack.ts';
 import { expectJoined, patiently, runSetup } from './startup.ts';
 
-/** A run mostly waits, so small clusters run side by side. */
-const SMALL_CLUSTER = { services: 5, jobs: 3 };
+/** A run mostly waits, so copies of a cluster run side by side: at most so many, with so many services in all. */
+const SIDE_BY_SIDE = { copies: 3, services: 20 };
 /** How long one attempt to create the tables may be repeated by the client itself. */
 const PREPARE_MS = 1000;
 
@@ -62,10 +62,12 @@ async function blueprintOf(target: string): Promise<Blueprint> {
 function declarationsOf(cluster: Cluster) {
   const { block, nodes, project } = cluster;
   const { writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
-  const isSmall = Object.keys(project.services).length <= SMALL_CLUSTER.services && fixedNetworks(cluster).length === 0;
+  const fitting = Math.floor(SIDE_BY_SIDE.services / Object.keys(project.services).length);
+  const jobs = fixedNetworks(cluster).length > 0 ? 1 : Math.max(1, Math.min(fitting, SIDE_BY_SIDE.copies));
   return {
     nodes,
-    jobs: block.jobs ?? (isSmall ? SMALL_CLUSTER.jobs : 1),
+    isFromFile: true,
+    jobs: block.jobs ?? jobs,
     notPromised: {
       ...(!isSharded(block) && { 'CL-1': 'a compose file does not say how full copies are counted' }),
       ...block.notPromised,

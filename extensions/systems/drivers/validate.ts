@@ -17,6 +17,7 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   unavailable: 'object?',
   notes: 'texts?',
   serverVersion: 'string?',
+  isFromFile: 'boolean?',
   jobs: 'count?',
   close: 'function',
 };

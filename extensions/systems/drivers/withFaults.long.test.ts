@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { unlessGone } from '../../host/processes/processTree.ts';
 import { Scope } from '../../host/processes/scope.ts';
@@ -74,6 +75,22 @@ describe.runIf(hasNetwork)('in namespaces', () => {
     expect(await call('ask', 'a', 'dial/60000', 'b')).toBe('true');
     await call('ask', 'a', 'regroup');
     await expect(call('cutLinks', [['a', 'b']])).rejects.toThrow('a has changed its group id');
+  });
+
+  test('what a killed server has left in its sockets stays cut off until it is started', async () => {
+    const { call } = await opened('withHelper', 'partition');
+    await call('ask', 'b', 'listen/7100');
+    await call('ask', 'a', 'connect/7100');
+    await call('cutLinks', [['a', 'b']]);
+    await call('ask', 'a', 'tell/last');
+    await call('stop', 'a');
+    await call('cutLinks', []);
+    expect(await call('ask', 'a-helper', 'dial/60000', 'b')).toBe('true');
+    // By now TCP would have sent it again.
+    await setTimeout(2000);
+    expect(await call('ask', 'b', 'heard')).toBe('');
+    await call('start', 'a');
+    expect(await call('ask', 'a', 'dial/60000', 'b')).toBe('true');
   });
 
   test('systems share no ports, and pass on their size, errors, secrets and exits', async () => {

@@ -107,7 +107,7 @@ export class Run {
   isReusable = true;
   #isClosed = false;
   readonly #beganMs = performance.now();
-  readonly #over = new AbortController();
+  #over = new AbortController();
   readonly #problems = new Map<string, string>();
 
   constructor(
@@ -183,6 +183,13 @@ export class Run {
   /** Ends all waits, now and later, with this error. */
   stop(error: unknown = new Stopped('the scenario was cut short')): void {
     this.#over.abort(error);
+  }
+
+  /** Lets the history go on after a scenario that has failed. */
+  resume(): void {
+    this.#over = new AbortController();
+    setMaxListeners(0, this.#over.signal);
+    this.isReusable = true;
   }
 
   /** Whether the scenario will fail, so that only the final healing is left to do. */
@@ -268,13 +275,14 @@ export class Run {
 
   /**
    * Polls for something that the system promises, and records the wait. After the deadline it records `WHAT overdue`
-   * and goes on for `extraMs`, so that checkers can tell what is late from what is gone. Says whether it came at all.
+   * and goes on for `overtimeMs`, so that checkers can tell what is late from what is gone. Says whether it came at all.
    */
-  async waitFor(what: string, holds: Work<boolean>, ms = this.settleMs, extraMs = 0): Promise<boolean> {
+  async waitFor(what: string, holds: Work<boolean>, ms = this.settleMs, overtimeMs = () => 0): Promise<boolean> {
     const [since, beganMs] = [this.line, performance.now()];
     const isLate = !(await this.until(holds, ms));
     const waited = () => ({ type: 'waited', since, ms: Math.round(performance.now() - beganMs), isLate }) as const;
-    if (isLate && extraMs > 0) this.record({ ...waited(), for: `${what} overdue` });
+    const extraMs = isLate ? overtimeMs() : 0;
+    if (extraMs > 0) this.record({ ...waited(), for: `${what} overdue` });
     const hasCome = !isLate || (extraMs > 0 && (await this.until(holds, extraMs)));
     this.record({ ...waited(), for: what });
     return hasCome;

@@ -11,6 +11,7 @@ import { validated } from '../drivers/validate.ts';
 import { aliasesFor, withAliases, withoutMethods } from '../drivers/wrappers.ts';
 import type { Observations } from '../history/checking.ts';
 import { DriverError, problemOf, type Recorder, Run, Stopped, within } from '../history/run.ts';
+import { inOwnersWords } from '../scenarios/advice.ts';
 import type { Step } from '../scenarios/check.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import type { AnyKind, Session, SystemScenario } from '../scenarios/kind.ts';
@@ -20,6 +21,8 @@ import { logTails, startupHints } from './logs.ts';
 const OPEN_MS = 300_000;
 const CLOSE_MS = 8000;
 const POLL_MS = 50;
+/** A new system gives the cleaner history, so one that starts faster than this is replaced after any failure. */
+const SLOW_START_MS = 5000;
 
 /** What one scenario has shown. */
 export interface Played extends Observations {
@@ -33,7 +36,7 @@ export interface Played extends Observations {
   readonly logs?: readonly ProgramLog[];
 }
 
-/** How scenarios are played. The first scenario on a system sets all but `isOver` for the others. */
+/** How scenarios are played. The first scenario on a system sets all but the last two for the others. */
 export interface PlayOptions {
   /** The ids of the properties that were selected and are promised. */
   readonly checked: readonly string[];
@@ -41,6 +44,8 @@ export interface PlayOptions {
   readonly out?: Recorder['out'];
   /** The factor on the driver's `settleMs`. */
   readonly slack: number;
+  /** Whether a system that is slow to start may play further scenarios after it has lost writes. */
+  readonly outlastsLoss?: boolean;
   isOver(): boolean;
 }
 
@@ -147,7 +152,8 @@ export class Instance {
       if (error === undefined || error instanceof Stopped) return { ...played, obstacle: problem };
       throw error;
     }
-    this.#isHealthy = false;
+    const mayGoOn = options.outlastsLoss && this.startMs > SLOW_START_MS && this.#closing === undefined;
+    this.#isHealthy = Boolean(mayGoOn && session.goOnAfter?.(seen.violations));
     const obstacle = `${violation.property} failed before the scenario had ended`;
     return { ...played, obstacle, logs: await logTails(this.scope) };
   }
@@ -203,7 +209,7 @@ export class Instance {
       const { settleMs } = this.driver;
       const unit = settleMs < 1000 ? [`settleMs is only ${settleMs}, and counts milliseconds`] : [];
       const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
-      error.message = run.redact([error.message, ...unit, ...hints].join('; '));
+      error.message = run.redact([inOwnersWords(error.message, this.driver), ...unit, ...hints].join('; '));
     }
     return run.redact(messageOf(error));
   }

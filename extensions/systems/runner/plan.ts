@@ -152,7 +152,7 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
     ...(goal.proof && { proof: goal.proof }),
     ...((goal.isOptional || goal.isExtra) && { isOptional: true }),
     ...(goal.isExtra && { isExtra: true }),
-    ...(goal.fillsTable && { outlastsFailure: true }),
+    ...(goal.tableRow !== undefined && { measureRank: goal.tableRow }),
     decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
     cases: goal.scenarios.map(({ name, steps }) => ({
       name,
@@ -171,13 +171,8 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
   const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
   const selected = selectedGoals(allGoals, selection);
-  const rankOf = ({ isExtra, fillsTable }: AnyGoal): number => (isExtra ? (fillsTable ? 1 : 2) : 0);
-  const goals = [0, 1, 2].flatMap((rank) =>
-    breadthFirst(
-      kind,
-      selected.filter((goal) => rankOf(goal) === rank),
-    ),
-  );
+  const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
+  const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
   const unlisted = propertiesWithoutFault(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
   const chosen = selectedProperties(kind, selection).filter(

@@ -90,9 +90,10 @@ export class RecordedSystem {
       out: files.place.out,
       isOver: playing.isOver,
       slack: slackFor(playing.purpose),
+      outlastsLoss: playing.purpose === 'search',
     };
     const played = await this.instance.play(scenario, options).catch((error: unknown) => {
-      strays.push({ scenario, run: this.#told(journal, unplayed('the driver has failed')) });
+      strays.push({ scenario, run: this.#told(journal, unplayed('the run broke off')) });
       throw error;
     });
     const run = this.#told(journal, played, scenario);

@@ -12,6 +12,7 @@ import { InvalidDriver } from '../drivers/validate.ts';
 import { withoutMethods } from '../drivers/wrappers.ts';
 import { HistoryFiles, type HistoryPlace } from '../history/files.ts';
 import { DriverError, MethodFailure } from '../history/run.ts';
+import { inOwnersWords } from '../scenarios/advice.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import { type AnyKind, plays, type SystemScenario } from '../scenarios/kind.ts';
 import { doctorChecks } from './doctor.ts';
@@ -267,9 +268,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     const known = (this.#brokenOff ?? this.#problem)?.message;
     const closing = this.#lanes.map(({ system }) => {
       const isHealthy = system?.instance.isReusable;
-      return system?.close(
-        (problem) => known ?? (isHealthy && problem ? new DriverError('close', problem).message : undefined),
-      );
+      const told = (problem: string) => inOwnersWords(new DriverError('close', problem).message, this.#prepared.driver);
+      return system?.close((problem) => known ?? (isHealthy && problem ? told(problem) : undefined));
     });
     const stored = (await Promise.all(closing)).find((each) => each !== undefined);
     if (known !== undefined && stored === undefined) {

@@ -1,6 +1,6 @@
 /**
  * Words the explanation that reports give when a driver lacks an optional method: the known reason, or else the advice
- * to add the method.
+ * to add the method. It also words a method's failure for those who have written no driver.
  */
 
 import type { SystemDriver } from './driver.ts';
@@ -15,5 +15,41 @@ export function adviceFor(lacking: readonly string[], { unavailable = {} }: Reas
 
 /** Whether the kit has taken a method from the driver because it never worked. The reason is then the method's error. */
 export function hasFailed(method: string, { unavailable = {} }: Reasons): boolean {
-  return unavailable[method]?.startsWith(`the driver's ${method}()`) === true;
+  return [`the driver's ${method}()`, `${activityOf(method)} `].some((words) => unavailable[method]?.startsWith(words));
+}
+
+const activities: Readonly<Record<string, string>> = {
+  open: 'starting the system',
+  close: 'removing the system',
+  start: 'starting a node',
+  stop: 'killing a node',
+  stopGracefully: 'shutting a node down',
+  freeze: 'freezing or resuming a node',
+  cutLinks: 'cutting or healing links',
+  cutPower: 'cutting the power',
+  syncDisks: 'syncing the disks',
+  fillDisk: 'filling or freeing a disk',
+  damageFile: 'damaging a file',
+  replace: 'giving a node an empty disk',
+  repair: 'the repair',
+  leader: 'asking for the leader',
+  write: 'writing',
+  putKey: 'writing a key',
+  deleteKey: 'deleting a key',
+  read: 'reading',
+  readKeys: 'reading the keys',
+  readValue: 'reading a value',
+  readNode: 'reading the copy of a node',
+};
+
+function activityOf(method: string): string {
+  return activities[method] ?? `the operation ${method}`;
+}
+
+/** The message of a method's failure in the words of the driver's owner, who may have written only a file. */
+export function inOwnersWords(message: string, { isFromFile }: Pick<SystemDriver, 'isFromFile'>): string {
+  if (!isFromFile) return message;
+  const reworded = (_: string, method: string, threw: string | undefined): string =>
+    `${activityOf(method)}${threw ? ' failed' : ''}`;
+  return message.replace(/the driver's (\w+)\(\)( threw)?/g, reworded);
 }

@@ -17,6 +17,8 @@ export interface SystemDriver {
   readonly serverVersion?: string;
   /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
   readonly jobs?: number;
+  /** Set where the kit has made the driver from a user's file. Messages then name what has failed, and no method. */
+  readonly isFromFile?: boolean;
   /** Ends all processes, also frozen ones, and removes their data. */
   close(): Promise<unknown>;
 }

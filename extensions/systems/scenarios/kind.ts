@@ -6,6 +6,7 @@
 import type * as fc from 'fast-check';
 import { type SubjectName, subjectNames } from '../../../model/subjects.ts';
 import type { SchemaOf } from '../../../model/util/schema.ts';
+import type { Violation } from '../history/checker.ts';
 import type { Run } from '../history/run.ts';
 import type { Check, FixedGoal, Step, SystemProperty } from './check.ts';
 import type { SystemDriver } from './driver.ts';
@@ -28,7 +29,7 @@ export function plays({ name, playsAlso }: Pick<AnyKind, 'name' | 'playsAlso'>, 
   return system === name || system === playsAlso;
 }
 
-/** Plays scenarios on one open system, one after the other. A system on which one has failed is closed. */
+/** Plays scenarios on one open system, one after the other. A system on which one has failed is closed, but see `goOnAfter`. */
 export interface Session<S extends Step> {
   /** Called before the first step of each scenario. */
   begin?(): Promise<void>;
@@ -37,6 +38,8 @@ export interface Session<S extends Step> {
   apply(step: S): Promise<void>;
   /** Ends all faults, waits for health and makes the final checks. Called after opening and after each scenario. */
   heal(): Promise<void>;
+  /** Called when a scenario has ended with these violations. Says whether it has made the system fit for a further one. */
+  goOnAfter?(violations: readonly Violation[]): boolean;
 }
 
 /** What a member of a driver must be. `count` is a whole number from 1, `names` a list of distinct strings. */

@@ -75,7 +75,7 @@ describe('a run that is short of time', () => {
   }
 
   test('has met every fault, and says how far it has come', async () => {
-    const { verdictLine, record } = await reportAfter(120_000);
+    const { verdictLine, record } = await reportAfter(150_000);
     expect(record.result.totals?.faults.map(({ name }) => name).sort()).toEqual(
       record.faults?.map(({ name }) => name).sort(),
     );

@@ -32,15 +32,7 @@ export function machineLossGoals(driver: Store, offered: readonly Fault[]): read
     : [stop('leader')];
   const failover = replicated.fixedLeader === undefined ? [write] : [];
   const scenarios = scenario("the leader's machine is lost", writers, ...outage, ...failover, { do: 'countSurvivors' });
-  return [
-    {
-      properties: ['DU-1', 'WQ-12'],
-      situation: situations.leaderCrashed,
-      isOptional: true,
-      fillsTable: true,
-      scenarios,
-    },
-  ];
+  return [{ properties: ['DU-1', 'WQ-12'], situation: situations.leaderCrashed, isOptional: true, scenarios }];
 }
 
 function waitFor(ms: number): StoreStep {

@@ -1,11 +1,17 @@
 /** The table of what faults cost, and the budget. */
 import { describe, expect, test } from 'vitest';
 import { isWhole, testSeed } from '../../../adapters/testing/effort.ts';
+import { faultsInHelp } from '../../../cli/commands/certifyHelp.ts';
 import { sample } from '../../../properties/fastCheck.ts';
 import { validated } from '../drivers/validate.ts';
 import type { SystemResult } from '../runner/checkSystem.ts';
+import { planFor } from '../runner/plan.ts';
 import { type AsynchronousDesign, asynchronousStore, budgetedStores } from '../testing/generated/asynchronous.ts';
+import { memoryCluster, pause } from '../testing/memoryCluster.ts';
 import { check, complaints } from '../testing/verdicts.ts';
+import type { Store } from './driver/store.ts';
+import { faults } from './faults/index.ts';
+import { tableScenarios } from './tableRows.ts';
 
 const long = { tags: 'long' };
 const pair: AsynchronousDesign = { syncMs: 0, lagMs: 400, startMs: 2000 };
@@ -57,6 +63,55 @@ describe('the table', () => {
     for (const happened of ['the leader crashed', 'the leader froze', 'the leader got cut off', "the leader's machine"])
       expect(row(result, happened)?.[0], happened).toMatch(/^\d+, the last/);
   });
+});
+
+describe('the scenarios of the table', () => {
+  const lossy = { ...withVoters, lagMs: 1000 };
+  const namesIn = ({ summaries = [] }: SystemResult) => summaries.map(({ name }) => name);
+
+  test('all exist, and the help names all faults', () => {
+    const goalsOf = (store: Store) => planFor(validated(store).kind, store, {}).goals;
+    const [three, two] = [memoryCluster('machine faults'), memoryCluster('quorum of all')];
+    const { quorum: _, leader: _leader, restoreQuorum: _restore, fullCopies: _copies, ...plain } = three;
+    const measured = [three, two, plain].flatMap(goalsOf).filter(({ measureRank }) => measureRank !== undefined);
+    expect(new Set(measured.map(({ cases }) => cases[0]?.name))).toEqual(new Set(tableScenarios));
+    expect(new Set(['crash', 'freeze', ...Object.keys(faultsInHelp)])).toEqual(new Set(faults.map(({ name }) => name)));
+  });
+
+  test('run first, and may use the time that shrinking would get', long, async () => {
+    const result = await check(() => asynchronousStore(lossy), { timeLimitMs: 100_000 });
+    expect(namesIn(result).slice(0, 2)).toEqual(tableScenarios.slice(0, 2));
+    expect(row(result, 'a follower crashed')?.[0]).toBe('none');
+  });
+
+  test('share a cluster that is slow to start, and each counts only its own loss', long, async () => {
+    const runWith = async (openMs: number) => {
+      const open = () => pause(openMs).then(() => asynchronousStore(lossy));
+      const result = await check(open, { scenarios: tableScenarios.slice(0, 2), shrinkExecutions: 0 });
+      const files = new Set(result.summaries?.flatMap(({ purpose, file }) => (purpose === 'search' ? file : [])));
+      const lost = Number.parseInt(row(result, "the leader's machine")?.[0] ?? '', 10);
+      return { kinds: kindsIn(result), clusters: files.size, lost };
+    };
+    const [quick, slow] = [await runWith(0), await runWith(6000)];
+    expect([quick.clusters, slow.clusters, slow.kinds]).toEqual([2, 1, ['acknowledged write lost']]);
+    expect(Math.abs(slow.lost - quick.lost)).toBeLessThan(quick.lost / 5);
+  });
+
+  test('keep a leader cut off until a slow election has replaced it', long, async () => {
+    const lostWith = async (settleMs: number) => {
+      const open = () => ({ ...asynchronousStore({ ...withVoters, failoverMs: 30_000 }), settleMs });
+      return row(await check(open, { scenarios: ['in the minority'], shrinkExecutions: 0 }), 'the leader got cut')?.[0];
+    };
+    expect([await lostWith(50_000), await lostWith(15_000)]).toEqual([expect.stringMatching(/^\d+, the last/), 'none']);
+  });
+});
+
+test('the owner of a file is told what has failed, and nothing of a driver', async () => {
+  const stop = () => Promise.reject(new Error('the engine is gone'));
+  const reasonFor = async (isFromFile: boolean) =>
+    (await check(() => ({ ...asynchronousStore(pair), stop, isFromFile }))).interrupted?.message;
+  expect(await reasonFor(true)).toBe('killing a node failed: the engine is gone');
+  expect(await reasonFor(false)).toBe("the driver's stop() threw: the engine is gone");
 });
 
 test('a pair with outside voters that never fails over breaks WQ-12', long, async () => {

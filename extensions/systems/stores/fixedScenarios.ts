@@ -10,6 +10,7 @@ import { lostDiskGoals, stayIdle } from './goals/placementScenarios.ts';
 import { type StoreGoal, scenario, writers } from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
 import { gridGoals } from './grid.ts';
+import { withTableRows } from './tableRows.ts';
 
 function membershipGoals(driver: Store): readonly StoreGoal[] {
   if (driver.addNode === undefined || driver.removeNode === undefined) return [];
@@ -39,6 +40,10 @@ function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
 
 /** All goals in the order of their importance, given those of the checks. */
 export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
+  return withTableRows(inOrder(driver, ofChecks), driver);
+}
+
+function inOrder(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
   const sharded = asSharded(driver);
   const offered = offeredBy(driver, faultsFor(sharded !== undefined));
   const ofFaults = offered.map((fault) => fault.goals?.(driver) ?? []);
@@ -46,9 +51,7 @@ export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): r
   const further = ofFaults.flatMap((own) => own.slice(1));
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
   const last = [...gridGoals(offered, driver), ...membershipGoals(driver)];
-  // A run that is short of time should have the table's main rows.
-  const [early, later] = [ofChecks.filter((goal) => goal.fillsTable), ofChecks.filter((goal) => !goal.fillsTable)];
-  if (sharded === undefined) return [...firsts, ...early, ...costs, ...later, ...further, ...last];
+  if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));
   return [...ofChecks, ...[...firsts, ...costs, ...last, ...ifTime].map(idleUnlessLoaded), ...lostDiskGoals(sharded)];

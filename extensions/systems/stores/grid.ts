@@ -71,7 +71,6 @@ function byTarget(faults: readonly Fault[], driver: Replicated): readonly StoreG
       ],
       situation: wasInForce(fault.name),
       isExtra: true,
-      fillsTable: !isIdle && (target === 'leader' || target === 'node'),
       scenarios: [{ name, steps: [isIdle ? write : writers, ...steps] }],
     };
     return steps.length === 0 ? [] : [goal];

@@ -3,12 +3,13 @@
  * judges nothing: the checkers in `checks/` do that from the recorded history.
  */
 
+import type { Violation } from '../history/checker.ts';
 import type { Run } from '../history/run.ts';
 import type { Session } from '../scenarios/kind.ts';
 import { Cluster } from './cluster/cluster.ts';
 import { Liveness } from './cluster/liveness.ts';
 import { PlacementCluster } from './cluster/placementCluster.ts';
-import { asSharded, quorumOf, replicationOf } from './driver/design.ts';
+import { asReplicated, asSharded, quorumOf, replicationOf } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
 import { inject } from './faults/steps.ts';
@@ -16,7 +17,9 @@ import type { FaultStep, StoreStep } from './goals/step.ts';
 import { PlacementSteps } from './placementSteps.ts';
 import { isRehearsalStep, RehearsalSteps } from './procedures/steps.ts';
 import { missingCopies } from './state/copies.ts';
-import { cannotRefill, longestOutageMs, outlook } from './state/quorum.ts';
+import { WRITTEN_OFF } from './state/losses.ts';
+import { cannotRefill, isLazy, longestOutageMs, outlook } from './state/quorum.ts';
+import { Rest } from './state/rest.ts';
 import { describeStep } from './steps.ts';
 
 /** How many further writes are spread over an outage of the quorum. */
@@ -27,6 +30,7 @@ export class StoreSession implements Session<StoreStep> {
   readonly #cluster: Cluster;
   readonly #placement: PlacementSteps | undefined;
   readonly #rehearsal: RehearsalSteps;
+  readonly #rest: Rest;
 
   constructor(
     private readonly driver: Store,
@@ -37,6 +41,7 @@ export class StoreSession implements Session<StoreStep> {
     this.#cluster = this.#placement?.cluster ?? new Cluster(driver, run, faults, Liveness);
     const look = async () => this.#placement?.cluster.liveness.poll();
     this.#rehearsal = new RehearsalSteps(driver, run, this.#cluster, look);
+    this.#rest = run.view(Rest);
   }
 
   begin(): Promise<void> {
@@ -63,7 +68,7 @@ export class StoreSession implements Session<StoreStep> {
       case 'startWriters':
         return cluster.startLoad();
       case 'wait':
-        return this.run.sleep(step.ms);
+        return step.untilFailover ? cluster.roles.awaitSuccessor(step.ms) : this.run.sleep(step.ms);
       case 'outlast':
         return cluster.outlast();
       case 'heal':
@@ -93,6 +98,17 @@ export class StoreSession implements Session<StoreStep> {
     await cluster.heal();
     if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
     if (cluster.isWornOut) this.run.isReusable = false;
+  }
+
+  /** Only the copies of all nodes show that the lost writes are gone everywhere, and that nothing else is amiss. */
+  goOnAfter(violations: readonly Violation[]): boolean {
+    const { driver, run } = this;
+    const canTell = driver.readNode !== undefined && asReplicated(driver) && !isLazy(driver) && !this.#placement;
+    const isOnlyLoss = violations.every(({ kind }) => kind === 'acknowledged write lost');
+    if (!canTell || !isOnlyLoss || !this.#rest.isReached || this.#cluster.isWornOut) return false;
+    run.resume();
+    run.observe(WRITTEN_OFF, true, 'the writes that were lost are no longer demanded');
+    return true;
   }
 
   async #inject(step: FaultStep): Promise<void> {

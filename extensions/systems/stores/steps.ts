@@ -48,7 +48,10 @@ const ownCases: Cases<OwnStep, 'do'> = {
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
   startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
   outlast: ['Lets the load make 20,000 writes or run for a minute, and the faults last for at least `outageMs`.', {}],
-  wait: ['Lets time pass.', { ms: between(0, LONGEST_WAIT_MS) }],
+  wait: [
+    'Lets time pass.',
+    { ms: between(0, LONGEST_WAIT_MS), untilFailover: optional('Ends early once another node leads.', flag) },
+  ],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
   addNode: [
@@ -118,7 +121,7 @@ export function describeStep(step: StoreStep, nameOf = wordsFor): string {
     case 'read':
       return step.patient ? 'read once a stale node answers' : 'read';
     case 'wait':
-      return `wait ${step.ms} ms`;
+      return step.untilFailover ? `wait up to ${step.ms} ms for a failover` : `wait ${step.ms} ms`;
     case 'replace':
       return `give ${nameOf(step.node)} an empty disk`;
     case 'removeNode':

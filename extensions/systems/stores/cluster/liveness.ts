@@ -174,17 +174,29 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
     let areValuesIntact = false;
-    await this.waitFor('contents', async (ms, spentMs) => {
+    const { newest } = client.data;
+    const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
       await client.readAll(this.ownCopies(), ms);
       areValuesIntact = await verifyValues(ms);
       const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
+      // A leader that did not know of its successor yet may have taken the write by which the kit sees who is up to date.
+      const hasLostNewest =
+        excusesLoss && lostIn(client.data.ids, since, members.length).some((each) => each === newest);
+      if (hasLostNewest && client.data.newest === newest) await client.write(ms);
+      if (hasLostNewest && !this.#showsNewest()) return false;
       if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
       return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
-    });
+    };
+    await this.waitFor('contents', tries, () => areValuesIntact && this.hasOnlyStragglers(nodes, since));
     const areAllAlive = this.alive(members).length === members.length;
     return areValuesIntact && areAllAlive && sets.every((set) => this.#isLevel(set, nodes, since, false));
+  }
+
+  #showsNewest(): boolean {
+    const { ids, newest } = this.client.data;
+    return newest !== undefined && ids.copy().shows(newest);
   }
 
   #isLevel(set: Dataset, nodes: readonly string[], since: number, excusesLoss: boolean): boolean {

@@ -12,6 +12,9 @@ import { type NodeRef, wordsFor } from '../goals/step.ts';
 import { isLeaderless } from '../state/quorum.ts';
 import type { Nodes } from './nodes.ts';
 
+/** A driver may be stuck on a node that is cut off, and answer better at the next try. */
+const ASK_MS = 2000;
+
 /** The roles on one open system. */
 export class Roles {
   #names = new Map<NodeRef, string>();
@@ -65,6 +68,12 @@ export class Roles {
       return leader;
     };
     return this.run.attempt({ method: 'leader', kept: (value) => ({ value }) }, ask, ms);
+  }
+
+  /** Waits up to `ms` until the driver names another leader than the one with which the scenario began. */
+  async awaitSuccessor(ms: number): Promise<void> {
+    const former = this.#names.get('leader');
+    await this.run.until(async () => ((await this.leader(Math.min(ms, ASK_MS))) ?? former) !== former, ms);
   }
 
   async #runningLeader(ms: number): Promise<string | undefined> {

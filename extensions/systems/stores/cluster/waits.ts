@@ -8,6 +8,7 @@ import { longestStallMs } from '../driver/budget.ts';
 import type { Store } from '../driver/store.ts';
 import type { Copy } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
+import { mayNeedOperator } from '../state/quorum.ts';
 import type { Client } from './client.ts';
 
 /** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
@@ -67,12 +68,22 @@ export class Waits<Driver extends Store> {
     return Math.max(this.run.settleMs, longestStallMs(this.driver.budget)) + this.outages.cutMs;
   }
 
+  /** @param isOnlyLate whether what is missing at the deadline is never called gone, so that more time would tell nothing. */
   protected waitFor(
     what: keyof typeof GIVE_UP,
     tries: (ms: number, spentMs: number) => Promise<boolean>,
+    isOnlyLate = () => what === 'service' && mayNeedOperator(this.driver, this.outages),
   ): Promise<boolean> {
-    const extraMs = GIVE_UP[what] * this.driver.settleMs - this.run.settleMs;
-    return this.run.waitFor(what, this.patient(tries), this.deadlineMs, extraMs);
+    const overtimeMs = () => (isOnlyLate() ? 0 : GIVE_UP[what] * this.driver.settleMs - this.run.settleMs);
+    return this.run.waitFor(what, this.patient(tries), this.deadlineMs, overtimeMs);
+  }
+
+  /** Whether the reads since a line lack nothing, but for those of some nodes that are silent or far behind. */
+  protected hasOnlyStragglers(nodes: readonly string[], since: number): boolean {
+    const { ids, sets, newest } = this.client.data;
+    const others = nodes.filter((node) => ids.copy(node).called > since && newest && ids.copy(node).shows(newest));
+    const copies = sets.flatMap((set) => [undefined, ...others].map((node) => set.copy(node)));
+    return others.length < nodes.length && copies.every((copy) => copy.called > since && !copy.lacks(since).length);
   }
 
   protected alive(nodes: readonly string[]): readonly string[] {

@@ -111,11 +111,9 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
   const outvoted = [writers, cut('apart', ...minority), patientWrite];
   const hasFailover = replicationOf(driver).fixedLeader === undefined;
   // A leader that needs no other node never stalls, so nothing else would wait until the others have replaced it.
-  const wait =
-    quorumOf(driver) === 1
-      ? ({ do: 'wait', ms: Math.min(longestOutageMs(driver), LONGEST_WAIT_MS) } as const)
-      : hold(driver, 2000);
-  const afterwards = hasFailover ? [wait, ...(driver.readNode ? [countCopies] : [])] : [];
+  const ms = Math.min(Math.max(longestOutageMs(driver), Math.ceil(0.8 * driver.settleMs)), LONGEST_WAIT_MS);
+  const election = quorumOf(driver) === 1 ? [{ do: 'wait', ms, untilFailover: true } as const, write] : [];
+  const afterwards = hasFailover ? [...election, hold(driver, 2000), ...(driver.readNode ? [countCopies] : [])] : [];
   const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
   const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
   return [

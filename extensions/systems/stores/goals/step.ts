@@ -27,7 +27,7 @@ export interface FaultStep {
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
   | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'outlast' | 'countCopies' | 'countSurvivors' | 'compact' }
-  | { readonly do: 'wait'; readonly ms: number }
+  | { readonly do: 'wait'; readonly ms: number; readonly untilFailover?: boolean }
   | { readonly do: 'replace' | 'removeNode'; readonly node: NodeRef };
 
 /** The steps that steer by the placement. They number the nodes from 1. */

@@ -14,6 +14,9 @@ import { Outages } from './outages.ts';
 /** The methods by which faults begin. A fault is recorded only once its method has returned, which may be much later. */
 const faultMethods = new Set(['stop', 'freeze', 'cutLinks', 'cutPower', 'fillDisk', 'damageFile', 'stopGracefully']);
 
+/** Observed after a scenario whose loss has been reported, if further scenarios follow on the same cluster. */
+export const WRITTEN_OFF = 'written off';
+
 /** One fault on the nodes of one step. */
 export interface Strike {
   readonly fault: string;
@@ -71,6 +74,7 @@ export class Losses implements View {
     else if (event.type === 'step') [this.#stepLine, this.#calledMs] = [line, undefined];
     else if (event.type === 'scenario') this.losesMachine = event.steps.some((step) => step.do === 'countSurvivors');
     else if (event.type === 'waited' && event.for === 'losses') this.#count(event.since);
+    else if (event.type === 'observed' && event.what === WRITTEN_OFF) this.#writeOff();
   };
 
   /** Whether the kit has to count the losses before it can demand all data again. */
@@ -117,6 +121,11 @@ export class Losses implements View {
       const first = 1 + set.due.findLastIndex(({ dueMs }) => dueMs < fromMs);
       for (const write of set.due.slice(first)) write.excuse ??= 'at risk';
     }
+  }
+
+  #writeOff(): void {
+    for (const set of this.#data.sets) for (const write of set.copy().misses()) write.excuse = 'lost';
+    this.#data.gap = undefined;
   }
 
   /** A loss beyond the budget is demanded again in full, so that the usual checks report it. */

@@ -27,6 +27,9 @@ type Cell = Omit<Cost<CostProof>, 'column'>;
 /** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
 const UNBOUNDED = 1e9;
 
+/** Data that nobody can read ranks between no loss and the loss of one write. */
+const UNREADABLE = 0.5;
+
 /** A stall across the end of a briefer fault may be an ordinary pause between two acknowledgements. */
 const BRIEF_MS = 500;
 
@@ -75,6 +78,8 @@ class Table {
   #stoppedLine = 0;
   #steps = 0;
   #isTold = false;
+  /** Whether the load has run in this scenario. */
+  #hadLoad = false;
 
   constructor(
     private readonly driver: Store,
@@ -92,7 +97,8 @@ class Table {
     if (this.#episodes.current?.began.line === line) this.#isTold = false;
     if (event.type === 'call' && operatorMethods.has(event.method)) this.#operatorLine = line;
     else if (event.type === 'fault' && event.edge === 'begins') [this.#stoppedLine, this.#isTold] = [line, false];
-    else if (event.type === 'scenario') this.#steps = event.steps.length;
+    else if (event.type === 'scenario') [this.#steps, this.#hadLoad] = [event.steps.length, false];
+    else if (event.type === 'observed' && event.what === 'load') this.#hadLoad = true;
     else if (event.type === 'step' && event.step === this.#steps && this.#losses.losesMachine) this.#countSurvivors();
     else if (event.type === 'ended') this.#tell(undefined, { line, atMs: event.atMs });
     else if (event.type === 'waited') this.#waited(event, { line, atMs: event.atMs });
@@ -113,9 +119,11 @@ class Table {
       const unknown = cell('not measured', -1, episode.began.line);
       const stall = this.#stalls.of(episode);
       const isLast = episode === this.#episodes.current;
+      const unreadable = wait && cell('unknown: nothing can be read', UNREADABLE, now.line);
+      const idle = wait && !this.#hadLoad ? cell('no load ran', -0.5, episode.began.line) : undefined;
       const usual = {
-        lost: lost && lossCell(this.#lossesOf(episode, lost), episode.began.line, now.line),
-        stalled: stall && stallCell(stall, episode),
+        lost: lost ? lossCell(this.#lossesOf(episode, lost), episode.began.line, now.line) : unreadable,
+        stalled: stall ? stallCell(stall, episode) : idle,
         back: wait && isLast ? this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : undefined,
       };
       const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, stall) : usual;

@@ -174,7 +174,6 @@ function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const failover = {
     properties: ['WQ-12', 'DU-1'],
     situation: situations.failedOver,
-    fillsTable: true,
     scenarios: scenario('the leader crashes under load', writers, stop('leader'), write),
   };
   return [

@@ -1,0 +1,60 @@
+/** Arranges the help of `certify` by its three kinds of reader. */
+import type { Command } from 'commander';
+
+/** The options that only some readers need. All others come first. */
+const groups: Readonly<Record<string, string>> = {
+  'If you implement the model (memory, module:, stdio:); also for StarRocks:':
+    'profile clause without conventions deviations write-deviations overwrite custom-properties resume',
+  'If you run a store or backups (system: with a compose, job or driver file):': 'nemesis scenario',
+  'If you work on StarRocks (frontend:, backend:, cluster:, mysql:, containers:):':
+    'allow-destructive faults tune old-bugs no-fixed-bugs',
+  'The report:': 'format out reporter verbose quiet',
+};
+
+/** Loading the faults themselves would slow down every command, so a test compares this list with theirs. */
+export const faultsInHelp = {
+  partition: 'packets between nodes are dropped',
+  power: 'nodes lose what they have not synced',
+  'disk-full': 'the disks of nodes have no room left',
+  corruption: 'a data file gets a flipped bit, or is truncated',
+  'rolling-restart': 'the nodes are shut down and started in turn',
+  'crash-points': 'a crash at each file operation, and failed writes and syncs',
+};
+
+const afterOptions = `
+Nodes of a store are always crashed and frozen. --nemesis chooses among these:
+${Object.entries(faultsInHelp)
+  .map(([name, what]) => `  ${name.padEnd(17)}${what}`)
+  .join('\n')}
+Without it, a compose file gets all that it allows, and a driver those that it
+asks for. StarRocks has power and disk-full, and gets them only by name.
+
+Some targets have other defaults:
+  system:    --runs 5 and --length 10 (sharded: 2 and 6, backups: 3 and 6),
+             --shrink 30, --time 15m
+  backend:   --runs unlimited, --time 5m
+  cluster:   --runs unlimited, --time 570s
+  frontend:  a fixed list of scenarios, unless --runs or --seed is given;
+             --shrink 5000; --jobs 2 if the machine allows
+  module:, stdio:, mysql:  --jobs 1
+--runs lifts a default time limit. On a running StarRocks, --time without --runs
+searches for all of that time.`;
+
+/** Must follow the options. */
+export function withGroupedHelp(command: Command): Command {
+  const headings = ['For every target:', ...Object.keys(groups)];
+  const rankOf = (name: string): number =>
+    1 + Object.values(groups).findIndex((names) => names.split(' ').includes(name));
+  for (const option of command.options) option.helpGroup(headings[rankOf(option.name())] ?? '');
+  const { groupItems } = command.createHelp();
+  return command.addHelpText('after', afterOptions).configureHelp({
+    ...command.configureHelp(),
+    // Commander would order the groups by their first options.
+    groupItems: (...items) =>
+      new Map([...groupItems(...items)].sort(([one], [other]) => placeOf(one, headings) - placeOf(other, headings))),
+  });
+}
+
+function placeOf(heading: string, headings: readonly string[]): number {
+  return headings.includes(heading) ? headings.indexOf(heading) : headings.length;
+}

@@ -1,0 +1,30 @@
+/** Waits until new Sentinels have found the servers that they watch, without which they cannot fail over. */
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** A Sentinel asks the primary for its replicas every ten seconds, and may itself be the last service to start. */
+const DISCOVERY_MS = 25_000;
+const PAUSE_MS = 200;
+
+/** Whether an answer to `SENTINEL MASTERS` has a primary with at least so many replicas and further Sentinels. */
+function knows(monitored: unknown, replicas: number, peers: number): boolean {
+  return (Array.isArray(monitored) ? monitored : []).some((fields: readonly unknown[]) => {
+    const count = (name: string) => Number(fields[fields.indexOf(name) + 1]);
+    return count('num-slaves') >= replicas && count('num-other-sentinels') >= peers;
+  });
+}
+
+/**
+ * A fault before that would show a cluster that is seconds old, and not the one in production. Sentinels that never get
+ * so far are no error here, since the run shows what that costs.
+ * @param masters asks one Sentinel for `SENTINEL MASTERS`.
+ */
+export async function awaitDiscovery(
+  sentinels: readonly string[],
+  replicas: number,
+  masters: (sentinel: string) => Promise<unknown>,
+): Promise<void> {
+  for (const endMs = performance.now() + DISCOVERY_MS; performance.now() < endMs; await sleep(PAUSE_MS)) {
+    const answers = await Promise.all(sentinels.map((sentinel) => masters(sentinel).catch(() => undefined)));
+    if (answers.every((each) => knows(each, replicas, sentinels.length - 1))) return;
+  }
+}
