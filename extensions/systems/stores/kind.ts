@@ -23,7 +23,6 @@ import { rehearses } from './procedures/steps.ts';
 import { StoreSession } from './session.ts';
 import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
 import { swarm } from './swarm.ts';
-import { beforeAllRows } from './tableRows.ts';
 
 /** The checks that all stores share count for the subject `quorum`, which a store without one must not be said to pass. */
 function countedFor<Driver extends Store>(subjects: readonly SubjectName[], checks: readonly StoreCheck<Driver>[]) {
@@ -52,7 +51,7 @@ export const plain = {
   afterViolationMs: 270_000,
   dispensable,
   problems: problemsOf,
-  goals: (driver, ofChecks) => [...procedureGoals(driver).map(beforeAllRows), ...fixedScenarios(driver, ofChecks)],
+  goals: (driver, ofChecks) => [...procedureGoals(driver), ...fixedScenarios(driver, ofChecks)],
   needsFresh: rehearses,
   faultOf,
   targetsOf: (fault: Fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),

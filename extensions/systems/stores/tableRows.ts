@@ -5,10 +5,10 @@ import type { Store } from './driver/store.ts';
 import { wasInForce } from './goals/goals.ts';
 import { freeze, type StoreGoal, scenario, stop, write, writers } from './goals/shorthands.ts';
 import type { FaultStep } from './goals/step.ts';
+import { isLeaderless } from './state/quorum.ts';
 
 const LEADER_CRASHES = 'the leader crashes under load';
 const LEADER_FREEZES = 'the leader freezes under load';
-const FOLLOWERS_CRASH = 'followers crash in turn';
 const FOLLOWER_CRASHES = 'a follower crashes under load';
 
 /** By their names, and in the order in which an operator asks for them. A store has those that its design and its faults allow. */
@@ -21,7 +21,6 @@ export const tableScenarios: readonly string[] = [
   'a node is cut off',
   LEADER_FREEZES,
   'the nodes are shut down in turn',
-  FOLLOWERS_CRASH,
   FOLLOWER_CRASHES,
   'disks are full',
   'a bit flips in a file of one node',
@@ -35,12 +34,12 @@ function measuring(name: string, fault: string, step: FaultStep): StoreGoal {
   return { properties: ['DU-1', 'WQ-12'], situation: wasInForce(fault), isOptional: true, scenarios };
 }
 
-/** A design that promises nothing during a fault has no scenario for it, but its owner still asks what the fault costs. */
+/** The checks bring these faults only in succession, or not at all to a design that promises nothing during them. */
 function lackingRows(names: readonly string[], driver: Store): readonly StoreGoal[] {
   if (asReplicated(driver) === undefined || asSharded(driver) !== undefined || driver.nodes.length === 1) return [];
   return [
     ...(names.includes(LEADER_CRASHES) ? [] : [measuring(LEADER_CRASHES, 'crash', stop('leader'))]),
-    ...(names.includes(FOLLOWERS_CRASH) ? [] : [measuring(FOLLOWER_CRASHES, 'crash', stop('follower1'))]),
+    ...(isLeaderless(driver) ? [] : [measuring(FOLLOWER_CRASHES, 'crash', stop('follower1'))]),
     ...(driver.freeze ? [measuring(LEADER_FREEZES, 'freeze', freeze('leader'))] : []),
   ];
 }
@@ -53,9 +52,4 @@ export function withTableRows(given: readonly StoreGoal[], driver: Store): reado
     const tableRow = tableScenarios.indexOf(nameOf(goal));
     return tableRow < 0 || goal.isExtra || names.indexOf(nameOf(goal)) < nth ? goal : { ...goal, tableRow };
   });
-}
-
-/** For a goal that the user has asked about, such as a procedure. */
-export function beforeAllRows(goal: StoreGoal): StoreGoal {
-  return goal.isExtra ? goal : { ...goal, tableRow: -1 };
 }

@@ -87,7 +87,7 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
     ([name]): StoreGoal => ({
       properties: ['DU-1', 'OP-1', 'WQ-6', 'WQ-12', 'SC-24', 'CL-4'],
       situation: hadEffect(name),
-      fillsTable: true,
+      tableRow: -1,
       scenarios: scenario(`${name}, undisturbed`, { do: 'writeOldData' }, { do: 'runProcedure', name }),
     }),
   );

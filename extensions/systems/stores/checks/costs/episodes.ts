@@ -74,7 +74,8 @@ export class Episodes implements View {
   }
 
   /** The episode in the words of its row; undefined if it has none. */
-  titleOf({ aims, nodes, faults: names, procedure }: Episode): string | undefined {
+  titleOf(episode: Episode): string | undefined {
+    const { aims, nodes, faults: names, procedure } = episode;
     const [first, ...others] = aims;
     if (procedure) return this.#titleOfProcedure(procedure, first?.[0]);
     if (first === undefined) return undefined;
@@ -83,6 +84,9 @@ export class Episodes implements View {
       return `the leader's machine was lost for good${lag === undefined ? '' : `, after ${seconds(lag)} without a link`}`;
     }
     if (others.length > 0) return 'several faults overlapped';
+    // The nodes of the earlier fault may still be starting, so the cost is not that of this fault alone.
+    if (this.all.slice(0, this.all.indexOf(episode)).some((each) => each.aims.size > 0))
+      return 'a fault came before the last one had healed';
     const [what, aim] = first;
     return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
   }

@@ -121,10 +121,11 @@ class Table {
       const isLast = episode === this.#episodes.current;
       const unreadable = wait && cell('unknown: nothing can be read', UNREADABLE, now.line);
       const idle = wait && !this.#hadLoad ? cell('no load ran', -0.5, episode.began.line) : undefined;
+      const overtaken = cell('another fault came first', -0.5, episode.began.line);
       const usual = {
         lost: lost ? lossCell(this.#lossesOf(episode, lost), episode.began.line, now.line) : unreadable,
         stalled: stall ? stallCell(stall, episode) : idle,
-        back: wait && isLast ? this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : undefined,
+        back: isLast ? wait && this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : overtaken,
       };
       const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, stall) : usual;
       this.context.incident(title, [
