@@ -29,16 +29,26 @@ export interface ClientOptions {
   readonly user?: string | undefined;
   /** For S3, the secret key. It is kept out of reports. */
   readonly password?: string | undefined;
+  /** The isolation level of the application's transactions, such as `repeatable read`. S3 has none. */
+  readonly isolation?: string | undefined;
   /** How long a call may take before its outcome counts as unknown. */
   readonly timeoutMs?: number | undefined;
 }
 
 /** The members of a driver that write and read. */
-export type Operations = Pick<
-  Replicated,
-  'write' | 'read' | 'readNode' | 'readValue' | 'putKey' | 'deleteKey' | 'readKeys'
-> &
+export type Operations = Pick<Replicated, 'write' | 'read' | 'readNode' | 'putKey' | 'deleteKey' | 'readKeys'> &
+  Pick<Replicated, 'readValue' | 'readNodeValue' | 'valueEvery' | 'largestValueBytes'> &
+  Pick<Replicated, 'writeExpiring' | 'readExpiring' | 'transact' | 'readRows' | 'isolation'> &
   Pick<Replicated, 'fixedLeader' | 'leader' | 'serverVersion'>;
+
+/** The members of a driver that tell and decide how a node catches up. `unavailable` has the reason for each that is absent. */
+export type CatchUp = Pick<Replicated, 'fullCopies' | 'isReceivingCopy' | 'compact' | 'unavailable'>;
+
+/** The longest value that a built-in client stores. */
+export const LARGEST_VALUE_BYTES = 300_000;
+
+/** The values of a database. Each is fetched from every node, so only some ids get one. */
+export const someValues = { valueEvery: 32, largestValueBytes: LARGEST_VALUE_BYTES };
 
 /** A client of a whole cluster. It connects on demand, and the kit closes it with the driver that opened it. */
 export interface Client {
@@ -47,6 +57,8 @@ export interface Client {
    * @param timeoutMs a minute when absent.
    */
   prepare(timeoutMs?: number): Promise<Operations>;
+  /** After `prepare`: the means to count full copies and to discard the log, as far as the servers and the login allow. */
+  catchUp?(): Promise<CatchUp>;
   /** Whether this node says that it takes writes as a primary. Rejects if it does not answer. */
   leads(node: string): Promise<boolean>;
   /** Drops all connections. */

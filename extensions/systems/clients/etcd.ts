@@ -3,22 +3,29 @@
  * Calls go to any member, since members pass writes on to the leader.
  */
 
-import type { Etcd3, IOptions } from 'etcd3';
+import type { Etcd3, IOptions, IRangeRequest } from 'etcd3';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { firstOf, retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
-import { answerTo, refusingIf } from './answers.ts';
-import type { Client, ClientOptions, Operations } from './client.ts';
+import { answerTo, Refusal, refusingIf } from './answers.ts';
+import { type Client, type ClientOptions, type Operations, someValues } from './client.ts';
+import { etcdCatchUp } from './etcdCatchUp.ts';
+import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import type { Launch, Protocol, Site } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { rowsIn, withId } from './rows.ts';
 
 const library = optionalLibrary('etcd3', async () => await import('etcd3'));
 
 const IDS = 'tabletproof/ids';
 const KEYS = 'tabletproof/keys';
+const EXPIRING = 'tabletproof/expiring';
+const ROWS = 'tabletproof/rows';
+/** A comparison of revisions gives no less. */
+const LEVELS = ['serializable'];
 /** A member without a leader holds a call for seven seconds. Applications give up sooner, and try another member. */
 const USUAL_TIMEOUT_MS = 2000;
 /** A read of everything takes longer than a write. */
@@ -75,6 +82,33 @@ function settingsFor(options: ClientOptions, server: string): IOptions {
   };
 }
 
+const refuse = refusingIf(() => true);
+
+/** Each key gets a lease of its own. Without the lease the key is never sent. */
+async function putExpiring({ kv, leaseClient }: Etcd3, key: string, ttlMs: number): Promise<void> {
+  const { ID: lease } = await leaseClient.leaseGrant({ TTL: Math.ceil(ttlMs / 1000) }).catch(refuse);
+  await kv.put({ key: Buffer.from(`${EXPIRING}/${key}`), value: Buffer.from(key), lease });
+}
+
+/** Writes the rows only if they still have the revisions at which they were read. */
+async function transact({ kv }: Etcd3, id: string, rows: readonly string[]): Promise<void> {
+  const keys = rows.map((row) => Buffer.from(`${ROWS}/${row}`));
+  const { responses } = await kv.txn({ success: keys.map((key) => ({ request_range: { key } })) }).catch(refuse);
+  const found = responses.map(({ response_range }) => response_range.kvs[0]);
+  const { succeeded } = await kv.txn({
+    compare: keys.map((key, nth) => ({
+      key,
+      target: 'Mod',
+      result: 'Equal',
+      mod_revision: found[nth]?.mod_revision ?? 0,
+    })),
+    success: keys.map((key, nth) => ({
+      request_put: { key, value: Buffer.from(withId(found[nth]?.value.toString(), id)) },
+    })),
+  });
+  if (!succeeded) throw new Refusal('another transaction has changed the rows');
+}
+
 function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Operations {
   const routes = routesFor({ ...options, leader: undefined, failover: false }, async () => undefined);
   async function send(server: string, call: (etcd: Etcd3) => Promise<unknown>): Promise<Answer> {
@@ -85,25 +119,31 @@ function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Op
   const put = (key: string, value = '') =>
     change(({ kv }) => kv.put({ key: Buffer.from(key), value: Buffer.from(value) }));
   // A serializable read is answered from the member's own copy.
-  async function range(folder: string, node?: string): Promise<readonly (readonly [string, string])[]> {
-    const all = {
-      key: Buffer.from(`${folder}/`),
-      range_end: Buffer.from(`${folder}0`),
-      serializable: node !== undefined,
-    };
-    const { kvs } = await (node === undefined
-      ? routes.read((server) => on(server).kv.range(all))
-      : on(node).kv.range(all));
-    return kvs.map(({ key, value }) => [key.toString('utf8', folder.length + 1), value.toString()]);
+  async function range(request: IRangeRequest, node: string | undefined) {
+    if (node !== undefined) return (await on(node).kv.range({ ...request, serializable: true })).kvs;
+    return (await routes.read((server) => on(server).kv.range(request))).kvs;
   }
-  const readIds = async (node?: string) => (await range(IDS, node)).map(([id]) => id);
+  async function entriesIn(folder: string, node: string | undefined, keys_only = false) {
+    const kvs = await range({ key: Buffer.from(`${folder}/`), range_end: Buffer.from(`${folder}0`), keys_only }, node);
+    return kvs.map(({ key, value }) => [key.toString('utf8', folder.length + 1), value.toString()] as const);
+  }
+  const namesIn = async (folder: string, node?: string) => (await entriesIn(folder, node, true)).map(([name]) => name);
+  const readValue = async (node: string | undefined, id: string) =>
+    (await range({ key: Buffer.from(`${IDS}/${id}`) }, node))[0]?.value;
   return {
-    write: (id) => put(`${IDS}/${id}`),
-    read: () => readIds(),
-    ...(options.nodes.length > 0 && { readNode: readIds }),
+    ...someValues,
+    ...namedLevel(options, LEVELS),
+    write: (id, value) => put(`${IDS}/${id}`, value),
+    read: () => namesIn(IDS),
+    readValue: (id) => readValue(undefined, id),
+    ...(options.nodes.length > 0 && { readNode: (node: string) => namesIn(IDS, node), readNodeValue: readValue }),
     putKey: (key, value) => put(`${KEYS}/${key}`, value),
     deleteKey: (key) => change(({ kv }) => kv.deleteRange({ key: Buffer.from(`${KEYS}/${key}`) })),
-    readKeys: async (node) => Object.fromEntries(await range(KEYS, node)),
+    readKeys: async (node) => Object.fromEntries(await entriesIn(KEYS, node)),
+    writeExpiring: (key, ttlMs) => change((etcd) => putExpiring(etcd, key, ttlMs)),
+    readExpiring: (node) => namesIn(EXPIRING, node),
+    transact: (id, rows) => change((etcd) => transact(etcd, id, rows)),
+    readRows: async (node) => rowsIn(Object.fromEntries(await entriesIn(ROWS, node))),
   };
 }
 
@@ -123,6 +163,7 @@ export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
     const { leader, header } = await on(node).maintenance.status();
     return leader === header.member_id;
   }
+  const addEntry = (node: string) => on(node).kv.deleteRange({ key: Buffer.from('tabletproof/nothing') });
   const listMembers = async () => (await onAny(({ cluster }) => cluster.memberList({}))).members;
   return adopted<EtcdClient>(options, {
     async prepare(waitMs) {
@@ -130,6 +171,7 @@ export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
       const roles = nodes.length > 0 && { leader: selfDeclaredLeader(nodes, leads) };
       return { ...operationsOn(options, on), ...roles, serverVersion: `etcd ${version}` };
     },
+    catchUp: async () => etcdCatchUp(options, addEntry, selfDeclaredLeader(nodes, leads)),
     leads,
     members: async () => (await listMembers()).map(({ name, peerURLs }) => ({ name, peerUrls: peerURLs })),
     // etcd refuses a change of members until the others have been connected for five seconds.
@@ -165,11 +207,13 @@ async function readd(client: EtcdClient, site: Site, node: string) {
 }
 
 /** etcd in a compose file. */
-export const etcd: Protocol = {
+export const etcd: Protocol<Isolation> = {
   name: 'etcd',
   port: 2379,
   library,
   leadership: 'elected',
+  keys: isolationKey,
+  flaws: (settings) => isolationFlaws(settings, LEVELS),
   recognition: {
     servers: /etcd/,
     dataFrom: ['--data-dir', '-data-dir', 'ETCD_DATA_DIR', /^data-dir:[ \t]*["']?([^\s"']+)/m],

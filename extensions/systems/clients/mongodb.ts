@@ -1,21 +1,24 @@
 /**
- * Implements the built-in client for a MongoDB replica set with its official driver. It stores the test's ids and keys
- * in two collections, with the application's write and read concern.
+ * Implements the built-in client for a MongoDB replica set with its official driver. It stores each sort of the test's
+ * data in a collection, with the application's write and read concern.
  */
 
-import type { Collection, Db, Document, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
+import type { Collection, Db, Document, Filter, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
 import { between, either, exactly, flag, type Members, oneOf, optional } from '../../../model/util/schema.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
-import { type Client, type ClientOptions, NoRole, type Operations } from './client.ts';
+import { type Client, type ClientOptions, NoRole, type Operations, someValues } from './client.ts';
 import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
+import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
+import { mongodbCatchUp } from './mongodbCatchUp.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
+import { rowsIn, withId } from './rows.ts';
 
 const library = optionalLibrary('mongodb@6', async () => await import('mongodb'));
 
@@ -23,6 +26,15 @@ const library = optionalLibrary('mongodb@6', async () => await import('mongodb')
 const WAIT_MS = 1000;
 const NOT_WRITABLE_PRIMARY = 10_107;
 const UNAUTHORIZED = 13;
+/** That of MongoDB 4.2, which has transactions and can compute with its own clock. */
+const RICH_WIRE_VERSION = 8;
+const LEVELS = ['snapshot'];
+const [IDS, KEYS, EXPIRING, ROWS] = [
+  'tabletproof_ids',
+  'tabletproof_keys',
+  'tabletproof_expiring',
+  'tabletproof_rows',
+] as const;
 const readConcerns = ['local', 'majority', 'linearizable'] as const;
 
 /** What the application asks of writes and reads. Whatever is absent is left to the servers' defaults. */
@@ -68,37 +80,85 @@ interface Item {
   readonly value?: string;
 }
 
-function operationsOn(options: MongodbOptions, routes: Routes, on: (server: string) => Promise<Db>): Operations {
+const textsIn = (items: readonly Item[]) => Object.fromEntries(items.map(({ _id, value = '' }) => [_id, value]));
+
+async function transact(
+  database: Db,
+  concern: { writeConcern?: WriteConcernSettings },
+  id: string,
+  rows: readonly string[],
+): Promise<void> {
+  const [items, session] = [database.collection<Item>(ROWS), database.client.startSession()];
+  const { writeConcern: { w, journal } = {} } = concern;
+  const writeConcern =
+    (w !== undefined || journal !== undefined) && new (await library.load()).WriteConcern(w, undefined, journal);
+  try {
+    session.startTransaction({ readConcern: 'snapshot', ...(writeConcern && { writeConcern }) });
+    const change = async (): Promise<void> => {
+      const texts = textsIn(await items.find({ _id: { $in: rows } }, { session }).toArray());
+      for (const _id of rows)
+        await items.replaceOne({ _id }, { value: withId(texts[_id], id) }, { upsert: true, session });
+    };
+    await change().catch(refusingIf(() => true));
+    // The driver sends a commit a second time, so its last error is no refusal of the first.
+    await session
+      .commitTransaction()
+      .catch((cause: unknown) => Promise.reject(new Error('the commit has failed', { cause })));
+  } finally {
+    // This aborts a transaction that is still open, for which a frozen member would keep the caller waiting.
+    session.endSession().catch(() => undefined);
+  }
+}
+
+/** The operations on one cluster. Those beyond `basic` need a recent release, and transactions also a replica set. */
+function operationsOn(options: MongodbOptions, routes: Routes, on: (server: string) => Promise<Db>) {
   const { writeConcern: w, journal, readConcern: level } = options;
   const settings: WriteConcernSettings = { ...(w !== undefined && { w }), ...(journal !== undefined && { journal }) };
   const concern = Object.keys(settings).length === 0 ? {} : { writeConcern: settings };
-  const change = (name: string, write: (items: Collection<Item>) => Promise<unknown>) =>
+  const change = (name: string, write: (items: Collection<Item>, database: Db) => Promise<unknown>) =>
     answerTo(
       routes.write(async (server): Promise<Answer> => {
-        await write((await on(server)).collection<Item>(name, concern)).catch(refusingIf(isMongodbRefusal));
+        const database = await on(server);
+        await write(database.collection<Item>(name, concern), database).catch(refusingIf(isMongodbRefusal));
         return 'ok';
       }),
     );
-  function all(name: string, node?: string): Promise<readonly Item[]> {
+  function all(name: string, node: string | undefined, filter: Filter<Item> = {}, what: FindOptions = {}) {
     const find = async (server: string, how: FindOptions) =>
       (await on(server))
         .collection<Item>(name)
-        .find({}, { batchSize: 1e6, ...how })
+        .find(filter, { batchSize: 1e6, ...what, ...how })
         .toArray();
     if (node !== undefined) return find(node, { readConcern: 'local' });
     return routes.read((server) => find(server, level === undefined ? {} : { readConcern: level }));
   }
-  const readIds = async (node?: string) => (await all('tabletproof_ids', node)).map(({ _id }) => _id);
-  return {
+  const namesIn = async (name: string, node?: string) =>
+    (await all(name, node, {}, { projection: { _id: 1 } })).map(({ _id }) => _id);
+  const readValue = async (node: string | undefined, _id: string) => (await all(IDS, node, { _id }))[0]?.value;
+  const basic: Operations = {
     ...routes.roles,
-    write: (_id) => change('tabletproof_ids', (ids) => ids.insertOne({ _id })),
-    read: () => readIds(),
-    ...(options.nodes.length > 0 && { readNode: readIds }),
-    putKey: (_id, value) => change('tabletproof_keys', (keys) => keys.replaceOne({ _id }, { value }, { upsert: true })),
-    deleteKey: (_id) => change('tabletproof_keys', (keys) => keys.deleteOne({ _id })),
-    readKeys: async (node) =>
-      Object.fromEntries((await all('tabletproof_keys', node)).map(({ _id, value = '' }) => [_id, value])),
+    ...someValues,
+    write: (_id, value) => change(IDS, (ids) => ids.insertOne({ _id, ...(value !== undefined && { value }) })),
+    read: () => namesIn(IDS),
+    readValue: (id) => readValue(undefined, id),
+    ...(options.nodes.length > 0 && { readNode: (node: string) => namesIn(IDS, node), readNodeValue: readValue }),
+    putKey: (_id, value) => change(KEYS, (keys) => keys.replaceOne({ _id }, { value }, { upsert: true })),
+    deleteKey: (_id) => change(KEYS, (keys) => keys.deleteOne({ _id })),
+    readKeys: (node) => all(KEYS, node).then(textsIn),
   };
+  const expiry: Partial<Operations> = {
+    writeExpiring: (_id, ttlMs) =>
+      change(EXPIRING, (keys) =>
+        keys.updateOne({ _id }, [{ $set: { end: { $add: ['$$NOW', ttlMs] } } }], { upsert: true }),
+      ),
+    readExpiring: (node) => namesIn(EXPIRING, node),
+  };
+  const transactions: Partial<Operations> = {
+    ...namedLevel(options, LEVELS),
+    transact: (id, rows) => change(ROWS, (_, database) => transact(database, concern, id, rows)),
+    readRows: (node) => all(ROWS, node).then(textsIn).then(rowsIn),
+  };
+  return { basic, expiry, transactions };
 }
 
 /** A client that writes to and reads from the primary. It connects to each member directly, whatever name the set has for it. */
@@ -144,21 +204,27 @@ export async function mongodbClient(options: MongodbOptions): Promise<Client> {
   }
   const admin = async (server: string, command: Document) =>
     (await clientOf(server, 'role')).db('admin').command(command);
-  const on = async (server: string) => (await clientOf(server, 'data')).db(database);
+  const on = async (server: string, name = database) => (await clientOf(server, 'data')).db(name);
   // Releases before 4.4 know only this older name of `hello`.
   const leads = primaryTest((node) => admin(node, { isMaster: 1 }));
   const failover = nodes.length > 0;
   const routes = routesFor({ ...options, entry, leader: undefined, failover }, selfDeclaredLeader(nodes, leads));
-  async function greet(server: string): Promise<string> {
+  const { basic, expiry, transactions } = operationsOn(options, routes, on);
+  async function setUp(server: string): Promise<Operations> {
+    const data = await on(server);
     // Unlike `buildInfo`, this needs a login if the servers demand one.
-    await (await on(server)).collection('tabletproof_ids').findOne();
-    return `MongoDB ${(await admin(server, { buildInfo: 1 })).version}`;
+    await data.collection(IDS).findOne();
+    const serverVersion = `MongoDB ${(await admin(server, { buildInfo: 1 })).version}`;
+    const { maxWireVersion, setName } = await admin(server, { isMaster: 1 });
+    if (maxWireVersion < RICH_WIRE_VERSION) return { ...basic, serverVersion };
+    await data.collection(EXPIRING).createIndex({ end: 1 }, { expireAfterSeconds: 0 });
+    // Before MongoDB 4.4, a transaction cannot create its collection.
+    await data.collection(ROWS).createIndex({ _id: 1 });
+    return { ...basic, ...expiry, ...(setName !== undefined && transactions), serverVersion };
   }
   return adopted<Client>(options, {
-    prepare: async (waitMs) => ({
-      ...operationsOn(options, routes, on),
-      serverVersion: await retry(() => routes.read(greet), waitMs),
-    }),
+    prepare: (waitMs) => retry(() => routes.write(setUp), waitMs),
+    catchUp: () => mongodbCatchUp(on, selfDeclaredLeader(nodes, leads)),
     leads,
     async close() {
       isClosed = true;
@@ -213,19 +279,20 @@ function initiation(nodes: readonly ServiceView[], others: readonly ServiceView[
 }
 
 /** A MongoDB replica set in a compose file. */
-export const mongodb: Protocol<Concerns> = {
+export const mongodb: Protocol<Concerns & Isolation> = {
   name: 'mongodb',
   port: 27_017,
   library,
   leadership: 'elected',
   keys: {
+    ...isolationKey,
     writeConcern: optional(
       "For mongodb: the `w` of the application's writes.",
       either(between(1, 50), exactly('majority')),
     ),
     journal: optional("For mongodb: the `j` of the application's writes.", flag),
     readConcern: optional("For mongodb: the level of the application's reads.", oneOf(readConcerns)),
-  } satisfies Members<Concerns>,
+  } satisfies Members<Concerns & Isolation>,
   recognition: {
     servers: /mongo/,
     starts: /\bmongod\b(?!:)/,
@@ -250,8 +317,9 @@ export const mongodb: Protocol<Concerns> = {
       ...initiation(nodes, others),
     }),
   },
-  flaws: ({ writeConcern }, nodes) =>
-    Number(writeConcern) > nodes
+  flaws: ({ writeConcern, isolation }, nodes) => [
+    ...isolationFlaws({ isolation }, LEVELS),
+    ...(Number(writeConcern) > nodes
       ? [
           {
             pointer: '/writeConcern',
@@ -259,7 +327,8 @@ export const mongodb: Protocol<Concerns> = {
             expected: `at most ${nodes}, the number of nodes`,
           },
         ]
-      : [],
+      : []),
+  ],
   quorum: ({ writeConcern }) => (typeof writeConcern === 'number' ? writeConcern : undefined),
   open: async (options) => ({ client: await mongodbClient(options) }),
 };

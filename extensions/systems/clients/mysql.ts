@@ -7,11 +7,23 @@ import type { Connection, ResultSetHeader, RowDataPacket } from 'mysql2/promise'
 import { endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { galeraCatchUp } from './galeraCatchUp.ts';
+import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
-import { type Dialect, prepareSql, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
+import {
+  type Dialect,
+  prepareSql,
+  type RunSql,
+  type Sessions,
+  type SqlClient,
+  type SqlOptions,
+  type SqlResult,
+  singly,
+  sqlLevels,
+} from './sql.ts';
 
 /** Errors by which a server rejects a statement, or has rolled it back. An error during the commit is none of them. */
 const refusals: ReadonlySet<unknown> = new Set([
@@ -35,26 +47,33 @@ export function isMysqlRefusal(error: unknown): boolean {
   return refusals.has(memberOf(error, 'errno'));
 }
 
-function running(connections: Connections<Connection>): RunSql {
-  return (server, statement, values = []) =>
-    connections.use(server, async (connection) => {
-      const [result] = await connection
-        .query<RowDataPacket[] | ResultSetHeader>(statement, [...values])
-        .catch(refusingIf(isMysqlRefusal));
-      return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
-    });
+async function queryOn(connection: Connection, statement: string, values: readonly unknown[] = []): Promise<SqlResult> {
+  const [result] = await connection
+    .query<RowDataPacket[] | ResultSetHeader>(statement, [...values])
+    .catch(refusingIf(isMysqlRefusal));
+  return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
 }
 
-/** A server may start each session without autocommit. An application then commits by itself, and so must the client. */
-async function committingEach(connection: Connection): Promise<Connection> {
+function sessionsOf(connections: Connections<Connection>): Sessions {
+  return (server, work) => connections.use(server, (connection) => work((...args) => queryOn(connection, ...args)));
+}
+
+/** Runs a statement that sets a new connection up. */
+async function setUp(connection: Connection, statement: string): Promise<Connection> {
   try {
-    await connection.query('SET autocommit = 1');
+    await connection.query(statement);
     return connection;
   } catch (error) {
     connection.destroy();
     throw error;
   }
 }
+
+/** A server may start each session without autocommit. An application then commits by itself, and so must the client. */
+const committingEach = (connection: Connection) => setUp(connection, 'SET autocommit = 1');
+
+/** What a Galera node writes in such a session stays on that node. */
+const withoutReplication = (connection: Connection) => setUp(connection, 'SET SESSION wsrep_on = OFF, sql_log_bin = 0');
 
 /** A Galera node otherwise waits for the others before a read, or refuses it while it is cut off. */
 async function allowStaleReads(connection: Connection): Promise<Connection> {
@@ -68,20 +87,30 @@ async function allowStaleReads(connection: Connection): Promise<Connection> {
   return connection;
 }
 
-function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'write' | 'read' | 'readOwnCopy'> {
+function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'writing' | 'read' | 'readOwnCopy'> {
   const ids = `${database}.tabletproof_ids`;
   const keys = `${database}.tabletproof_keys`;
+  const rows = `${database}.tabletproof_rows`;
   return {
     create: [
       ...(mustCreate ? [`CREATE DATABASE IF NOT EXISTS ${database}`] : []),
-      `CREATE TABLE IF NOT EXISTS ${ids} (id VARCHAR(64) PRIMARY KEY)`,
+      `CREATE TABLE IF NOT EXISTS ${ids} (id VARCHAR(64) PRIMARY KEY, v MEDIUMTEXT)`,
+      `CREATE TABLE IF NOT EXISTS ${rows} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(255))`,
       `CREATE TABLE IF NOT EXISTS ${keys} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(64))`,
     ],
-    insertId: `INSERT INTO ${ids} VALUES (?)`,
+    insertId: `INSERT INTO ${ids} VALUES (?, ?)`,
+    selectValue: `SELECT v FROM ${ids} WHERE id = ?`,
     selectIds: `SELECT id FROM ${ids} ${ALL_ROWS}`,
     putKey: `REPLACE INTO ${keys} VALUES (?, ?)`,
     deleteKey: `DELETE FROM ${keys} WHERE k = ?`,
     selectKeys: `SELECT k, v FROM ${keys} ${ALL_ROWS}`,
+    selectSomeRows: `SELECT k, v FROM ${rows} WHERE k IN (?) ${ALL_ROWS}`,
+    selectRows: `SELECT k, v FROM ${rows} ${ALL_ROWS}`,
+    putRow: `INSERT INTO ${rows} VALUES (?, ?) ON DUPLICATE KEY UPDATE v = VALUES(v)`,
+    begin: (level) => [
+      ...(level === undefined ? [] : [`SET TRANSACTION ISOLATION LEVEL ${level}`]),
+      'START TRANSACTION',
+    ],
     selectVersion: 'SELECT VERSION() AS version',
   };
 }
@@ -116,24 +145,30 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
   };
   const forWrites = new Connections(connector, timeoutMs);
   const forReads = new Connections(connector, timeoutMs);
-  const forOwnCopies = new Connections(
-    { ...connector, connect: (server, onLost) => connector.connect(server, onLost).then(allowStaleReads) },
-    timeoutMs,
-  );
+  const connectionsThat = (adjust: (connection: Connection) => Promise<Connection>) =>
+    new Connections(
+      { ...connector, connect: (server, onLost) => connector.connect(server, onLost).then(adjust) },
+      timeoutMs,
+    );
+  const forOwnCopies = connectionsThat(allowStaleReads);
+  const forMarks = connectionsThat(withoutReplication);
+  const quotedDatabase = escapeId(database ?? 'tabletproof', true);
   const dialect: Dialect = {
-    ...statementsFor(escapeId(database ?? 'tabletproof', true), database === undefined),
-    write: running(forWrites),
-    read: running(forReads),
-    readOwnCopy: running(forOwnCopies),
+    ...statementsFor(quotedDatabase, database === undefined),
+    writing: sessionsOf(forWrites),
+    read: singly(sessionsOf(forReads)),
+    readOwnCopy: singly(sessionsOf(forOwnCopies)),
   };
+  const galera = { replicated: singly(dialect.writing), local: singly(sessionsOf(forMarks)) };
   const leads = (node: string) => isPrimary(dialect.read, node);
   const routes = routesFor(options, selfDeclaredLeader(options.nodes, leads));
   return adopted<SqlClient>(options, {
     prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
+    catchUp: () => galeraCatchUp(options.nodes, quotedDatabase, galera),
     leads,
     query: async (server, statement, values) => (await dialect.read(server, statement, values)).rows,
     async close() {
-      for (const connections of [forWrites, forReads, forOwnCopies]) connections.close();
+      for (const connections of [forWrites, forReads, forOwnCopies, forMarks]) connections.close();
     },
   });
 }
@@ -165,10 +200,12 @@ function guess(nodes: readonly ServiceView[]): Guesses {
 }
 
 /** MySQL, MariaDB and Galera in a compose file. */
-export const mysql: Protocol = {
+export const mysql: Protocol<Isolation> = {
   name: 'mysql',
   port: 3306,
   leadership: 'primary',
+  keys: isolationKey,
+  flaws: (settings) => isolationFlaws(settings, sqlLevels),
   recognition: {
     servers: /mysql|mariadb|percona|galera|tikv/,
     starts: /\b(mysqld|mariadbd|galera_new_cluster|tikv)/,

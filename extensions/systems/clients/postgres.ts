@@ -7,12 +7,24 @@ import type { Client as Connection, QueryResult } from 'pg';
 import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
+import { postgresCatchUp } from './postgresCatchUp.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
-import { type Dialect, prepareSql, type Row, type RunSql, type SqlClient, type SqlOptions } from './sql.ts';
+import {
+  type Dialect,
+  prepareSql,
+  type Row,
+  type Sessions,
+  type SqlClient,
+  type SqlOptions,
+  type SqlResult,
+  singly,
+  sqlLevels,
+} from './sql.ts';
 
 const library = optionalLibrary('pg', async () => await import('pg'));
 
@@ -31,28 +43,35 @@ export function isPostgresRefusal(error: unknown): boolean {
   return memberOf(error, 'severity') === 'ERROR' && refusals.has(memberOf(error, 'code'));
 }
 
-function running(connections: Connections<Connection>): RunSql {
-  return (server, statement, values = []) =>
-    connections.use(server, async (connection) => {
-      // A text with several statements gives a list of results.
-      const results: QueryResult<Row> | QueryResult<Row>[] = await connection
-        .query<Row>(statement, [...values])
-        .catch(refusingIf(isPostgresRefusal));
-      const last = [results].flat().at(-1);
-      return { rows: last?.rows ?? [], changed: last?.rowCount ?? 0 };
-    });
+async function queryOn(connection: Connection, statement: string, values: readonly unknown[] = []): Promise<SqlResult> {
+  // A text with several statements gives a list of results.
+  const results: QueryResult<Row> | QueryResult<Row>[] = await connection
+    .query<Row>(statement, [...values])
+    .catch(refusingIf(isPostgresRefusal));
+  const last = [results].flat().at(-1);
+  return { rows: last?.rows ?? [], changed: last?.rowCount ?? 0 };
+}
+
+function sessionsOf(connections: Connections<Connection>): Sessions {
+  return (server, work) => connections.use(server, (connection) => work((...args) => queryOn(connection, ...args)));
 }
 
 const statements = {
   create: [
-    'CREATE TABLE IF NOT EXISTS tabletproof_ids (id text PRIMARY KEY)',
+    'CREATE TABLE IF NOT EXISTS tabletproof_ids (id text PRIMARY KEY, v text)',
+    'CREATE TABLE IF NOT EXISTS tabletproof_rows (k text PRIMARY KEY, v text)',
     'CREATE TABLE IF NOT EXISTS tabletproof_keys (k text PRIMARY KEY, v text)',
   ],
-  insertId: 'INSERT INTO tabletproof_ids VALUES ($1)',
+  insertId: 'INSERT INTO tabletproof_ids VALUES ($1, $2)',
+  selectValue: 'SELECT v FROM tabletproof_ids WHERE id = $1',
   selectIds: 'SELECT id FROM tabletproof_ids',
   putKey: 'INSERT INTO tabletproof_keys VALUES ($1, $2) ON CONFLICT (k) DO UPDATE SET v = excluded.v',
   deleteKey: 'DELETE FROM tabletproof_keys WHERE k = $1',
   selectKeys: 'SELECT k, v FROM tabletproof_keys',
+  selectSomeRows: 'SELECT k, v FROM tabletproof_rows WHERE k = ANY($1)',
+  selectRows: 'SELECT k, v FROM tabletproof_rows',
+  putRow: 'INSERT INTO tabletproof_rows VALUES ($1, $2) ON CONFLICT (k) DO UPDATE SET v = excluded.v',
+  begin: (level: string | undefined) => [level === undefined ? 'BEGIN' : `BEGIN ISOLATION LEVEL ${level}`],
   selectVersion: "SELECT substring(version() from '^\\S+ \\S+') AS version",
 };
 
@@ -82,15 +101,17 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
   };
   const forWrites = new Connections(connector, timeoutMs);
   const forReads = new Connections(connector, timeoutMs);
-  const read = running(forReads);
-  const dialect: Dialect = { ...statements, write: running(forWrites), read, readOwnCopy: read };
+  const read = singly(sessionsOf(forReads));
+  const query: SqlClient['query'] = async (server, statement, values) => (await read(server, statement, values)).rows;
+  const dialect: Dialect = { ...statements, writing: sessionsOf(forWrites), read, readOwnCopy: read };
   const leads = async (node: string) =>
     (await read(node, 'SELECT pg_is_in_recovery() AS follows')).rows[0]?.follows === false;
   const routes = routesFor(options, selfDeclaredLeader(options.nodes, leads));
   return adopted<SqlClient>(options, {
     prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
     leads,
-    query: async (server, statement, values) => (await read(server, statement, values)).rows,
+    catchUp: () => postgresCatchUp(query, selfDeclaredLeader(options.nodes, leads)),
+    query,
     async close() {
       forWrites.close();
       forReads.close();
@@ -118,11 +139,13 @@ function guess(nodes: readonly ServiceView[]): Guesses {
 }
 
 /** PostgreSQL in a compose file. */
-export const postgres: Protocol = {
+export const postgres: Protocol<Isolation> = {
   name: 'postgres',
   port: 5432,
   library,
   leadership: 'primary',
+  keys: isolationKey,
+  flaws: (settings) => isolationFlaws(settings, sqlLevels),
   recognition: {
     servers: /postgres|patroni|spilo|timescale|postgis|pgvector/,
     starts: /(^|exec |gosu \w+ |-c ["']?|[;&|\n][ \t]*|bin\/)postgres\b|pg_ctl|pg_autoctl|patroni\b|pg_basebackup/,

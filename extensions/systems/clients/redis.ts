@@ -1,6 +1,6 @@
 /**
  * Implements the built-in client for Redis and Valkey, with or without Sentinel, with the package ioredis. It gives a
- * driver its methods to write and read, and stores the test's ids in one set and its keys in one hash.
+ * driver its methods to write and read, and stores the test's ids in one set, and its keys and rows in a hash each.
  */
 
 import type { Redis } from 'ioredis';
@@ -10,24 +10,32 @@ import { firstOf, retry } from '../../host/processes/attempts.ts';
 import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
-import { answerTo, memberOf, refusingIf } from './answers.ts';
-import type { Client, ClientOptions, Operations } from './client.ts';
+import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
+import { type Client, type ClientOptions, type Operations, someValues } from './client.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { ServiceView } from './recognition.ts';
+import { redisCatchUp } from './redisCatchUp.ts';
 import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
+import { rowsIn, withId } from './rows.ts';
 import { awaitDiscovery } from './sentinelDiscovery.ts';
 
 const library = optionalLibrary('ioredis', async () => await import('ioredis'));
 
 const IDS = 'tabletproof:ids';
 const KEYS = 'tabletproof:keys';
+const ROWS = 'tabletproof:rows';
+const VALUE = 'tabletproof:value:';
+const EXPIRING = 'tabletproof:expiring:';
+/** `WATCH` and `EXEC` give no less. */
+const LEVELS = ['serializable'];
 const WAIT_MS = 1000;
 
 /** The errors by which a server rejects a command before it runs. */
-const REFUSAL = /^(READONLY|NOREPLICAS|MISCONF|LOADING|MASTERDOWN|OOM|BUSY|NOAUTH|NOPERM|MOVED|CLUSTERDOWN) /;
+const REFUSAL = /^(READONLY|NOREPLICAS|MISCONF|LOADING|MASTERDOWN|OOM|BUSY|NOAUTH|NOPERM|MOVED|CLUSTERDOWN|EXECABORT) /;
 
 /** Where the servers are, and what the application waits for. */
 export interface RedisOptions extends ClientOptions {
@@ -125,12 +133,37 @@ function versionIn(info: string): string {
   return valkey === undefined ? `Redis ${/^redis_version:(\S+)/m.exec(info)?.[1]}` : `Valkey ${valkey}`;
 }
 
+/** The value comes first, so that a replica which has the id has both. */
+async function addId(connection: Redis, id: string, value: string | undefined): Promise<void> {
+  if (value !== undefined) await connection.set(VALUE + id, value);
+  await connection.sadd(IDS, id);
+}
+
+async function expiringKeys(connection: Redis): Promise<readonly string[]> {
+  const keys: string[] = [];
+  for await (const found of connection.scanStream({ match: `${EXPIRING}*`, count: 10_000 })) keys.push(...found);
+  return keys.map((key) => key.slice(EXPIRING.length));
+}
+
+/** `WATCH` covers a whole key, so rows that are changed together have a key of their own for it. */
+async function transact(connection: Redis, id: string, rows: readonly string[]): Promise<void> {
+  const guard = `${ROWS}:${rows.join()}`;
+  await connection.watch(guard);
+  const texts = await connection.hmget(ROWS, ...rows);
+  const changes = rows.map((row, nth) => ['hset', ROWS, row, withId(texts[nth], id)]);
+  const results = await connection.multi([...changes, ['set', guard, id], ['del', guard]]).exec();
+  if (results === null) throw new Refusal('another transaction has changed the rows');
+  for (const [error] of results)
+    if (error) throw new Error(`a command of the transaction has failed: ${error.message}`);
+}
+
 function operationsOn(
-  { nodes, wait = 0 }: RedisOptions,
+  options: RedisOptions,
   routes: Routes,
   forWrites: Connections<Redis>,
   forReads: Connections<Redis>,
 ): Operations {
+  const { nodes, wait = 0 } = options;
   // WAIT covers the earlier writes of its own connection.
   async function send(connection: Redis, command: (connection: Redis) => Promise<unknown>): Promise<Answer> {
     await command(connection).catch(refusingIf(isRedisRefusal));
@@ -141,11 +174,20 @@ function operationsOn(
   const ask = <Reply>(node: string | undefined, command: (connection: Redis) => Promise<Reply>) =>
     node === undefined ? routes.read((server) => forReads.use(server, command)) : forReads.use(node, command);
   const readIds = (node?: string) => ask(node, (connection) => connection.smembers(IDS));
+  const readValue = async (node: string | undefined, id: string) =>
+    (await ask(node, (connection) => connection.getBuffer(VALUE + id))) ?? undefined;
   return {
     ...routes.roles,
-    write: (id) => change((connection) => connection.sadd(IDS, id)),
+    ...someValues,
+    ...namedLevel(options, LEVELS),
+    write: (id, value) => change((connection) => addId(connection, id, value)),
     read: () => readIds(),
-    ...(nodes.length > 0 && { readNode: readIds }),
+    readValue: (id) => readValue(undefined, id),
+    ...(nodes.length > 0 && { readNode: readIds, readNodeValue: readValue }),
+    writeExpiring: (key, ttlMs) => change((connection) => connection.set(EXPIRING + key, key, 'PX', ttlMs)),
+    readExpiring: (node) => ask(node, expiringKeys),
+    transact: (id, rows) => change((connection) => transact(connection, id, rows)),
+    readRows: (node) => ask(node, (connection) => connection.hgetall(ROWS)).then(rowsIn),
     putKey: (key, value) => change((connection) => connection.hset(KEYS, key, value)),
     deleteKey: (key) => change((connection) => connection.hdel(KEYS, key)),
     readKeys: (node) => ask(node, (connection) => connection.hgetall(KEYS)),
@@ -176,6 +218,7 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
       await awaitDiscovery(sentinels, nodes.length - 1, (sentinel) => command(sentinel, 'SENTINEL', 'MASTERS'));
       return { ...operationsOn(options, routes, forWrites, forReads), serverVersion };
     },
+    catchUp: () => redisCatchUp(nodes, command, selfDeclaredLeader(nodes, leads)),
     leads,
     command,
     async close() {
@@ -185,7 +228,7 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
   });
 }
 
-type Settings = Pick<RedisOptions, 'wait' | 'sentinels' | 'sentinelPassword'>;
+type Settings = Pick<RedisOptions, 'wait' | 'sentinels' | 'sentinelPassword' | 'isolation'>;
 
 /** A line of a configuration file, also where a script prints it. */
 const directive = (name: string) => new RegExp(String.raw`(?:^|["']|\\n)[ \t]*${name}[ \t]+["']?([^\s"'\\]+)`, 'm');
@@ -216,6 +259,7 @@ export const redis: Protocol<Settings> = {
   library,
   leadership: 'primary',
   keys: {
+    ...isolationKey,
     wait: optional('For redis: for how many replicas the application waits by WAIT.', between(0, 99)),
     sentinels: optional(
       'For redis: the Sentinels that the application asks, as SERVICE or SERVICE:PORT.',
@@ -247,10 +291,12 @@ export const redis: Protocol<Settings> = {
       return sentinels.length > 0 ? { sentinels: [sentinels, 'the application asks these for the primary'] } : {};
     },
   },
-  flaws: ({ wait = 0 }, nodes) =>
-    wait > 0 && wait >= nodes
+  flaws: ({ wait = 0, isolation }, nodes) => [
+    ...isolationFlaws({ isolation }, LEVELS),
+    ...(wait > 0 && wait >= nodes
       ? [{ pointer: '/wait', found: `wait is ${wait}`, expected: `at most ${nodes - 1}, the number of replicas` }]
-      : [],
+      : []),
+  ],
   quorum: ({ wait }) => (wait ? 1 + wait : undefined),
   open: async (options, site) => ({
     client: await redisClient({ ...options, sentinels: site.locators, nodeAt: (host) => site.nodeAt(host) }),

@@ -11,7 +11,7 @@ import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, refusingIf } from './answers.ts';
-import type { Client, ClientOptions, Operations } from './client.ts';
+import { type Client, type ClientOptions, LARGEST_VALUE_BYTES, type Operations } from './client.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
@@ -146,6 +146,7 @@ export async function s3Client(options: S3Options): Promise<Client> {
   const keys = new KeyObjects();
   const operations: Operations = {
     ...routes.roles,
+    largestValueBytes: LARGEST_VALUE_BYTES,
     write: (id: string, value = id) => change((gateway) => gateway.put(IDS + id, value)),
     read: async () => (await routes.read((server) => on(server).list(IDS))).map(({ name }) => name),
     readValue: async (id) => (await routes.read((server) => on(server).get(IDS + id)))?.bytes,

@@ -10,6 +10,7 @@ import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
+import { catchUpOf } from './catchUp.ts';
 import { openClient, type Roles } from './clients.ts';
 import { notesOn } from './copy/notes.ts';
 import { fixedNetworks } from './copy/rewrite.ts';
@@ -69,7 +70,7 @@ function declarationsOf(cluster: Cluster) {
     isFromFile: true,
     jobs: block.jobs ?? jobs,
     notPromised: {
-      ...(!isSharded(block) && { 'CL-1': 'a compose file does not say how full copies are counted' }),
+      ...(!isSharded(block) && !block.incremental && { 'CL-1': 'the block does not say incremental: true' }),
       ...block.notPromised,
     },
     ...(block.budget !== undefined && { budget: block.budget }),
@@ -87,13 +88,13 @@ function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
   const client = `the client ${block.client}`;
   return {
     readNode: block.ownCopies === false ? 'ownCopies is false' : `${client} cannot read the copy of a single node`,
-    readValue: block.client === 'commands' ? 'add valueBytes to the block' : `${client} stores values only under keys`,
+    readValue: 'add valueBytes to the block',
+    writeExpiring: `${client} has none with these servers`,
+    transact: `${client} has none with these servers`,
     putKey: 'add valueBytes and overwrites to the block',
     replace: 'notPromised names SC-11',
     repair: 'list the commands under repair in x-tabletproof',
     restoreQuorum: 'let the start script of the nodes do that',
-    compact: 'a compose file cannot say how the log is discarded',
-    fullCopies: 'a compose file cannot say how full copies are counted',
   };
 }
 
@@ -153,18 +154,20 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
   const { opened, operations } = await clientFor(stack, roles, operator);
   if (cluster.block.leader === ANY_NODE) await expectJoined(stack, operations);
 
+  const catchUp = await catchUpOf(cluster, opened.client);
   const faults = faultsOn(stack);
   const settling = settlingOf(cluster);
   const voting = votingOf(cluster);
   return {
     ...declarationsOf(cluster),
     ...operations,
+    ...catchUp,
     ...faults,
     ...(assumedLeader !== undefined &&
       watchingForFailover(stack, opened.client, assumedLeader, faults, () => operator.hasBegun)),
     ...operatorOf(stack, opened),
     ...operator.members,
-    unavailable: { ...lackingMembers(cluster), ...faults.unavailable },
+    unavailable: { ...lackingMembers(cluster), ...catchUp.unavailable, ...faults.unavailable },
     ...(quorum !== undefined && { quorum }),
     settleMs: settling.settleMs,
     ...(voting.outsideVoters && { outsideVoters: true }),

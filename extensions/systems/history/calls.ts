@@ -8,8 +8,17 @@ import { amount } from '../../../reports/cases/figures.ts';
 import { clip } from '../../../reports/text.ts';
 import type { Call, HistoryEvent, Reply } from './events.ts';
 
-const writeMethods = new Set(['write', 'putKey', 'deleteKey']);
-const readMethods = new Set(['read', 'readNode', 'readKeys', 'readValue', 'list']);
+const writeMethods = new Set(['write', 'putKey', 'deleteKey', 'writeExpiring', 'transact']);
+const readMethods = new Set([
+  'read',
+  'readNode',
+  'readKeys',
+  'readExpiring',
+  'readRows',
+  'readValue',
+  'readNodeValue',
+  'list',
+]);
 /** Calls that are closer than this make one point of a plot. */
 const GRID = { columns: 300, rowsPerDecade: 8, leastMs: 0.1 };
 
@@ -22,7 +31,7 @@ const inWords = (value: unknown): string =>
 /** Errors that differ only in ids, ports or offsets are counted together. */
 function errorName(method: string, error: string): string {
   const [first = ''] = error.split('\n', 1);
-  return `${method}(): ${clip(first, 200).replace(/\b[wkv]\d+\b|\b(?=[a-f]*\d)[\da-f]{8,}\b|\d{5,}/g, '…')}`;
+  return `${method}(): ${clip(first, 200).replace(/\b[wkvxtu]\d+\b|\b(?=[a-f]*\d)[\da-f]{8,}\b|\d{5,}/g, '…')}`;
 }
 
 /** Follows one history. */
@@ -144,5 +153,6 @@ function argumentsOf({ node, args = [] }: Call): string {
 
 /** As a violation names a lost write. */
 function writeName(method: string, args: string): string {
-  return method === 'deleteKey' ? `the deletion of ${args}` : args.replace(', ', '=');
+  if (method === 'putKey') return args.replace(', ', '=');
+  return method === 'deleteKey' ? `the deletion of ${args}` : args.replace(/, .*/, '');
 }

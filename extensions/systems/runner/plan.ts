@@ -83,13 +83,14 @@ function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoa
   return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
 }
 
-/** The properties of the checks whose fault the run leaves out. The report lists that fault as not tried. */
-function propertiesWithoutFault(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
+/** The properties of the checks whose fault or members the run lacks. The report lists those as not tried. */
+function unlistedProperties(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
   const names = offeredBy(offered, kind.faults ?? []).map(({ name }) => name);
-  return kind.checks.flatMap(({ fault, method, properties }) => {
-    const hasMethod = method === undefined || Reflect.get(offered, method) !== undefined;
-    return hasMethod && (fault === undefined || names.includes(fault)) ? [] : properties;
-  });
+  return kind.checks.flatMap(({ fault, needs = [], properties }) =>
+    (fault === undefined || names.includes(fault)) && needs.every((name) => Reflect.get(offered, name) !== undefined)
+      ? []
+      : properties,
+  );
 }
 
 function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly string[] {
@@ -174,7 +175,7 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
   const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
   const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
-  const unlisted = propertiesWithoutFault(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
+  const unlisted = unlistedProperties(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
   const chosen = selectedProperties(kind, selection).filter(
     (each) => !unlisted.includes(each) && (!selection.scenarios?.length || isDecidedBy(goals, each.id)),
   );

@@ -49,8 +49,8 @@ export interface Check<Driver, S extends Step> {
   readonly properties: readonly SystemProperty[];
   /** The fault without which the properties are not tried. A run that leaves it out does not list them. */
   readonly fault?: string;
-  /** The same for a method of the driver. */
-  readonly method?: string;
+  /** Likewise the optional members of the driver without which they are not listed. */
+  readonly needs?: readonly string[];
   /** It gets the driver's values, and may ask which methods the driver has, but calls none. */
   checker(promises: Driver): Checker;
   /** What must have happened before the properties pass. Without goals, they pass once the checker has counted a check. */

@@ -10,6 +10,7 @@ import { lostDiskGoals, stayIdle } from './goals/placementScenarios.ts';
 import { type StoreGoal, scenario, writers } from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
 import { gridGoals } from './grid.ts';
+import { longOutageGoals } from './longOutages.ts';
 import { withTableRows } from './tableRows.ts';
 
 function membershipGoals(driver: Store): readonly StoreGoal[] {
@@ -50,7 +51,7 @@ function inOrder(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreG
   const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
   const further = ofFaults.flatMap((own) => own.slice(1));
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
-  const last = [...gridGoals(offered, driver), ...membershipGoals(driver)];
+  const last = [...longOutageGoals(driver, offered), ...gridGoals(offered, driver), ...membershipGoals(driver)];
   if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));

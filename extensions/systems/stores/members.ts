@@ -20,6 +20,8 @@ export const storeMembers: MemberTypes<Store> = {
   start: 'function',
   readValue: 'function?',
   valueBytes: 'count?',
+  largestValueBytes: 'count?',
+  valueEvery: 'count?',
   readNode: 'function?',
   freeze: 'function?',
   replace: 'function?',
@@ -34,6 +36,11 @@ export const storeMembers: MemberTypes<Store> = {
   putKey: 'function?',
   deleteKey: 'function?',
   readKeys: 'function?',
+  writeExpiring: 'function?',
+  readExpiring: 'function?',
+  transact: 'function?',
+  readRows: 'function?',
+  isolation: 'string?',
   compact: 'function?',
   cutLinks: 'function?',
   cutPower: 'function?',
@@ -62,6 +69,8 @@ export const quorumMembers: MemberTypes<Omit<Replicated, keyof Store>> = {
   leader: 'function?',
   restoreQuorum: 'function?',
   fullCopies: 'function?',
+  isReceivingCopy: 'function?',
+  readNodeValue: 'function?',
 };
 
 /** The members that a placement adds. */
@@ -78,7 +87,7 @@ export const placementMembers: MemberTypes<Omit<Sharded, keyof Store>> = {
 /** The methods without which a run can go on. */
 export const dispensable: readonly string[] = [
   ...new Set<keyof (Replicated & Sharded)>([
-    ...(['readValue', 'readNode', 'replace', 'repair', 'addNode', 'removeNode'] as const),
+    ...(['readValue', 'readNodeValue', 'readNode', 'replace', 'repair', 'addNode', 'removeNode'] as const),
     ...[...workloads, ...faults].flatMap(({ needs }) => needs),
     ...(['leader', 'compact', 'fullCopies', 'copies', 'throttle'] as const),
   ]),
@@ -89,7 +98,10 @@ function plainProblems(driver: Store): readonly string[] {
   return Object.entries({ quorum: quorumMembers, placement: placementMembers }).flatMap(([needed, members]) => {
     const misspelt = Object.keys(driver).find((name) => name !== needed && closest(name, [needed]) !== undefined);
     if (misspelt !== undefined) return `the kit knows no ${misspelt} (did you mean ${needed}?)`;
-    const given = Object.keys(members).filter((name) => Reflect.get(driver, name) !== undefined);
+    // The built-in clients give `readNodeValue` to any driver.
+    const given = Object.keys(members).filter(
+      (name) => name !== 'readNodeValue' && Reflect.get(driver, name) !== undefined,
+    );
     return given.length === 0 ? [] : `a driver with ${given.join(' and ')} must have ${needed} too`;
   });
 }

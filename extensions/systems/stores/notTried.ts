@@ -11,7 +11,7 @@ import { workloads } from './workloads/index.ts';
 function withQuorum(driver: Replicated): readonly string[] {
   const hasFailover = driver.fixedLeader === undefined;
   return [
-    `waiting longer than ${seconds(longestOutageMs(driver))} for writes without a quorum (raise writeTimeoutMs)`,
+    `waiting longer than ${seconds(longestOutageMs(driver))} for the answer to a write without a quorum (raise writeTimeoutMs)`,
     `demanding writes and reads beside a full disk or a damaged file${hasFailover ? ', or in a bridged or one-way partition' : ''}`,
     'demanding that writes fail while the disks of a majority are full, since a store may have set space aside',
     ...(hasFailover
@@ -33,6 +33,17 @@ function byDesign(driver: Store): readonly string[] {
   return [`${duringFaults}, catching up, and the loss of a disk (declare a quorum or a placement)`];
 }
 
+function valuesNotTried(driver: Store): readonly string[] {
+  if (driver.readValue === undefined)
+    return [`values, since only ids are stored (${adviceFor(['readValue'], driver)})`];
+  const replicated = asReplicated(driver);
+  const remedy = replicated?.readNode ? ` (${adviceFor(['readNodeValue'], driver)})` : '';
+  return [
+    ...(replicated?.readNode && replicated.readNodeValue ? [] : [`fetching a value from a single node${remedy}`]),
+    'fetching every old value after every fault: new values are fetched at once, and older ones in turn',
+  ];
+}
+
 /** Each line has its reason or remedy. */
 export function notTried(driver: Store): readonly string[] {
   const unused = workloads.flatMap(({ title, needs }) => {
@@ -46,9 +57,11 @@ export function notTried(driver: Store): readonly string[] {
       ? ['stale reads between a fault and the recovery from it, if the budget lets it take those writes']
       : []),
     ...unused,
-    driver.readValue
-      ? 'fetching a value from a single node, or every old value after every fault: new values are fetched at once, and older ones in turn'
-      : `values, since only ids are stored (${adviceFor(['readValue'], driver)})`,
-    'clock faults, transactions, and changes of membership during a fault',
+    ...valuesNotTried(driver),
+    ...(driver.writeExpiring ? ['demanding that a key is gone some time after it has expired'] : []),
+    ...(driver.transact && driver.isolation === undefined
+      ? ['transactions that contend for the same rows (name their isolation level under isolation)']
+      : []),
+    'clock faults, and changes of membership during a fault',
   ];
 }

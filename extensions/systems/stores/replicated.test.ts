@@ -54,7 +54,8 @@ describe('the fixed scenarios', () => {
 
   test('have a mutant for each property', () => {
     // A check that belongs to one fault needs real files, and has its mutants in its own folder.
-    const inMemory = propertiesOf({ checks: replicated.checks.filter(({ fault }) => fault === undefined) });
+    // Those of transactions are in `hardCases.test.ts`.
+    const inMemory = propertiesOf({ checks: replicated.checks.filter(({ fault, needs }) => !fault && !needs) });
     expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(inMemory.map(({ id }) => id)));
   });
 });

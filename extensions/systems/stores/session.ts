@@ -13,7 +13,7 @@ import { asReplicated, asSharded, quorumOf, replicationOf } from './driver/desig
 import type { Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
 import { inject } from './faults/steps.ts';
-import type { FaultStep, StoreStep } from './goals/step.ts';
+import { type FaultStep, LONG_OUTAGE_WRITES, type StoreStep } from './goals/step.ts';
 import { PlacementSteps } from './placementSteps.ts';
 import { isRehearsalStep, RehearsalSteps } from './procedures/steps.ts';
 import { missingCopies } from './state/copies.ts';
@@ -70,7 +70,15 @@ export class StoreSession implements Session<StoreStep> {
       case 'wait':
         return step.untilFailover ? cluster.roles.awaitSuccessor(step.ms) : this.run.sleep(step.ms);
       case 'outlast':
-        return cluster.outlast();
+        return cluster.outlast(step.writes ?? LONG_OUTAGE_WRITES);
+      case 'writeOldKeys':
+        return cluster.writeOldKeys();
+      case 'startTransactions':
+        return cluster.startTransactions(step.contend === true);
+      case 'awaitCopy':
+        for (const node of cluster.nodes.running(await cluster.roles.named([step.node], 1)))
+          await cluster.awaitCopy(node, step.ms);
+        return;
       case 'heal':
         return cluster.settle();
       case 'replace':
@@ -178,6 +186,7 @@ export class StoreSession implements Session<StoreStep> {
       outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && outages.links.length === 0;
     if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
     await this.#cluster.write();
-    if (!this.run.isFailing) await this.run.retry('compact', () => replicationOf(this.driver).compact?.());
+    if (!this.run.isFailing)
+      await this.run.retry('compact', () => replicationOf(this.driver).compact?.(), 5 * this.run.settleMs);
   }
 }

@@ -47,7 +47,19 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
   startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
-  outlast: ['Lets the load make 20,000 writes or run for a minute, and the faults last for at least `outageMs`.', {}],
+  writeOldKeys: ['Starts the load, and writes thousands of keys that it then overwrites and deletes.', {}],
+  startTransactions: [
+    'Starts the load, with further clients that make transactions until the cluster next comes to rest.',
+    { contend: optional('They change the same rows.', flag) },
+  ],
+  outlast: [
+    'Lets the load make many writes or run for a minute, and the faults last for at least `outageMs`.',
+    { writes: optional('20,000 when absent.', between(0, 200_000)) },
+  ],
+  awaitCopy: [
+    'Waits until a node receives a full copy or has caught up, or for `ms` if the driver cannot tell.',
+    { node, ms: between(0, LONGEST_WAIT_MS) },
+  ],
   wait: [
     'Lets time pass.',
     { ms: between(0, LONGEST_WAIT_MS), untilFailover: optional('Ends early once another node leads.', flag) },
@@ -99,6 +111,7 @@ const words = {
   startWriters: 'start concurrent writers',
   heal: 'end all faults, and check',
   outlast: 'write much, and let much time pass',
+  writeOldKeys: 'write thousands of keys',
   addNode: 'add an empty node',
   countCopies: 'count the copies of the acknowledged writes',
   countSurvivors: 'count what is left without the stopped node',
@@ -122,6 +135,10 @@ export function describeStep(step: StoreStep, nameOf = wordsFor): string {
       return step.patient ? 'read once a stale node answers' : 'read';
     case 'wait':
       return step.untilFailover ? `wait up to ${step.ms} ms for a failover` : `wait ${step.ms} ms`;
+    case 'startTransactions':
+      return `start transactions on ${step.contend ? 'the same rows' : 'rows of their own'}`;
+    case 'awaitCopy':
+      return `wait for the copy to ${nameOf(step.node)}`;
     case 'replace':
       return `give ${nameOf(step.node)} an empty disk`;
     case 'removeNode':
@@ -140,6 +157,8 @@ const needs: Readonly<Record<string, readonly (keyof (Replicated & Sharded))[]>>
   addNode: ['addNode'],
   removeNode: ['removeNode'],
   replace: ['quorum', 'replace'],
+  startTransactions: ['transact', 'readRows'],
+  awaitCopy: ['quorum'],
   countCopies: ['quorum'],
   countSurvivors: ['quorum'],
   compact: ['quorum', 'compact'],

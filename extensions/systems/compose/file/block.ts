@@ -67,6 +67,7 @@ export interface Block {
   readonly monotonicReads?: boolean;
   readonly dynamicQuorum?: boolean;
   readonly lazyRepair?: boolean;
+  readonly incremental?: boolean;
   readonly notPromised?: Readonly<Record<string, string>>;
   readonly settleMs?: number;
   readonly writeTimeoutMs?: number;
@@ -119,10 +120,11 @@ const commonKeys: Members<Block> = {
   monotonicReads: optional('Promises that what was once read stays.', flag),
   dynamicQuorum: optional('Whether the quorum is a majority of the last membership, as in Galera.', flag),
   lazyRepair: optional('Whether the design lets a node stay behind for good.', flag),
+  incremental: optional('Promises that a node catches up without a full copy after a short outage.', flag),
   notPromised: optional('Properties and faults that are left out, each with its reason.', mapOf(text(500, 1))),
   settleMs: optional('The longest that a restart, an election or a catch-up may take.', milliseconds),
   writeTimeoutMs: optional('How long writes are watched without a quorum.', milliseconds),
-  outageMs: optional('For how long a follower is down in the long outage.', milliseconds),
+  outageMs: optional('For how long a node is away in a long outage.', milliseconds),
   diskGigabytes: optional('The size of each data folder; 4 when absent.', between(1, 64)),
   jobs: optional('How many copies of the cluster may run at once.', between(1, 16)),
 };

@@ -108,6 +108,10 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
   }
   const writes = copy.lacks(since);
   if (data.gap !== undefined) {
+    if (isFinal && data.gap.copy === copy && data.gap.writes.every((write) => copy.hasLetGo(write)))
+      return [
+        gapAs('key expired early', data.gap, 'its time to live had not passed, so it went early or the read was stale'),
+      ];
     const outcome = writes.length > 0 ? `a node still has that${pagingHint(copy)}` : 'a later read has that';
     const advice = writes.length > 0 ? '' : '; if reads may lag, declare staleReads';
     return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome + advice)] : [];

@@ -69,6 +69,7 @@ class Facts {
   #atRest: { readonly text: string; readonly lines: readonly number[]; readonly writes: number } | undefined;
   #readBack = 0;
   #intactValues = 0;
+  #intactOnNodes = 0;
   /** The faults whose proof this scenario has stated. One is enough. */
   readonly #proven = new Set<string>();
   readonly #data: Data;
@@ -93,6 +94,11 @@ class Facts {
   #begin(): void {
     this.#proven.clear();
     this.#intactValues = this.#data.fetches.intact;
+    this.#intactOnNodes = this.#nodeValues;
+  }
+
+  get #nodeValues(): number {
+    return sumOf(this.#outages.members.map((node) => this.#data.fetchesFrom(node).intact));
   }
 
   #called(method: string, node: string | undefined): void {
@@ -142,16 +148,19 @@ class Facts {
     const own = sets.map((set) => set.copy());
     if (!own.every(isComplete) || fetches.failing(since).length > 0 || (isLate && fetches.unanswered(since).length > 0))
       return;
-    const writes = sumOf(
-      sets.map(({ due }) => due.filter((each) => each.answer === 'ok' && each.due <= since && !each.excuse).length),
-    );
+    const owed = (copy: Copy) =>
+      copy.dataset.due.filter((each) => each.answer === 'ok' && each.due <= since && !each.excuse);
+    const gone = sumOf(own.map((copy) => owed(copy).filter((each) => copy.hasLetGo(each)).length));
+    const writes = sumOf(own.map((copy) => owed(copy).length)) - gone;
     const isOnAll = this.#outages.members.every((node) => sets.every((set) => isComplete(set.copy(node))));
     const readers = isOnAll ? 'the application and every node' : 'the application';
     const values = fetches.intact - this.#intactValues;
-    const fetched =
-      values > 0 ? `, and the bytes of ${amount(values, 'value')} that the application fetched were right` : '';
+    const onNodes = this.#nodeValues - this.#intactOnNodes;
+    const sources = `that the application fetched${onNodes > 0 ? `, and of ${figure(onNodes)} from single nodes,` : ''}`;
+    const fetched = values > 0 ? `, and the bytes of ${amount(values, 'value')} ${sources} were right` : '';
     const excused = sets.some(({ due }) => due.some(({ excuse }) => excuse)) ? ' and not lost within its budget' : '';
-    const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${excused}${fetched}`;
+    const expired = gone > 0 ? `, apart from ${figure(gone)} that need not stay, such as expired keys` : '';
+    const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${excused}${expired}${fetched}`;
     this.#atRest = { text, lines: own.map(({ answered }) => answered), writes };
   }
 
@@ -159,8 +168,8 @@ class Facts {
     if (this.#atRest === undefined) return;
     const { text, lines, writes } = this.#atRest;
     this.context.state(text, ...lines);
-    this.context.readBack(writes - this.#readBack);
-    this.#readBack = writes;
+    this.context.readBack(Math.max(0, writes - this.#readBack));
+    this.#readBack = Math.max(writes, this.#readBack);
   }
 }
 

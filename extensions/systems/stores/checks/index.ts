@@ -6,6 +6,7 @@ import type { Replicated, Store } from '../driver/store.ts';
 import type { StoreCheck } from '../goals/shorthands.ts';
 import { costs } from './costs/table.ts';
 import { coverage } from './coverage.ts';
+import { expiredKeys } from './expiredKeys.ts';
 import { facts } from './facts.ts';
 import { hits } from './hits.ts';
 import { keptWrites } from './keptWrites.ts';
@@ -23,6 +24,7 @@ import { availability } from './quorum/availability.ts';
 import { convergence } from './quorum/convergence.ts';
 import { fullCopies } from './quorum/fullCopies.ts';
 import { service } from './service.ts';
+import { keptUpdates, wholeTransactions } from './transactions.ts';
 
 /** These judge nothing. They tell reports and goals what has happened. */
 const observers = [narration, proofs, hits, facts].map(
@@ -32,7 +34,20 @@ const observers = [narration, proofs, hits, facts].map(
 /** The checks of every store, around those that its design adds. */
 function around<Driver extends Store>(added: readonly StoreCheck<Driver>[]): readonly StoreCheck<Driver>[] {
   // `ownWrites` comes before `keptWrites`, to which a driver that mangles its ids would seem to lose them.
-  return [...observers, costs, ownWrites, keptWrites, monotonicReads, ...added, procedures, coverage, crashStates];
+  return [
+    ...observers,
+    costs,
+    ownWrites,
+    keptWrites,
+    monotonicReads,
+    expiredKeys,
+    ...added,
+    wholeTransactions,
+    keptUpdates,
+    procedures,
+    coverage,
+    crashStates,
+  ];
 }
 
 /** The checks of a store with only nodes, writes and reads. */

@@ -40,6 +40,6 @@ export const procedures: StoreCheck = {
       title: 'an interrupted procedure can be recovered from, and no procedure leaves a move open',
     },
   ],
-  method: 'runStep',
+  needs: ['runStep'],
   checker: () => checker,
 };

@@ -9,7 +9,7 @@ import type { Run } from '../../history/run.ts';
 import type { Answer, Store } from '../driver/store.ts';
 import { answers, Data } from '../state/data.ts';
 import type { Copy, Dataset } from '../state/dataset.ts';
-import type { NextWrite } from '../workloads/workload.ts';
+import type { NextWrite, Wish } from '../workloads/workload.ts';
 import { ValueReader } from './valueReader.ts';
 
 const keptAnswer = (value: Answer) => ({ value });
@@ -20,7 +20,8 @@ export class Client {
   readonly values: ValueReader;
   /** Runs before an acknowledgement is recorded. It gets the line of the call. */
   beforeAcknowledgement: ((called: number) => Promise<void> | undefined) | undefined;
-  readonly #writes = new Map<Dataset, () => NextWrite>();
+  readonly #writes = new Map<Dataset, (wish?: Wish) => NextWrite>();
+  readonly #nodeValues = new Map<string, ValueReader>();
   readonly #lastRead = new Map<Copy, ReadonlySet<string>>();
 
   constructor(
@@ -32,10 +33,10 @@ export class Client {
   }
 
   /** Makes the next write. Gives undefined if the driver throws or takes longer than `ms`. */
-  async write(ms?: number, set = this.data.ids): Promise<Answer | undefined> {
+  async write(ms?: number, set = this.data.ids, wish?: Wish): Promise<Answer | undefined> {
     const next = this.#writes.get(set) ?? set.workload.writes(this.store);
     this.#writes.set(set, next);
-    const { method, args, send, onAnswer } = next();
+    const { method, args, send, onAnswer } = next(wish);
     const sendChecked = async (): Promise<Answer> => {
       const [called, answer] = [this.run.line, await send()];
       if (answer === undefined || !answers.includes(answer))
@@ -47,6 +48,13 @@ export class Client {
     const answer = await this.run.attempt({ method, args, kept: keptAnswer }, sendChecked, ms);
     onAnswer?.(answer);
     return answer;
+  }
+
+  /** The reader of the values in the copy of a node. */
+  valuesOn(node: string): ValueReader {
+    const reader = this.#nodeValues.get(node) ?? new ValueReader(this.store, this.run, this.data, node);
+    this.#nodeValues.set(node, reader);
+    return reader;
   }
 
   /** Reads a copy anew, by default the application's ids. Says whether the driver has answered within `ms`. */
@@ -66,10 +74,12 @@ export class Client {
     const last = this.#lastRead.get(copy) ?? new Set();
     this.#lastRead.set(copy, items);
     // What the kit has not written is text from the system, and may hold a secret.
-    const only = (among: ReadonlySet<string>, other: ReadonlySet<string>): string[] =>
-      [...among]
-        .filter((item) => !other.has(item))
-        .map((item) => (copy.dataset.writeOf(item) ? item : this.run.redact(item)));
+    const only = (among: ReadonlySet<string>, other: ReadonlySet<string>): string[] => {
+      const found: string[] = [];
+      for (const item of among)
+        if (!other.has(item)) found.push(copy.dataset.writeOf(item) ? item : this.run.redact(item));
+      return found;
+    };
     const added = only(items, last);
     return { added, removed: last.size + added.length === items.size ? [] : only(last, items) };
   }

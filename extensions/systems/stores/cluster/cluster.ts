@@ -7,6 +7,7 @@ import { wrongAnswer } from '../../history/answers.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
+import { LONG_OUTAGE_WRITES } from '../goals/step.ts';
 import {
   canLoseDisk,
   canReachQuorum,
@@ -17,6 +18,8 @@ import {
   longOutageMs,
   outlook,
 } from '../state/quorum.ts';
+import { keys } from '../workloads/keys.ts';
+import { transactions } from '../workloads/transactions.ts';
 import { Client } from './client.ts';
 import type { Liveness } from './liveness.ts';
 import { isWornOut, Load } from './load.ts';
@@ -25,10 +28,16 @@ import { Probes } from './probes.ts';
 import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
-const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, inALongOutage: 20_000 };
+const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000 };
 
 /** For how long a slow store gets to take the writes of a long outage. */
 const LONG_WRITING_MS = 60_000;
+
+/** So many clients make transactions, so that a fault finds some under way. */
+const TRANSACTING = 4;
+
+/** How often a node is asked whether it receives a full copy, which may take less than a second. */
+const COPY_POLL_MS = 10;
 
 /** What a cluster must know of a fault. */
 export interface EndedFault {
@@ -52,6 +61,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   /** Whether a node may still be filling an empty disk, although the cluster is at rest. */
   #mayBeRefilling = false;
   #wasAnyEmptied = false;
+  #hasOutlasted = false;
 
   /** @param faults all of them, in the order of their list. */
   constructor(
@@ -77,11 +87,16 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Whether the next scenario is quicker on a new system, because this one has much data, other nodes, or would first need a long wait. */
   get isWornOut(): boolean {
-    return isWornOut(this.client) || this.#mayBeRefilling || this.nodes.membership.hasChanged;
+    return this.hasMuchData || this.#mayBeRefilling || this.nodes.membership.hasChanged;
   }
 
   get isLoaded(): boolean {
     return this.load.isRunning;
+  }
+
+  /** Each check at rest reads all data, of which a long outage leaves more than a new system costs. */
+  protected get hasMuchData(): boolean {
+    return isWornOut(this.client) || this.#hasOutlasted;
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -111,16 +126,60 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   }
 
   /** Lets the faults last until the nodes have missed more than fits into a buffer or a page, and for longer than a timeout. */
-  async outlast(): Promise<void> {
-    const { driver, run, load, liveness } = this;
+  async outlast(writes: number): Promise<void> {
+    const { driver, run, load, liveness, client } = this;
     const endMs = performance.now() + longOutageMs(driver);
-    if (!load.isRunning || !this.hasQuorum || !(await liveness.write())) return;
-    await load.advance(WRITES.inALongOutage, Math.min(LONG_WRITING_MS, 3 * longOutageMs(driver)));
+    if (!load.isRunning) return;
+    // Without a quorum the load goes on trying, since a store may give up on its replicas after a while.
+    if (!this.hasQuorum || !(await liveness.write())) {
+      await run.until(() => run.isFailing, endMs - performance.now());
+      return;
+    }
+    const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
+    this.#hasOutlasted ||= writes >= LONG_OUTAGE_WRITES;
+    await load.hurry(writes, Math.min(LONG_WRITING_MS, 3 * longOutageMs(driver)), sets);
     if (run.isFailing || performance.now() >= endMs) return;
     // Further writes would cost time and memory, and show nothing new.
     await load.stop(liveness.patienceMs);
     await run.sleep(endMs - performance.now());
     await this.startLoad();
+  }
+
+  /** Writes thousands of keys, which the load then overwrites and deletes before any others. */
+  async writeOldKeys(): Promise<void> {
+    const set = this.client.data.setOf(keys);
+    if (set === undefined || !this.hasQuorum) return;
+    await this.startLoad();
+    await this.load.hurry(WRITES.ofOldKeys, longOutageMs(this.driver) / 2, [set], 'new key');
+  }
+
+  /** Starts the load, with clients that make one transaction after the other. */
+  async startTransactions(contend: boolean): Promise<void> {
+    const set = this.client.data.setOf(transactions);
+    if (set === undefined) return;
+    await this.startLoad();
+    this.load.addWriters(set, TRANSACTING, contend ? 'shared rows' : undefined);
+    await this.load.advance(WRITES.inAStep, this.liveness.patienceMs);
+  }
+
+  /**
+   * Waits until a node that has returned is receiving a full copy, or has caught up without one being seen.
+   * @param guessMs how long to wait if the driver cannot tell.
+   */
+  async awaitCopy(node: string, guessMs: number): Promise<void> {
+    const { run, client, liveness } = this;
+    const [driver, { newest, ids }] = [replicationOf(this.driver), client.data];
+    if (driver.isReceivingCopy === undefined) return run.sleep(guessMs);
+    const request = { method: 'isReceivingCopy', node, kept: (value: boolean) => ({ value }) };
+    const ask = async (): Promise<boolean> => (await driver.isReceivingCopy?.(node)) === true;
+    const endMs = performance.now() + run.settleMs;
+    for (let polls = 1; performance.now() < endMs && !run.isFailing; polls += 1) {
+      if (await run.attempt(request, ask, liveness.patienceMs)) return;
+      // A read of everything is slow, and must not let the copy pass unseen.
+      if (polls % 100 === 0) this.readNodes([node]).catch((error: unknown) => run.stop(error));
+      if (newest === undefined || ids.copy(node).shows(newest) || this.nodes.outages.exited.has(node)) return;
+      await run.sleep(COPY_POLL_MS);
+    }
   }
 
   /** Reads the ids of nodes, and says whether all have answered. */
@@ -146,8 +205,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     await liveness.countLosses();
     const refilled = this.#emptied === undefined ? [] : [this.#emptied];
     this.#emptied = undefined;
-    if (!(await liveness.contents(refilled))) run.isReusable = false;
-    else if (!run.isFailing) await this.countFullCopies(nodes.members);
+    if (!(await liveness.contents(refilled, () => this.countFullCopies(nodes.members)))) run.isReusable = false;
   }
 
   /** No design survives a further fault before an empty disk is full again. */
@@ -269,10 +327,15 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
       if (answer === undefined || !Number.isInteger(answer)) throw wrongAnswer('fullCopies', answer, 'a whole number');
       return answer;
     };
-    if (driver.fullCopies === undefined || !(run.isChecked('CL-1') || (driver.compact && run.isChecked('SC-24'))))
-      return;
-    for (const node of nodes)
-      await run.retry({ method: 'fullCopies', node, kept: (value) => ({ value }) }, () => count(node));
+    if (driver.fullCopies === undefined || run.isFailing) return;
+    const countOn = (node: string) => {
+      const request = { method: 'fullCopies', node, kept: (value: number) => ({ value }) };
+      // Without CL-1 the count only describes a catch-up, and no verdict waits for it.
+      return run.isChecked('CL-1')
+        ? run.retry(request, () => count(node))
+        : run.attempt(request, () => count(node), this.liveness.patienceMs);
+    };
+    for (const node of nodes) await countOn(node);
   }
 
   /** The client of a store without a leader may first try the nodes that are down, and a write to those proves nothing. */

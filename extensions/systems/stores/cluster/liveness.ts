@@ -49,8 +49,8 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     const length = WRITES_PER_NODE * this.outages.members.length;
     const send = (set: Dataset) =>
       Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
-    const works = async () =>
-      (await Promise.all(client.data.sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
+    const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
+    const works = async () => (await Promise.all(sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
     for (let pauseMs = ms / 64; ; pauseMs *= 2) {
       // A client may avoid a dead node only just after a call to it has failed.
       const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
@@ -162,18 +162,23 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   /**
    * Without faults and load, reads everything until it is complete and the same everywhere. Says whether it is.
    * @param refilled the nodes that must be complete even in a design that repairs lazily.
+   * @param whenLevel runs before the wait ends, if all is well.
    */
-  async contents(refilled: readonly string[]): Promise<boolean> {
+  async contents(refilled: readonly string[], whenLevel?: () => Promise<void>): Promise<boolean> {
     const { driver, run, client } = this;
     const since = run.line;
     const { sets } = client.data;
     const { members } = this.outages;
     // Only a quorum says that each node holds everything.
     const nodes = replicationOf(driver).readNode === undefined ? [] : isLazy(driver) ? refilled : members;
-    const verifyValues = this.verifyingValues();
+    for (const node of refilled) client.valuesOn(node).forget();
+    const verifyValues = this.verifyingValues(nodes);
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
     let areValuesIntact = false;
+    const areAllAlive = (): boolean => this.alive(members).length === members.length;
+    const isLevel = (excusesLoss: boolean): boolean =>
+      areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
     const { newest } = client.data;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await client.readAll(this.nodeCopies(), ms);
@@ -187,11 +192,12 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       if (hasLostNewest && client.data.newest === newest) await client.write(ms);
       if (hasLostNewest && !this.#showsNewest()) return false;
       if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
-      return areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
+      if (!isLevel(excusesLoss)) return false;
+      if (areAllAlive() && isLevel(false)) await whenLevel?.();
+      return true;
     };
     await this.waitFor('contents', tries, () => areValuesIntact && this.hasOnlyStragglers(nodes, since));
-    const areAllAlive = this.alive(members).length === members.length;
-    return areValuesIntact && areAllAlive && sets.every((set) => this.#isLevel(set, nodes, since, false));
+    return areAllAlive() && isLevel(false);
   }
 
   #showsNewest(): boolean {
@@ -207,6 +213,7 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     const isComplete = (copy: Copy): boolean =>
       copy.called > since &&
       (excusesLoss || copy.invented.size === 0) &&
+      this.isUntorn(copy) &&
       copy.lacks(since).every((write) => lost.has(write));
     const mustAgree = this.run.isChecked('CL-4') && alive.length === all.length;
     return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(all));

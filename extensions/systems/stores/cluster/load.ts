@@ -5,26 +5,42 @@
 
 import type { Run } from '../../history/run.ts';
 import type { Dataset } from '../state/dataset.ts';
+import type { Wish } from '../workloads/workload.ts';
 import type { Client } from './client.ts';
 
 /** The check at rest reads all data. So a system with more writes serves no further scenario, and with far more it gets few. */
 const WRITES = { perSystem: 30_000, perSystemWithValues: 5000, atFullSpeed: 300_000 };
 /** A reader rests a millisecond for so many items, so that whole reads leave the machine to the writers. */
-const ITEMS_PER_MS = 25;
+const ITEMS_PER_MS = { usually: 25, inAHurry: 1 };
 /** A read that takes longer is followed by a rest of the time that it has taken beyond this. */
 const QUICK_READ_MS = 100;
 /** Rests after a call that has failed, after one that a driver in this process has answered at once, and after one value. */
 const REST_MS = { failed: 50, instant: 100, sample: 5 };
+/** Where few ids have a value, one is fetched this often beside the listings. */
+const RARE_SAMPLE_MS = 100;
+/** The reader of a workload with few writes rests for so many of them. */
+const WRITES_PER_READ = 4;
+
+/** The built-in clients allow 40 calls at once. */
+const HURRY = { firstWriters: 6, mostWriters: 24, roundMs: 1000, gain: 1.2 };
+
+/** Some clients that run until this is over. */
+interface Shift {
+  isOver: boolean;
+}
 
 /** Whether a system has so much data that the next scenario is quicker on a new one. */
 export function isWornOut({ data, values }: Client): boolean {
-  return data.acknowledged > (values.isOffered ? WRITES.perSystemWithValues : WRITES.perSystem);
+  return data.acknowledged > (values.isForEachId ? WRITES.perSystemWithValues : WRITES.perSystem);
 }
 
 /** The load on one open store. */
 export class Load {
-  #running: { isOver: boolean } | undefined;
+  /** All that are under way. The first is the usual load. */
+  #shifts: Shift[] = [];
+  #answerMs = 0;
   #writing = 0;
+  #isHurrying = false;
 
   constructor(
     private readonly client: Client,
@@ -32,27 +48,35 @@ export class Load {
   ) {}
 
   get isRunning(): boolean {
-    return this.#running !== undefined;
+    return this.#shifts.length > 0;
   }
 
   /** Starts the writers and a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
   start(ms: number): void {
     if (this.isRunning) return;
     this.run.observe('load', true);
-    const running = { isOver: false };
-    this.#running = running;
-    const calls = this.client.data.sets.flatMap((set) => [
-      ...Array.from({ length: set.workload.writers }, () => () => this.#write(set, ms)),
-      () => this.#read(set, ms),
+    this.#answerMs = ms;
+    const { data, values } = this.client;
+    const calls = data.sets.flatMap((set) => [
+      ...Array.from({ length: set.workload.writers }, () => () => this.#write(set, set.workload.restMs)),
+      () => (set === data.ids && values.isForEachId ? this.#sample(REST_MS.sample) : this.#read(set)),
     ]);
-    Promise.all(calls.map((call) => this.#repeat(call, running))).catch((error: unknown) => this.run.stop(error));
+    this.#begin([...calls, ...(values.isOffered && !values.isForEachId ? [() => this.#sample(RARE_SAMPLE_MS)] : [])]);
+  }
+
+  /** Adds writers that never rest to a load that runs. They end with the load, or when the result is called. */
+  addWriters(set: Dataset, writers: number, wish?: Wish): () => void {
+    if (!this.isRunning) return () => {};
+    const shift = this.#begin(Array.from({ length: writers }, () => () => this.#write(set, 0, wish)));
+    return () => {
+      shift.isOver = true;
+    };
   }
 
   /** Waits up to `ms` for the writes under way. Says whether the load was running. */
   async stop(ms: number): Promise<boolean> {
-    if (this.#running === undefined) return false;
-    this.#running.isOver = true;
-    this.#running = undefined;
+    if (!this.isRunning) return false;
+    for (const shift of this.#shifts.splice(0)) shift.isOver = true;
     await this.run.until(() => this.#writing === 0, ms);
     this.run.observe('load', false);
     return true;
@@ -66,16 +90,46 @@ export class Load {
   }
 
   /**
+   * The same with further writers. A store whose calls mostly wait takes more writes from more clients, and one that is
+   * busy would only answer later. So their number doubles for as long as that raises the rate.
+   */
+  async hurry(writes: number, ms: number, sets: readonly Dataset[], wish?: Wish): Promise<void> {
+    const { data } = this.client;
+    const [wanted, endMs] = [data.acknowledged + writes, performance.now() + ms];
+    const ends: (() => void)[] = [];
+    let [added, lastRound] = [0, 0];
+    this.#isHurrying = true;
+    for (let writers = HURRY.firstWriters; added + writers <= HURRY.mostWriters; writers = added) {
+      ends.push(...sets.map((set) => this.addWriters(set, writers / sets.length, wish)));
+      added += writers;
+      const before = data.acknowledged;
+      await this.advance(wanted - before, Math.min(HURRY.roundMs, endMs - performance.now()));
+      if (data.acknowledged - before <= HURRY.gain * lastRound) break;
+      lastRound = data.acknowledged - before;
+    }
+    await this.advance(wanted - data.acknowledged, endMs - performance.now());
+    for (const end of ends) end();
+    this.#isHurrying = false;
+  }
+
+  #begin(calls: readonly (() => Promise<number>)[]): Shift {
+    const shift = { isOver: false };
+    this.#shifts.push(shift);
+    Promise.all(calls.map((call) => this.#repeat(call, shift))).catch((error: unknown) => this.run.stop(error));
+    return shift;
+  }
+
+  /**
    * Ends when a read has lacked a write, since the next write of its key would hide whether it is lost.
    * @param call gives the time to rest after it.
    */
-  async #repeat(call: () => Promise<number>, running: { readonly isOver: boolean }): Promise<void> {
+  async #repeat(call: () => Promise<number>, shift: Shift): Promise<void> {
     const { run, client } = this;
     let hasYielded = false;
     const noteYield = (): void => {
       hasYielded = true;
     };
-    while (!running.isOver && client.data.gap === undefined) {
+    while (!shift.isOver && client.data.gap === undefined) {
       hasYielded = false;
       process.nextTick(noteYield);
       // A driver that answers without any input or timer would keep the steps from ever running.
@@ -84,23 +138,29 @@ export class Load {
     }
   }
 
-  async #write(set: Dataset, ms: number): Promise<number> {
+  async #write(set: Dataset, restMs = 0, wish?: Wish): Promise<number> {
     this.#writing += 1;
-    const answer = await this.client.write(ms, set);
+    const answer = await this.client.write(this.#answerMs, set, wish);
     this.#writing -= 1;
-    return answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed ? 0 : this.#restMs;
+    const goesOn = answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed;
+    return Math.max(restMs, goesOn ? 0 : this.#restMs);
   }
 
   /** The reader rests in proportion to its work, so its share of the machine does not grow with the data. */
-  async #read(set: Dataset, ms: number): Promise<number> {
-    const { client } = this;
-    const allowedMs = Math.max(ms, this.run.settleMs / 4);
-    if (set === client.data.ids && client.values.isOffered)
-      return (await client.values.sample(allowedMs)) ? REST_MS.sample : this.#restMs;
+  async #read(set: Dataset): Promise<number> {
     const beganMs = performance.now();
-    if (!(await client.read(allowedMs, set.copy()))) return this.#restMs;
-    const tookMs = performance.now() - beganMs;
-    return Math.max(set.copy().held.size / ITEMS_PER_MS, Math.min(tookMs - QUICK_READ_MS, ms));
+    if (!(await this.client.read(this.#readMs, set.copy()))) return this.#restMs;
+    const slowMs = Math.min(performance.now() - beganMs - QUICK_READ_MS, this.#answerMs);
+    const itemsPerMs = this.#isHurrying ? ITEMS_PER_MS.inAHurry : ITEMS_PER_MS.usually;
+    return Math.max(set.copy().held.size / itemsPerMs, slowMs, WRITES_PER_READ * (set.workload.restMs ?? 0));
+  }
+
+  async #sample(restMs: number): Promise<number> {
+    return (await this.client.values.sample(this.#readMs)) ? restMs : Math.max(restMs, this.#restMs);
+  }
+
+  get #readMs(): number {
+    return Math.max(this.#answerMs, this.run.settleMs / 4);
   }
 
   get #restMs(): number {

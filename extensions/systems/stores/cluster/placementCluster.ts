@@ -7,7 +7,6 @@ import { DriverError, type Run, Stopped } from '../../history/run.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import { isBalanced, type Layout, LOSS } from '../state/layout.ts';
 import { Cluster, type EndedFault } from './cluster.ts';
-import { isWornOut } from './load.ts';
 import { PlacementLiveness } from './placementLiveness.ts';
 
 /** How many writes the load makes before a fault or in a step, unless that takes too long. */
@@ -33,7 +32,7 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
   /** Whether the next scenario is quicker on a new system. A store may copy far more slowly than it writes. */
   override get isWornOut(): boolean {
     const isSlow = this.#copyingMs > this.run.settleMs / 3 && this.client.data.acknowledged > 10 * WRITES_IN_A_STEP;
-    return isWornOut(this.client) || isSlow || this.nodes.membership.hasChanged;
+    return this.hasMuchData || isSlow || this.nodes.membership.hasChanged;
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -50,7 +49,7 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
     const ms = mayRefuse ? settleMs / (nodes.outages.all.length > 1 ? 12 : 3) : settleMs;
     if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, settleMs / 30);
     // Beside the load, the reader of a store with values takes only samples.
-    if (!this.load.isRunning || this.client.values.isOffered) await this.client.read(settleMs / 4);
+    if (!this.load.isRunning || this.client.values.isForEachId) await this.client.read(settleMs / 4);
   }
 
   async throttle(on: boolean): Promise<void> {

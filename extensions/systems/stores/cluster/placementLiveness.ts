@@ -56,7 +56,7 @@ export class PlacementLiveness extends Liveness<Sharded> {
     const isWhole = (): boolean =>
       areValuesIntact &&
       [...this.ownCopies(), ...this.nodeCopies()].every(
-        (copy) => isRead(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
+        (copy) => isRead(copy) && this.isUntorn(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
       ) &&
       this.ownCopies().every((copy) => !run.isChecked('DU-1') || copy.lacks(since).length === 0) &&
       client.data.sets.every((set) => shortfallIn(set, driver, layout, since).length === 0);

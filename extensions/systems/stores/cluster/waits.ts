@@ -57,10 +57,25 @@ export class Waits<Driver extends Store> {
     }
     for (const copy of [...this.ownCopies(), ...this.nodeCopies()])
       await this.expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
-    if (client.values.isOffered) await this.expect('readValue', (ms) => client.values.sample(ms));
+    if (client.values.isOffered) await this.#expectValues();
     const timeWrite = async (beganMs = performance.now()) =>
       client.write(run.settleMs).then(() => performance.now() - beganMs);
     this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
+  }
+
+  /** A driver may have replaced the `write` of a built-in client by one that stores no values, and is then checked without them. */
+  async #expectValues(): Promise<void> {
+    const { client, run } = this;
+    const { values } = client;
+    await this.expect('readValue', async (ms) => {
+      for (let answer: unknown = 'ok'; values.due.length === 0 && answer === 'ok'; ) answer = await client.write(ms);
+      return (await values.sample(ms)) !== undefined;
+    });
+    const isStored = async () => (await values.sample(run.settleMs)) === 'intact';
+    if (this.driver.valueEvery !== undefined && !(await run.until(isStored, run.settleMs / 4)))
+      throw new MethodFailure('readValue', 'does not return the value that write() got');
+    for (const reader of this.outages.members.map((node) => client.valuesOn(node)))
+      if (reader.isOffered) await this.expect('readNodeValue', async (ms) => (await reader.sample(ms)) !== undefined);
   }
 
   /** A budget may allow a stall for longer than `settleMs`. TCP backs off for about as long as a link was cut. */
@@ -103,13 +118,23 @@ export class Waits<Driver extends Store> {
     return this.client.data.gap !== undefined && haveAnswered && spentMs > Math.min(this.driver.settleMs, GAP_MS);
   }
 
-  /** Gives the tries of one wait to find the values of all listed ids intact. */
-  protected verifyingValues(): (ms: number) => Promise<boolean> {
+  /** Gives the tries of one wait to find the values of all listed ids intact, for the application and on these nodes. */
+  protected verifyingValues(nodes: readonly string[] = []): (ms: number) => Promise<boolean> {
+    const { client, run, outages } = this;
     let tries = 0;
-    return (ms) => {
-      tries += 1;
-      return this.run.isChecked('DU-1') ? this.client.values.verify(ms, tries === 1) : Promise.resolve(true);
+    return async (ms) => {
+      const isFirst = ++tries === 1;
+      const areIntact = await Promise.all([
+        !run.isChecked('DU-1') || client.values.verify(ms, isFirst),
+        ...this.alive(nodes).map((node) => client.valuesOn(node).verify(ms, isFirst && outages.disturbed.has(node))),
+      ]);
+      return areIntact.every(Boolean);
     };
+  }
+
+  /** Whether a copy has no transaction in part, where that is promised. */
+  protected isUntorn(copy: Copy): boolean {
+    return copy.parts.size === 0 || !this.run.isChecked('TX-1');
   }
 
   /** One try to have a write acknowledged that is sent from now on. */

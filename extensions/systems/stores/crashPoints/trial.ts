@@ -6,7 +6,7 @@
 import { withCauses } from '../../history/run.ts';
 import { asReplicated } from '../driver/design.ts';
 import { ids } from '../workloads/ids.ts';
-import { fetchValue } from '../workloads/values.ts';
+import { fetchValue, hasValue } from '../workloads/values.ts';
 import { catchesUp } from './design.ts';
 import { startAccepted } from './memory.ts';
 import type { Stage } from './moments.ts';
@@ -129,7 +129,9 @@ class Restart {
       const invented = read.filter((id) => !this.demand.wasSent(id));
       if (invented.length > 0) return { is: 'invented', items: invented };
       if (lacking.length > 0) return { is: 'lost', items: lacking };
-      return node === undefined && driver.readValue ? await this.#readValues(read) : KEPT;
+      return node === undefined && driver.readValue
+        ? await this.#readValues(read.filter((id) => hasValue(id, driver)))
+        : KEPT;
     } catch (error) {
       return { is: 'silent', text: withCauses(error) };
     }
@@ -141,7 +143,7 @@ class Restart {
     const acknowledged = new Set(this.demand.acknowledged);
     const stateOf = (id: string) =>
       acknowledged.has(id) ? fetchValue(driver, id) : fetchValue(driver, id).catch(() => 'absent');
-    const older = [...acknowledged];
+    const older = [...acknowledged].filter((id) => hasValue(id, driver));
     const endMs = performance.now() + OLDER_VALUES_MS;
     let batch = [...older.splice(-VALUES), ...listed.filter((id) => !acknowledged.has(id)).slice(-VALUES)];
     for (; batch.length > 0; batch = performance.now() < endMs ? older.splice(-VALUES) : []) {

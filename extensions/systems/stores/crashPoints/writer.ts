@@ -6,7 +6,7 @@
 import type { Run } from '../../history/run.ts';
 import type { Acknowledgement } from '../driver/crashPoints.ts';
 import type { Store } from '../driver/store.ts';
-import { valueFor } from '../workloads/values.ts';
+import { writeId } from '../workloads/values.ts';
 
 const FIRST_NUMBER = 9_000_001;
 /** No load goes on beyond so many writes in one recording. */
@@ -57,7 +57,7 @@ export class Writer {
     const id = `w${this.#next++}`;
     this.pending.add(id);
     try {
-      const answer = await (driver.readValue ? driver.write(id, valueFor(id, driver)) : driver.write(id));
+      const answer = await writeId(driver, id);
       // The clock of the recording has microseconds.
       if (answer === 'ok') acknowledged.push({ id, ms: Date.now() + 1 });
       return answer === 'ok';

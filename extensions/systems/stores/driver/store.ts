@@ -48,6 +48,10 @@ export interface Store extends SystemDriver, MachineFaults, Operator {
   readValue?(id: string): Promise<string | Uint8Array | undefined>;
   /** The length of those values; 1,000 when absent. */
   readonly valueBytes?: number;
+  /** With it, a few of those values have other lengths, from none up to this. */
+  readonly largestValueBytes?: number;
+  /** Only one id in so many gets a value, which keeps the load fast. 1 when absent. */
+  readonly valueEvery?: number;
   /** Crashes a node. Its process has ended when this resolves. */
   stop(node: string): Promise<unknown>;
   /** Launches a stopped node on its old data. It need not have joined. */
@@ -76,7 +80,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator {
   readonly staleReads?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
   readonly writeTimeoutMs?: number;
-  /** How long a node is away in a long outage. By default `settleMs`, but at most 20 s. */
+  /** How long a node is away in a long outage. By default 20 s, or four times `settleMs` if that is less. */
   readonly outageMs?: number;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
@@ -85,6 +89,16 @@ export interface Store extends SystemDriver, MachineFaults, Operator {
   deleteKey?(key: string): Promise<Answer>;
   /** All keys with their values: as the application reads them, or with a node as its own copy has them. */
   readKeys?(node?: string): Promise<Readonly<Record<string, string>>>;
+  /** Adds a key that the store removes by itself, but not before `ttlMs` have passed. That is a multiple of 1,000. */
+  writeExpiring?(key: string, ttlMs: number): Promise<Answer>;
+  /** Those keys: as the application reads them, or with a node as its own copy has them. */
+  readExpiring?(node?: string): Promise<readonly string[]>;
+  /** In one transaction, reads the lists of ids in these rows, and writes each back with this id added. A new row has none. */
+  transact?(id: string, rows: readonly string[]): Promise<Answer>;
+  /** All rows with their ids: as the application reads them, or with a node as its own copy has them. */
+  readRows?(node?: string): Promise<Readonly<Record<string, readonly string[]>>>;
+  /** The isolation level of `transact`. Naming one promises that transactions on the same rows lose no update. */
+  readonly isolation?: string;
 }
 
 /** A store in which each node holds all ids, or its share of each. Its quorum adds the checks of acknowledgements and of catching up. */
@@ -105,6 +119,10 @@ export interface Replicated extends Store {
   leader?(): Promise<string | undefined>;
   /** What an operator does if all nodes were started and still no write succeeds, such as bootstrapping the newest. */
   restoreQuorum?(): Promise<unknown>;
-  /** How many full copies this node has received since the system was opened. */
+  /** How many full copies this node has received since the system was opened. The count may include those of other nodes. */
   fullCopies?(node: string): Promise<number>;
+  /** Whether a full copy is on its way to this node, so that faults can hit it. */
+  isReceivingCopy?(node: string): Promise<boolean>;
+  /** Like `readValue`, but from the copy of this very node. */
+  readNodeValue?(node: string, id: string): Promise<string | Uint8Array | undefined>;
 }

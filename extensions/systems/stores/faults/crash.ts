@@ -5,7 +5,6 @@
 
 import { heal, rolesOf, scenario, stop, writers } from '../goals/shorthands.ts';
 import { situations } from '../goals/situations.ts';
-import { toleratedOutages } from '../state/quorum.ts';
 import type { Fault } from './fault.ts';
 
 /** Nodes are killed. The operating system keeps what they have written. */
@@ -46,17 +45,10 @@ export const crash: Fault = {
   goals(driver) {
     const all = stop(...rolesOf(driver));
     const goal = { properties: ['DU-1', 'WQ-12'], situation: situations.crashedAfterWrite };
-    const longOutage = {
-      properties: ['SC-24', 'DU-1'],
-      situation: situations.writtenInOutage,
-      isExtra: true,
-      scenarios: scenario('a follower is down for long', writers, stop('follower1'), { do: 'outlast' }),
-    };
     return [
       { ...goal, scenarios: scenario('all nodes crash under load', writers, all) },
       // One crash may come just after a periodic flush.
       { ...goal, scenarios: scenario('all nodes crash three times', writers, all, heal, all, heal, all) },
-      ...(toleratedOutages(driver) > 0 ? [longOutage] : []),
     ];
   },
 };

@@ -20,6 +20,9 @@ export const situations = {
   counterRose: 'the count of fullCopies() rose',
   compacted: 'the log was discarded while a follower was behind',
   outranLog: 'a follower needed a full copy after the log was discarded',
+  hitDuringCopy: 'a fault came while a full copy was on its way',
+  crashedInTransaction: 'a node went down while a transaction was under way',
+  contended: 'transactions on the same rows overlapped, and several of them were committed',
   left: 'a node left the cluster after another had joined',
   refilled: 'a node with an empty disk caught up',
 } as const;

@@ -26,7 +26,10 @@ export interface FaultStep {
 /** The steps that any store can take, or one with a quorum. */
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'outlast' | 'countCopies' | 'countSurvivors' | 'compact' }
+  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' | 'compact' }
+  | { readonly do: 'outlast'; readonly writes?: number }
+  | { readonly do: 'startTransactions'; readonly contend?: boolean }
+  | { readonly do: 'awaitCopy'; readonly node: NodeRef; readonly ms: number }
   | { readonly do: 'wait'; readonly ms: number; readonly untilFailover?: boolean }
   | { readonly do: 'replace' | 'removeNode'; readonly node: NodeRef };
 
@@ -45,3 +48,6 @@ export type StoreStep = OwnStep | PlacementStep | RehearsalStep | FaultStep;
 
 /** The longest time that a step `wait` may let pass. */
 export const LONGEST_WAIT_MS = 600_000;
+
+/** How many writes a node misses in a long outage. */
+export const LONG_OUTAGE_WRITES = 20_000;

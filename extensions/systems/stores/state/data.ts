@@ -9,6 +9,7 @@ import type { Call, HistoryEvent, Reply } from '../../history/events.ts';
 import type { Answer } from '../driver/store.ts';
 import { ids } from '../workloads/ids.ts';
 import { workloads } from '../workloads/index.ts';
+import type { Workload } from '../workloads/workload.ts';
 import { type Copy, Dataset, type Write } from './dataset.ts';
 import { type Fetch, Fetches } from './fetches.ts';
 
@@ -27,6 +28,7 @@ export interface Gap {
 export class Data implements View {
   readonly ids = new Dataset(ids);
   readonly sets: readonly Dataset[];
+  /** The values that the application has fetched. */
   readonly fetches = new Fetches(this.ids);
   acknowledged = 0;
   /** The acknowledged write of an id that was sent last. */
@@ -44,6 +46,7 @@ export class Data implements View {
   /** The methods that have acknowledged a write. */
   readonly working = new Set<string>();
   readonly #pending = new Map<number, readonly [Dataset, Write]>();
+  readonly #nodeFetches = new Map<string, Fetches>();
 
   constructor(private readonly context: CheckContext) {
     const offered = workloads.filter(({ needs }) => needs.every((name) => context.header.methods.includes(name)));
@@ -61,8 +64,22 @@ export class Data implements View {
     else this.errors.set(caller, event.error);
     if (event.value === 'ok') this.working.add(call.method);
     if (call.method === 'readValue') this.#answerFetch(this.fetches.answer(call, event, line));
+    else if (call.method === 'readNodeValue') this.fetchesFrom(call.node).answer(call, event, line);
     else if (!this.#answerWrite(event, line) && event.error === undefined) this.#answerRead(event, line, call);
   };
+
+  /** The values that were fetched from a node, or without one by the application. */
+  fetchesFrom(node: string | undefined): Fetches {
+    if (node === undefined) return this.fetches;
+    const fetches = this.#nodeFetches.get(node) ?? new Fetches(this.ids);
+    this.#nodeFetches.set(node, fetches);
+    return fetches;
+  }
+
+  /** The data of a workload, if the driver has its methods. */
+  setOf(workload: Workload): Dataset | undefined {
+    return this.sets.find((set) => set.workload === workload);
+  }
 
   /** Whether an id that was sent after a line is acknowledged. */
   hasWrittenSince(line: number): boolean {
@@ -75,11 +92,11 @@ export class Data implements View {
     return error === undefined ? '' : `; ${method}() threw: ${error}`;
   }
 
-  #send(call: Call, line: number): void {
-    if (call.method === 'readValue') this.fetches.ask(call, line);
+  #send(call: Call & HistoryEvent, line: number): void {
+    if (call.method === 'readValue' || call.method === 'readNodeValue') this.fetchesFrom(call.node).ask(call, line);
     for (const set of this.sets) {
       const change = set.workload.changeOf(call);
-      if (change !== undefined) this.#pending.set(line, [set, set.send(change, line)]);
+      if (change !== undefined) this.#pending.set(line, [set, set.send(change, line, call.atMs)]);
     }
   }
 
@@ -115,6 +132,8 @@ export class Data implements View {
 
   #answerFetch(fetch: Fetch): void {
     const { write, state, called, answered } = fetch;
+    // A driver may wrap the `write` of a built-in client, and drop the value. The kit then goes on without values.
+    if (this.context.step < 0 && this.context.header.driver.valueEvery !== undefined) return;
     this.fetched = fetch;
     if (this.#looksForGap && state === 'absent' && write.due < called && write.excuse === undefined)
       this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };

@@ -7,8 +7,10 @@ import type { Change, Workload } from '../workloads/workload.ts';
 const NEVER = 2 ** 30 - 1;
 
 /** A write, with the lines of its events. */
-export interface Write extends Change {
+export interface Write extends Omit<Change, 'keptMs'> {
   readonly called: number;
+  /** A read that is answered from this time on may lack it. */
+  readonly keptUntilMs: number;
   readonly previous: Write | undefined;
   answer: Answer | undefined;
   /** The line from which reads must show it: that of its acknowledgement, or with `monotonicReads` of its first read. */
@@ -38,6 +40,8 @@ export class Copy {
   readonly held = new Map<string, Write>();
   /** Items that nobody has written. */
   readonly invented = new Set<string>();
+  /** Items which say that only a part of a write is there, each with the line of the first read that had it. */
+  readonly parts = new Map<string, number>();
   /** The keys that have changed since they were last found up to date. */
   readonly #unchecked = new Set<string>();
   #dueSeen = 0;
@@ -52,9 +56,13 @@ export class Copy {
     [this.called, this.answered] = [call, line];
     for (const item of removed) {
       const key = this.dataset.workload.keyOf(item);
-      if (!this.invented.delete(item) && this.held.delete(key)) this.#unchecked.add(key);
+      if (!this.parts.delete(item) && !this.invented.delete(item) && this.held.delete(key)) this.#unchecked.add(key);
     }
     return added.flatMap((item) => {
+      if (this.dataset.workload.isPart?.(item)) {
+        this.parts.set(item, line);
+        return [];
+      }
       const write = this.dataset.writeOf(item);
       if (write === undefined) this.invented.add(item);
       else this.held.set(write.key, write);
@@ -63,13 +71,19 @@ export class Copy {
     });
   }
 
-  /** Whether it shows this write, or a later one of the key that may have happened. */
+  /** Whether it shows this write, or a later one of the key that may have happened. A write that may be gone by now counts as shown. */
   shows(write: Write): boolean {
+    if (this.atMs >= write.keptUntilMs) return true;
     const held = this.held.get(write.key);
     if (held !== undefined) return held.called >= write.called;
     for (let each = this.dataset.latest.get(write.key); each && each.called >= write.called; each = each.previous)
       if (each.item === undefined && each.answer !== 'failed' && each.called < this.answered) return true;
     return false;
+  }
+
+  /** Whether it lacks a write that it may lack by now. */
+  hasLetGo({ key, keptUntilMs }: Write): boolean {
+    return this.atMs >= keptUntilMs && !this.held.has(key);
   }
 
   /** The writes that it does not show, also those that are at risk or were overwritten. It takes time for each write. */
@@ -119,11 +133,12 @@ export class Dataset {
     return [...this.#copies.values()].filter(({ node, called }) => node !== undefined && called > since);
   }
 
-  send({ key, item }: Change, called: number): Write {
+  send({ key, item, keptMs = Number.POSITIVE_INFINITY }: Change, called: number, atMs: number): Write {
     const write = {
       key,
       item,
       called,
+      keptUntilMs: keptMs === 0 ? 0 : atMs + keptMs,
       previous: this.latest.get(key),
       answer: undefined,
       due: NEVER,

@@ -1,5 +1,5 @@
 /**
- * Tracks the calls of the driver's `readValue()` in a history, so that checkers know which ids have a value that is
+ * Tracks the calls of the driver's `readValue()` or `readNodeValue()` in a history, so that checkers know which ids have a value that is
  * wrong, absent or unreadable, and which calls were never answered.
  */
 
@@ -15,7 +15,7 @@ export interface Fetch {
   readonly answered: number;
 }
 
-/** Follows the calls of `readValue` in one history. It keeps only the ids that are in trouble. */
+/** Follows the fetches of one reader in one history. It keeps only the ids that are in trouble. */
 export class Fetches {
   /** How many calls have brought the right value. */
   intact = 0;

@@ -157,5 +157,5 @@ export function longestOutageMs({ writeTimeoutMs, settleMs }: Store): number {
 
 /** How long a node is away in a long outage. Stores commonly keep what a node misses for some seconds, or up to a size. */
 export function longOutageMs({ outageMs, settleMs }: Store): number {
-  return outageMs ?? Math.min(settleMs, 20_000);
+  return outageMs ?? Math.min(4 * settleMs, 20_000);
 }

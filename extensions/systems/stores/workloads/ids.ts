@@ -4,7 +4,7 @@
  */
 
 import { wrongAnswer } from '../../history/answers.ts';
-import { valueFor } from './values.ts';
+import { writeId } from './values.ts';
 import type { Workload } from './workload.ts';
 
 const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
@@ -19,8 +19,7 @@ export const ids: Workload = {
     let count = 0;
     return () => {
       const id = `w${++count}`;
-      const send = () => (store.readValue ? store.write(id, valueFor(id, store)) : store.write(id));
-      return { method: 'write', args: [id], send };
+      return { method: 'write', args: [id], send: () => writeId(store, id) };
     };
   },
   readMethod,

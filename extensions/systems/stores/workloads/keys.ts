@@ -1,7 +1,7 @@
 import { isObject } from '../../../../model/util/json.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import type { Answer, Store } from '../driver/store.ts';
-import type { NextWrite, Workload } from './workload.ts';
+import type { NextWrite, Wish, Workload } from './workload.ts';
 
 /** The writes of one key. They are few, since a further one would repair a copy that has missed the last. */
 const lives = [
@@ -17,16 +17,17 @@ interface LiveKey {
 }
 
 /** A key is written again only after an acknowledgement: a write with another outcome may still arrive. */
-function writes(store: Store): () => NextWrite {
+function writes(store: Store): (wish?: Wish) => NextWrite {
   const waiting: LiveKey[] = [];
   let [turn, count, isServing] = [0, 0, true];
-  const choose = (): LiveKey => {
+  const choose = (wish: Wish | undefined): LiveKey => {
     // Old keys lie in older files and snapshots than recent ones. An outage must not use them up.
-    const known = isServing && turn % 2 === 0 ? (turn % 8 === 0 ? waiting.pop() : waiting.shift()) : undefined;
+    const isRewrite = wish !== 'new key' && isServing && turn % 2 === 0;
+    const known = isRewrite ? (turn % 8 === 0 ? waiting.pop() : waiting.shift()) : undefined;
     return known ?? { left: lives[count % lives.length] ?? [], key: `k${++count}` };
   };
-  return () => {
-    const [value, { key, left }] = [`v${++turn}`, choose()];
+  return (wish) => {
+    const [value, { key, left }] = [`v${++turn}`, choose(wish)];
     const onAnswer = (answer: Answer | undefined): void => {
       isServing = answer === 'ok';
       if (isServing && left.length > 1) waiting.push({ key, left: left.slice(1) });

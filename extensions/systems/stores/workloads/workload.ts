@@ -5,12 +5,17 @@ import type { Answer, Store } from '../driver/store.ts';
 export interface Change {
   readonly key: string;
   readonly item: string | undefined;
+  /** From so long after its call, a read may lack it. When absent, it stays until the next write of its key. */
+  readonly keptMs?: number;
 }
+
+/** What a step wants of the next write: a key that is new, or rows that other writes under way change too. */
+export type Wish = 'new key' | 'shared rows';
 
 /** A write that is ready to be sent. */
 export interface NextWrite {
   readonly method: string;
-  readonly args: readonly string[];
+  readonly args: readonly unknown[];
   send(): Promise<Answer> | undefined;
   /** Gets the answer, or undefined if the kit has given up on it. */
   onAnswer?(answer: Answer | undefined): void;
@@ -25,8 +30,10 @@ export interface Workload {
   readonly writeMethods: readonly string[];
   /** How many clients write at once. */
   readonly writers: number;
+  /** How long each of them rests after a write, so that the workload takes little from the others. */
+  readonly restMs?: number;
   /** Gives the writes for one open system. */
-  writes(store: Store): () => NextWrite;
+  writes(store: Store): (wish?: Wish) => NextWrite;
   /** The method that reads as the application does, or the copy of a node. */
   readMethod(node: string | undefined): string;
   /** @throws DriverError for an answer of the wrong form. */
@@ -34,4 +41,6 @@ export interface Workload {
   /** Undefined unless the call is one of its writes. */
   changeOf(call: Call): Change | undefined;
   keyOf(item: string): string;
+  /** Whether an item of a read says that only a part of a write is there. */
+  isPart?(item: string): boolean;
 }

@@ -14,6 +14,11 @@ export interface Design {
   readonly hasLocalRead: boolean;
   readonly hasKeys: boolean;
   readonly hasValues: boolean;
+  /** Whether only some ids have a value, as with a built-in client of a database. */
+  readonly hasFewValues?: boolean;
+  readonly hasExpiry?: boolean;
+  /** `isolated` ones promise to lose no update. */
+  readonly transactions?: 'none' | 'atomic' | 'isolated';
   /** What a write does when it cannot reach a quorum. All but `fails` leave it on the nodes that it has reached. */
   readonly withoutQuorum: 'fails' | 'times out' | 'throws' | 'hangs';
   /** A client without a leader asks the nodes in turn, or always the first that accepts its connection. */
@@ -34,21 +39,35 @@ export function repairsLazily({ repair }: Design): boolean {
   return repair.startsWith('lazily');
 }
 
+/** Whether a value can be fetched from a single node. A node of an erasure code has only a shard of it. */
+export function hasNodeValues({ hasValues, hasLocalRead, layout }: Design): boolean {
+  return hasValues && hasLocalRead && layout !== 'erasure-coded';
+}
+
+/** Whether the design has transactions. */
+export function hasTransactions({ transactions = 'none' }: Design): boolean {
+  return transactions !== 'none';
+}
+
 /** Sharded stores have a scheduler that repairs at once, and erasure codes need more nodes. */
 function fitted(design: Design): Design {
-  if (design.layout === 'sharded') return { ...design, repair: 'at once', hasValues: false };
+  if (design.layout === 'sharded')
+    return { ...design, repair: 'at once', hasValues: false, hasExpiry: false, transactions: 'none' };
   return design.layout === 'erasure-coded' ? { ...design, size: design.size + 1 } : design;
 }
 
 /** Each layout is as likely as the others. */
 export const designs: fc.Arbitrary<Design> = fc
-  .record<Design>({
+  .record<Required<Design>>({
     layout: fc.constantFrom('fixed leader', 'failover', 'leaderless', 'erasure-coded', 'sharded'),
     size: fc.constantFrom(3, 3, 5),
     repair: fc.constantFrom('at once', 'at once', 'on demand', 'lazily', 'lazily or on demand'),
     hasLocalRead: fc.boolean(),
     hasKeys: fc.boolean(),
     hasValues: fc.boolean(),
+    hasFewValues: fc.boolean(),
+    hasExpiry: fc.constantFrom(false, false, true),
+    transactions: fc.constantFrom('none', 'none', 'atomic', 'isolated'),
     withoutQuorum: fc.constantFrom('fails', 'times out', 'throws', 'hangs'),
     client: fc.constantFrom('in turn', 'in turn', 'sticky'),
     callMs: fc.integer({ min: 100, max: 300 }),

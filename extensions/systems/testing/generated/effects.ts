@@ -4,6 +4,7 @@
  */
 
 import type { Answer } from '../../stores/driver/store.ts';
+import { hasValue } from '../../stores/workloads/values.ts';
 import { pause } from '../memoryCluster.ts';
 import { type Design, repairsLazily } from './design.ts';
 import type { GeneratedDriver } from './soundStore.ts';
@@ -81,7 +82,7 @@ const sparesANode = ({ role }: Condition): boolean => role !== 'all nodes';
 const hitsFixedLeader = ({ layout }: Design, { role }: Condition) => layout === 'fixed leader' && role === 'the leader';
 
 /** Whether the design promises to serve under the condition. Sharded stores promise that only once faults are over. */
-function mustServe(design: Design, condition: Condition): boolean {
+export function mustServe(design: Design, condition: Condition): boolean {
   return (
     design.layout !== 'sharded' &&
     isMinority(condition) &&
@@ -104,7 +105,12 @@ function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string 
   return {
     fits: ({ hasValues }) => hasValues,
     apply(scene) {
-      const spoiled = takenAtStrike(scene, 'newest');
+      const valued = (): readonly string[] => scene.acknowledged.filter((id) => hasValue(id, scene.sound));
+      const spoiled = new Set<string>();
+      scene.trigger.onStrike = () => {
+        for (const id of valued().slice(-scene.count)) spoiled.add(id);
+        scene.broke();
+      };
       return {
         async readValue(id) {
           const value = await scene.sound.readValue?.(id);
@@ -156,7 +162,7 @@ export const effects = {
   'loses its newest writes': loses('newest'),
   'loses its oldest writes': loses('oldest'),
   'acknowledges ahead of its replicas': acknowledgesAhead,
-  'garbles values': spoilsValues((value) => `${value}`.toUpperCase()),
+  'garbles values': spoilsValues((value) => `${value}?`),
   'lists values that it cannot read': spoilsValues(() => {
     throw new Error('a chunk is missing');
   }),

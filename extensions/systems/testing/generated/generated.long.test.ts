@@ -17,11 +17,12 @@ const log = process.env.TABLETPROOF_TEST_STORES_LOG;
 const tally = { flawed: 0, caught: 0 };
 
 /** Whether the verdict lets a reader see that the condition of a flaw has never held, or not often enough. */
-function isNamed({ fault, role, load, nth }: Flaw, { totals }: SystemResult): boolean {
+function isNamed({ fault, role, load, nth, afterMs = 0, afterWrites = 0 }: Flaw, { totals }: SystemResult): boolean {
   const hits = (totals?.hits ?? []).filter(
     (hit) => hit.fault === fault && hit.target === role && (load === 'always' || hit.isIdle === (load === 'idle')),
   );
-  return hits.every(({ times }) => times < nth);
+  const isTooShort = (totals?.longestOutageMs ?? 0) < afterMs || (totals?.missed?.writes ?? 0) < afterWrites;
+  return isTooShort || hits.every(({ times }) => times < nth);
 }
 
 async function judged(store: StoreDescription, seed: number) {

@@ -12,9 +12,9 @@ import { type Design, hasLeader } from './design.ts';
 /** A write. Of the changes of one key, that with the highest number counts. */
 export interface Change {
   readonly number: number;
-  readonly isId: boolean;
+  readonly sort: 'id' | 'key' | 'expiring' | 'transaction';
   readonly key: string;
-  /** Undefined for a deletion. */
+  /** Undefined for a deletion. For an expiring key it is the end of its time, and for a transaction its rows. */
   readonly value: string | undefined;
 }
 
@@ -43,7 +43,8 @@ export class Replicas {
   #leader: Replica | undefined;
   /** When the election that is under way has begun. */
   #electingSinceMs: number | undefined;
-  #changes = 0;
+  /** All changes, by their numbers from 1. */
+  readonly #made: Change[] = [];
   #calls = 0;
 
   constructor(private readonly design: Design) {
@@ -96,15 +97,15 @@ export class Replicas {
     return winner;
   }
 
-  async write(isId: boolean, key: string, value: string | undefined): Promise<Answer> {
+  async write(sort: Change['sort'], key: string, value: string | undefined): Promise<Answer> {
     const entry = await this.#entry();
     if (entry === undefined || entry.isFull) return 'failed';
     const holders = this.#peersOf(entry).filter(({ isFull }) => !isFull);
     const { withoutQuorum } = this.design;
     if (holders.length < this.quorum && withoutQuorum === 'fails') return 'failed';
-    this.#changes += 1;
-    const change = { number: this.#changes, isId, key, value };
-    if (isId) this.ids.set(key, change);
+    const change = { number: this.#made.length + 1, sort, key, value };
+    this.#made.push(change);
+    if (sort === 'id') this.ids.set(key, change);
     for (const { changes } of holders) changes.add(change);
     if (holders.length >= this.quorum) return 'ok';
     if (withoutQuorum === 'throws') throw new Error('no quorum');
@@ -134,9 +135,14 @@ export class Replicas {
 
   /** Each node takes what it lacks from those that it reaches. Shards that can never be read again are removed. */
   repair(): void {
+    // Nodes with the same peers get the same, which is costly to collect.
+    const collected = new Map<string, readonly Change[]>();
     for (const replica of this.all.filter((each) => this.#runs(each) && !each.isFull)) {
       const peers = this.#peersOf(replica);
-      const readable = this.#readable(peers);
+      const names = peers.map(({ name }) => name).join();
+      const readable = collected.get(names) ?? this.#readable(peers);
+      collected.set(names, readable);
+      if (this.#needed === 1 && replica.changes.size === readable.length) continue;
       if (peers.length === this.all.length) replica.changes.clear();
       for (const change of readable) replica.changes.add(change);
     }
@@ -157,9 +163,9 @@ export class Replicas {
   }
 
   #readable(sources: readonly Replica[]): readonly Change[] {
-    const held = new Set<Change>();
-    for (const { changes } of sources) for (const change of changes) held.add(change);
-    return this.#needed === 1 ? [...held] : [...held].filter((change) => this.canRead(change, sources));
+    const holders = new Uint8Array(this.#made.length + 1);
+    for (const { changes } of sources) for (const { number } of changes) holders[number] = (holders[number] ?? 0) + 1;
+    return this.#made.filter(({ number }) => (holders[number] ?? 0) >= this.#needed);
   }
 
   /** The node that takes the client's next call. A call to a frozen one waits until it is resumed. */

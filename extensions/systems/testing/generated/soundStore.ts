@@ -7,7 +7,7 @@ import type { Sharded } from '../../stores/driver/sharded.ts';
 import type { MachineFaults, Replicated } from '../../stores/driver/store.ts';
 import { never, pause } from '../memoryCluster.ts';
 import { MemoryShards } from '../memoryShards.ts';
-import { type Design, repairsLazily } from './design.ts';
+import { type Design, hasNodeValues, hasTransactions, repairsLazily } from './design.ts';
 import { type Change, type Replica, Replicas } from './replicas.ts';
 
 const SETTLE_MS = 20_000;
@@ -16,16 +16,28 @@ const SETTLE_MS = 20_000;
 export type GeneratedDriver = Replicated | Sharded;
 
 function idsIn(changes: Iterable<Change>): readonly string[] {
-  return [...changes].filter(({ isId }) => isId).map(({ key }) => key);
+  return [...changes].filter(({ sort }) => sort === 'id').map(({ key }) => key);
 }
 
 function keysIn(changes: Iterable<Change>): Record<string, string> {
   const latest = new Map<string, Change>();
   for (const change of changes)
-    if (!change.isId && change.number > (latest.get(change.key)?.number ?? 0)) latest.set(change.key, change);
+    if (change.sort === 'key' && change.number > (latest.get(change.key)?.number ?? 0)) latest.set(change.key, change);
   const keys: Record<string, string> = {};
   for (const { key, value } of latest.values()) if (value !== undefined) keys[key] = value;
   return keys;
+}
+
+function unexpiredIn(changes: Iterable<Change>): readonly string[] {
+  const nowMs = performance.now();
+  return [...changes].filter(({ sort, value }) => sort === 'expiring' && Number(value) > nowMs).map(({ key }) => key);
+}
+
+function rowsIn(changes: Iterable<Change>): Record<string, readonly string[]> {
+  const rows: Record<string, readonly string[]> = {};
+  for (const { sort, key, value = '' } of changes)
+    if (sort === 'transaction') for (const row of value.split(' ')) rows[row] = [...(rows[row] ?? []), key];
+  return rows;
 }
 
 /** The methods that begin and end faults. A design that repairs at once does so shortly after each of them. */
@@ -77,6 +89,11 @@ export function replicatedStore(design: Design, replicas = new Replicas(design))
     const change = replicas.ids.get(id);
     return change && replicas.canRead(change, sources) ? change.value : undefined;
   };
+  const readNodeValue = async (node: string, id: string): Promise<string | undefined> => {
+    await contents(node);
+    const change = replicas.ids.get(id);
+    return change && replicas.named(node).changes.has(change) ? change.value : undefined;
+  };
   const repair = async (): Promise<void> => {
     await pause(design.recoveryMs + 1000);
     replicas.repair();
@@ -91,13 +108,24 @@ export function replicatedStore(design: Design, replicas = new Replicas(design))
     ...(design.layout === 'failover' && { leader: async () => replicas.leader()?.name }),
     ...(repairsLazily(design) && { lazyRepair: true }),
     ...(design.repair.endsWith('on demand') && { repair }),
-    write: (id, value = '') => replicas.write(true, id, value),
+    write: (id, value = '') => replicas.write('id', id, value),
     read: () => contents().then(idsIn),
     ...(design.hasLocalRead && { readNode: (node: string) => contents(node).then(idsIn) }),
-    ...(design.hasValues && { readValue, valueBytes: 16 }),
+    ...(design.hasValues && { readValue, valueBytes: 16, largestValueBytes: 200 }),
+    ...(design.hasValues && design.hasFewValues && { valueEvery: 8 }),
+    ...(hasNodeValues(design) && { readNodeValue }),
+    ...(design.hasExpiry && {
+      writeExpiring: (key: string, ttlMs: number) => replicas.write('expiring', key, `${performance.now() + ttlMs}`),
+      readExpiring: (node?: string) => contents(node).then(unexpiredIn),
+    }),
+    ...(hasTransactions(design) && {
+      transact: (id: string, rows: readonly string[]) => replicas.write('transaction', id, rows.join(' ')),
+      readRows: (node?: string) => contents(node).then(rowsIn),
+    }),
+    ...(design.transactions === 'isolated' && { isolation: 'serializable' }),
     ...(design.hasKeys && {
-      putKey: (key: string, value: string) => replicas.write(false, key, value),
-      deleteKey: (key: string) => replicas.write(false, key, undefined),
+      putKey: (key: string, value: string) => replicas.write('key', key, value),
+      deleteKey: (key: string) => replicas.write('key', key, undefined),
       readKeys: (node?: string) => contents(node).then(keysIn),
     }),
     close: async () => {},

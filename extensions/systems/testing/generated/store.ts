@@ -5,6 +5,7 @@
 
 import * as fc from 'fast-check';
 import type { Answer } from '../../stores/driver/store.ts';
+import { dataEffects } from './dataEffects.ts';
 import { type Design, designs, hasLeader } from './design.ts';
 import { type Effect, effects } from './effects.ts';
 import { type GeneratedDriver, soundStore } from './soundStore.ts';
@@ -22,7 +23,7 @@ export interface StoreDescription {
   readonly flaw?: Flaw;
 }
 
-const effectsByName: ReadonlyMap<string, Effect> = new Map(Object.entries(effects));
+const effectsByName: ReadonlyMap<string, Effect> = new Map(Object.entries({ ...effects, ...dataEffects }));
 
 /** Whether the design has the role and the fault, and promises to survive that fault there. */
 function canHappen(design: Design, { fault, role }: Condition): boolean {
@@ -41,7 +42,31 @@ function canHappen(design: Design, { fault, role }: Condition): boolean {
   return design.repair !== 'lazily' && role !== 'the leader';
 }
 
-/** Half of the flaws need idleness or load, and three in ten need their fault a second or a third time. */
+/** A whole number that is as likely to lie between 100 and 1,000 as between 1,000 and 10,000. */
+const entries = fc.integer({ min: 0, max: 200 }).map((step) => Math.round(100 * 10 ** (step / 100)));
+
+/** The sizes are those of real systems: timeouts from 1 to 15 s, and pages or buffers from 100 to 10,000 entries. */
+function thresholdsFor(design: Design, { fault, role }: Condition): readonly fc.Arbitrary<Partial<Condition>>[] {
+  const isAbsence = fault === 'crash' || fault === 'freeze' || fault === 'partition';
+  if (!isAbsence || role === 'all nodes' || (role === 'the leader' && design.layout === 'fixed leader')) return [];
+  const timeout = fc.record({ afterMs: fc.integer({ min: 1000, max: 15_000 }) });
+  return role === 'a majority' ? [timeout] : [timeout, fc.record({ afterWrites: entries })];
+}
+
+/**
+ * Half of the flaws under which a node is away need a timeout or a full buffer. Of the others, half need idleness or
+ * load, and three in ten need their fault a second or a third time.
+ */
+function conditionsAt(design: Design, place: Condition): fc.Arbitrary<Condition> {
+  const occasion = fc.record({
+    load: fc.constantFrom('always', 'always', 'idle', 'under load'),
+    nth: fc.constantFrom(1, 1, 1, 1, 1, 1, 1, 2, 2, 3),
+  });
+  const thresholds = thresholdsFor(design, place);
+  const further = thresholds.length === 0 ? occasion : fc.oneof(occasion, fc.oneof(...thresholds));
+  return further.map((drawn) => ({ ...place, ...drawn }));
+}
+
 function flawsOf(design: Design): fc.Arbitrary<Flaw> {
   const places = triggerFaults.flatMap((fault) =>
     roles.map((role): Condition => ({ fault, role, load: 'always', nth: 1 })),
@@ -55,12 +80,10 @@ function flawsOf(design: Design): fc.Arbitrary<Flaw> {
   return fc.constantFrom(...possible).chain(({ effect, where }) =>
     fc
       .record({
-        place: fc.constantFrom(...where),
-        load: fc.constantFrom('always', 'always', 'idle', 'under load'),
-        nth: fc.constantFrom(1, 1, 1, 1, 1, 1, 1, 2, 2, 3),
+        condition: fc.constantFrom(...where).chain((place) => conditionsAt(design, place)),
         count: fc.constantFrom(1, 1, 2, 10, 100),
       })
-      .map(({ place, ...parameters }) => ({ ...place, ...parameters, effect })),
+      .map(({ condition, count }) => ({ ...condition, count, effect })),
   );
 }
 
@@ -81,11 +104,21 @@ export function openStore({ design, flaw }: StoreDescription, broke: () => void 
   const acknowledged: string[] = [];
   const changed = effect.apply({ sound, trigger, count: flaw.count, acknowledged, broke });
   const { write: flawedWrite = sound.write } = changed;
+  const counting = async (sent: Promise<Answer> | undefined): Promise<Answer> => {
+    const answer = (await sent) ?? 'unknown';
+    if (answer === 'ok') trigger.noteStored();
+    return answer;
+  };
   const write = async (id: string, value?: string): Promise<Answer> => {
     trigger.noteWrite(design.callMs - 1);
-    const answer = await flawedWrite(id, value);
+    const answer = await counting(flawedWrite(id, value));
     if (answer === 'ok') acknowledged.push(id);
     return answer;
   };
-  return Object.assign({ ...sound }, trigger.watched(), changed, { write });
+  const { putKey, deleteKey } = { ...sound, ...changed };
+  const keys = putKey && {
+    putKey: (key: string, value: string) => counting(putKey(key, value)),
+    deleteKey: (key: string) => counting(deleteKey?.(key)),
+  };
+  return Object.assign({ ...sound }, trigger.watched(), changed, { write, ...keys });
 }

@@ -31,6 +31,10 @@ export interface Condition {
   readonly load: 'always' | 'idle' | 'under load';
   /** It strikes from the nth time on at which all of the above holds, on one store. */
   readonly nth: number;
+  /** A timeout: it strikes only once the fault has lasted so long. */
+  readonly afterMs?: number;
+  /** A page or a buffer: it strikes only once so many writes were stored during the fault. */
+  readonly afterWrites?: number;
 }
 
 /** How long an empty disk counts as a fault. */
@@ -58,6 +62,8 @@ export class Trigger {
   #matches = false;
   #times = 0;
   #writing = 0;
+  /** What is still missing for a strike, while the rest of the condition holds. */
+  #waiting: { writes: number } | undefined;
 
   constructor(
     private readonly condition: Condition,
@@ -111,6 +117,26 @@ export class Trigger {
     }, ms);
   }
 
+  /** Counts a write that was acknowledged. */
+  noteStored(): void {
+    if (this.#waiting !== undefined && --this.#waiting.writes <= 0) this.#strike(this.#waiting);
+  }
+
+  #arm(): void {
+    const { afterMs, afterWrites } = this.condition;
+    const waiting = { writes: afterWrites ?? Number.POSITIVE_INFINITY };
+    this.#waiting = waiting;
+    if (afterMs !== undefined) setTimeout(() => this.#strike(waiting), afterMs);
+    else if (afterWrites === undefined) this.#strike(waiting);
+  }
+
+  #strike(waiting: object): void {
+    if (this.#waiting !== waiting || !this.#matches) return;
+    this.#waiting = undefined;
+    this.isActive = true;
+    this.onStrike();
+  }
+
   #toggle(fault: TriggerFault, node: string, on: boolean, call: () => Promise<unknown>): Promise<unknown> {
     if (!on) this.#end([fault], [node]);
     return this.#during(fault, on ? [node] : [], call);
@@ -130,10 +156,7 @@ export class Trigger {
     this.#matches = matches;
     this.isActive &&= matches;
     this.#times += Number(begins);
-    if (begins && this.#times >= this.condition.nth) {
-      this.isActive = true;
-      this.onStrike();
-    }
+    if (begins && this.#times >= this.condition.nth) this.#arm();
     return proof;
   }
 

@@ -40,6 +40,8 @@ export interface Episode {
   readonly nodes: Set<string>;
   /** The procedure that ran in it, with what has become of that. */
   readonly procedure?: { readonly name: string; readonly reached: Set<Milestone['is']> };
+  /** What has made it harder to catch up, in words that follow the fault's. */
+  readonly hardships: Set<string>;
 }
 
 /** The episodes since the cluster last came to rest. */
@@ -66,6 +68,8 @@ export class Episodes implements View {
     if (event.type === 'scenario') this.#steps = event.steps;
     else if (reached) this.#takeMilestone(reached, { line, atMs: event.atMs });
     else if (event.type === 'fault') this.#take(event, { line, atMs: event.atMs });
+    else if (event.type === 'step' && this.#steps[event.step]?.do === 'outlast') this.#harden(' for long');
+    else if (event.type === 'call' && event.method === 'compact') this.#harden(', and the log was discarded');
   };
 
   /** The one that is under way. */
@@ -75,7 +79,7 @@ export class Episodes implements View {
 
   /** The episode in the words of its row; undefined if it has none. */
   titleOf(episode: Episode): string | undefined {
-    const { aims, nodes, faults: names, procedure } = episode;
+    const { aims, nodes, faults: names, procedure, hardships } = episode;
     const [first, ...others] = aims;
     if (procedure) return this.#titleOfProcedure(procedure, first?.[0]);
     if (first === undefined) return undefined;
@@ -88,7 +92,11 @@ export class Episodes implements View {
     if (this.all.slice(0, this.all.indexOf(episode)).some((each) => each.aims.size > 0))
       return 'a fault came before the last one had healed';
     const [what, aim] = first;
-    return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+    return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${[...hardships].join('')}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+  }
+
+  #harden(words: string): void {
+    if (this.current?.ended === undefined) this.current?.hardships.add(words);
   }
 
   /** The roles change during a procedure, so the row does not say which node a fault has hit. */
@@ -101,7 +109,7 @@ export class Episodes implements View {
   #takeMilestone({ name, is }: Milestone, began: Moment): void {
     if (is === 'step' && this.current?.procedure === undefined) {
       const procedure = { name, reached: new Set<Milestone['is']>() };
-      this.all.push({ began, faults: new Set(), aims: new Map(), nodes: new Set(), procedure });
+      this.all.push({ began, faults: new Set(), aims: new Map(), nodes: new Set(), hardships: new Set(), procedure });
     }
     this.current?.procedure?.reached.add(is);
   }
@@ -113,7 +121,7 @@ export class Episodes implements View {
       return;
     }
     if (current === undefined || current.ended !== undefined) {
-      current = { began: now, faults: new Set(), aims: new Map(), nodes: new Set() };
+      current = { began: now, faults: new Set(), aims: new Map(), nodes: new Set(), hardships: new Set() };
       this.all.push(current);
     }
     current.faults.add(event.fault);

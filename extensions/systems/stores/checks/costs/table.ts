@@ -20,6 +20,7 @@ import { isWithinBudget, type Loss, Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook, toleratedOutages } from '../../state/quorum.ts';
 import { type Episode, Episodes, type Moment } from './episodes.ts';
+import { Recovery } from './recovery.ts';
 import { type Stall, Stalls } from './stalls.ts';
 
 type Cell = Omit<Cost<CostProof>, 'column'>;
@@ -70,6 +71,7 @@ class Table {
   readonly #losses: Losses;
   readonly #episodes: Episodes;
   readonly #stalls: Stalls;
+  readonly #recovery: Recovery;
   /** The losses within the budget since the cluster last came to rest. */
   #allowed: readonly Loss[] = [];
   /** What was gone while the leader's machine was away, and the line of the last read that shows it. */
@@ -90,6 +92,7 @@ class Table {
     this.#losses = context.view(Losses);
     this.#episodes = context.view(Episodes);
     this.#stalls = new Stalls(driver, context);
+    this.#recovery = new Recovery(driver, context);
   }
 
   readonly follow: Follower = (event, line, call) => {
@@ -157,13 +160,20 @@ class Table {
   #backToNormal({ began, ended = began }: Episode, wait: Waited, now: Moment, hasLost: boolean): Cell {
     const ms = now.atMs - ended.atMs;
     const lines = [ended.line, now.line];
-    if (wait.for === 'service' || (wait.isLate && !hasLost))
-      return cell(`not within ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
+    if (wait.for === 'service' || (wait.isLate && !hasLost)) {
+      const behind = wait.for === 'contents' ? this.#recovery.behind(wait) : [];
+      const text = behind.length > 0 ? `${someOf(behind)} did not catch up in` : 'not within';
+      return cell(`${text} ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
+    }
     const hadHelp = this.#operatorLine > began.line;
     const how = hadHelp ? 'with an operator' : 'by itself';
     // After a loss the kit has waited for the lost writes, which says nothing of the recovery.
     if (hasLost) return cell(`${how}, without those writes`, UNBOUNDED / 2, ...lines);
-    return cell(`${how}, within ${seconds(ms)}`, ms + (hadHelp ? UNBOUNDED / 4 : 0), ...lines);
+    const way = this.#recovery.wayIn(this.#episodes.all);
+    const copy = way === undefined ? '' : way.isFull ? ', by a full copy' : ', incrementally';
+    // A full copy grows with the data, so it outweighs the quicker catch-ups in its row.
+    const harm = ms + (hadHelp ? UNBOUNDED / 4 : 0) + (way?.isFull ? UNBOUNDED / 8 : 0);
+    return cell(`${how}, within ${seconds(ms)}${copy}`, harm, ...lines, ...(way?.lines ?? []));
   }
 
   #withMachineLost(episode: Episode, stall: Stall | undefined) {

@@ -65,7 +65,7 @@ class Convergence {
       return [{ ...late, message: `all nodes were started, but ${node} does not answer ${waited}${thrown}` }];
     const lost = new Set(this.context.isChecked('DU-1') ? lostIn(dataset, wait.since, this.nodes.length) : []);
     const lacking = copy.lacks(wait.since).filter((write) => !lost.has(write));
-    if (lacking.length === 0) return [];
+    if (lacking.length === 0) return dataset === data.ids ? this.#withOtherBytes(copy, wait, property) : [];
     const [lack, lines] = [`${node} lacks ${someOf(lacking.map(nameOf))}`, [...linesOf(lacking), copy.answered]];
     if (!data.newest || !data.ids.copy(node).shows(data.newest) || !this.#isFinal([copy], wait))
       return [{ ...late, lines, message: `all nodes were started, but ${lack} ${waited}${thrown}` }];
@@ -78,6 +78,24 @@ class Convergence {
     return [
       { property, kind, lines, message: `${lack}, although it has the later ${data.newest.key} ${waited}${advice}` },
     ];
+  }
+
+  /** A node may get the name of a write before its bytes, so they are missing for good only when the wait has ended. */
+  #withOtherBytes(copy: Copy, wait: Wait, property: string): readonly Violation[] {
+    const { node, held } = copy;
+    const failing = this.#data.fetchesFrom(node).failing(wait.since);
+    const lostToAll = new Set(this.#data.fetches.failing(wait.since).map(({ write }) => write));
+    const fetches = failing.filter(({ write }) => held.has(write.key) && !lostToAll.has(write));
+    const [first] = fetches;
+    if (first === undefined) return [];
+    const how =
+      first.state === 'unreadable'
+        ? `cannot be read${this.#data.thrownBy('readNodeValue', node)}`
+        : `is ${first.state}`;
+    const names = someOf(fetches.map(({ write }) => write.key));
+    const message = `${node} lists ${names}, but its value of ${first.write.key} ${how} (waited ${seconds(wait.ms)})`;
+    const isLate = first.state === 'unreadable' || !this.#isFinal([copy], wait);
+    return [{ property, kind: 'replica lacks a value', message, isLate, lines: [first.write.called, first.answered] }];
   }
 
   /** A write with an unknown outcome may end up on all nodes or on none. */

@@ -1,0 +1,152 @@
+/**
+ * Checks in the history of a store that each transaction is there whole or not at all (TX-1), and that transactions on
+ * the same rows lose no update (TX-2). The file also has the fixed scenarios that test this.
+ */
+
+import { grouped } from '../../../../model/util/lists.ts';
+import { amount } from '../../../../reports/cases/figures.ts';
+import type { Checker, Violation } from '../../history/checker.ts';
+import { mayLose } from '../driver/budget.ts';
+import { asReplicated } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { extra, stepsOf } from '../goals/goals.ts';
+import { heal, hold, rolesOf, type StoreCheck, type StoreGoal, scenario, stop, write } from '../goals/shorthands.ts';
+import { situations } from '../goals/situations.ts';
+import { Data } from '../state/data.ts';
+import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { Outages } from '../state/outages.ts';
+import { toleratedOutages } from '../state/quorum.ts';
+import { sharedRowsOf, transactions } from '../workloads/transactions.ts';
+
+function torn({ node, answered }: Copy, parts: readonly (readonly [string, number])[]): Violation {
+  const names = someOf(parts.map(([item]) => item));
+  const message = `${node ?? 'the application'} has a part of ${amount(parts.length, 'transaction')} on three rows: ${names}`;
+  return { property: 'TX-1', kind: 'transaction torn', message, lines: [parts[0]?.[1] ?? answered, answered] };
+}
+
+/** A read of many rows need not be a snapshot. So a part counts only if it stays: at rest, or into a read that began later. */
+const wholeness =
+  ({ staleReads }: Store): Checker =>
+  (context) => {
+    const [data, outages] = [context.view(Data), context.view(Outages)];
+    const set = data.setOf(transactions);
+    const underWay = new Set<number>();
+    return (event, line) => {
+      if (set === undefined) return;
+      if (event.type === 'call' && event.method === 'transact') underWay.add(line);
+      else if (event.type === 'answer') underWay.delete(event.call);
+      else if (event.type === 'scenario') underWay.clear();
+      else if (event.type === 'call' && ['stop', 'cutPower'].includes(event.method) && underWay.size > 0)
+        context.saw(situations.crashedInTransaction, ...[...underWay].slice(-1));
+      const copy = data.read?.copy;
+      if (copy === set.copy() && !staleReads) {
+        const stayed = [...copy.parts].filter(([, since]) => since < copy.called);
+        if (stayed.length > 0 && context.step >= 0) context.suspect(torn(copy, stayed));
+      }
+      if (event.type !== 'waited' || event.for !== 'contents' || !outages.isFaultless) return;
+      const copies = [set.copy(), ...set.nodeCopies(event.since)].filter(({ called }) => called > event.since);
+      if (copies.length > 0) context.checked('TX-1');
+      for (const each of event.isLate ? copies : []) if (each.parts.size > 0) context.fail(torn(each, [...each.parts]));
+    };
+  };
+
+/**
+ * The committed updates that a copy lacks, although it has one of the same rows that began after their commit. That one
+ * has read the rows without them, so no lag of the copy explains the lack.
+ */
+function overwrittenIn({ held }: Copy, contending: readonly Write[]): readonly (readonly [lost: Write, by: Write])[] {
+  return [...grouped(contending, ({ key }) => sharedRowsOf(key) ?? 0).values()].flatMap((sharers) => {
+    const last = sharers.findLast(({ key }) => held.has(key));
+    if (last === undefined) return [];
+    const lost = sharers.filter(({ key, answer, due }) => answer === 'ok' && due < last.called && !held.has(key));
+    return lost.map((write) => [write, last] as const);
+  });
+}
+
+const updates =
+  ({ isolation, budget }: Store): Checker =>
+  (context) => {
+    const data = context.view(Data);
+    const set = data.setOf(transactions);
+    let contending: Write[] = [];
+    let hasHadFault = false;
+    const judge = (copy: Copy): void => {
+      const committed = contending.filter(({ answer }) => answer === 'ok');
+      const overlaps = (one: Write, other: Write | undefined): boolean =>
+        other !== undefined && other.called < one.due && sharedRowsOf(other.key) === sharedRowsOf(one.key);
+      const rival = contending.find((each, nth) => each.answer === 'ok' && overlaps(each, contending[nth + 1]));
+      context.checked('TX-2');
+      if (rival !== undefined && committed.length > 1) context.saw(situations.contended, rival.called, rival.due);
+      const lost = overwrittenIn(copy, contending);
+      const [first] = lost;
+      if (first === undefined) return;
+      const names = lost.map(([write]) => nameOf(write));
+      const [write, by] = first;
+      context.fail({
+        property: 'TX-2',
+        kind: 'update lost',
+        message: `at ${isolation}, ${names.length} of ${amount(committed.length, 'committed update')} ${names.length === 1 ? 'is' : 'are'} lost: ${someOf(names)}; the rows have ${by.key}, which began after the commit of ${write.key}`,
+        lines: [write.called, write.due, by.called, copy.answered],
+        lost: names,
+      });
+    };
+    return (event) => {
+      if (set === undefined) return;
+      if (event.type === 'call' && event.method === 'transact') {
+        const sent = set.latest.get(String(event.args?.[0]));
+        if (sent !== undefined && sharedRowsOf(sent.key) !== undefined) contending.push(sent);
+      } else if (event.type === 'fault') hasHadFault ||= contending.length > 0;
+      else if (event.type === 'waited' && event.for === 'contents') {
+        // A fault that has taken other writes, or may do so by the budget, says nothing about the isolation.
+        const isExplained = hasHadFault && (mayLose(budget) || data.gap !== undefined);
+        if (contending.length > 0 && set.copy().called > event.since && !isExplained) judge(set.copy());
+        [contending, hasHadFault] = [[], false];
+      }
+    };
+  };
+
+const transacting = { do: 'startTransactions' } as const;
+const contending = { do: 'startTransactions', contend: true } as const;
+
+function wholenessGoals(driver: Store): readonly StoreGoal[] {
+  const goal = { properties: ['TX-1'], situation: situations.crashedInTransaction };
+  const further = { ...goal, properties: ['TX-1', 'DU-1'] };
+  const all = rolesOf(driver);
+  const thrice = (action: string) => [1, 2, 3].flatMap(() => [transacting, stepsOf(action)(...all), heal]).slice(0, -1);
+  const canCutPower = driver.cutPower && !driver.unavailable?.power && !driver.notPromised?.power;
+  return [
+    { ...goal, scenarios: scenario('the leader crashes amid transactions', transacting, stop('leader'), write) },
+    extra({ ...further, scenarios: scenario('all nodes crash amid transactions', ...thrice('stop')) }),
+    ...(canCutPower
+      ? [extra({ ...further, scenarios: scenario('all nodes lose power amid transactions', ...thrice('power')) })]
+      : []),
+  ];
+}
+
+function updateGoals(driver: Store): readonly StoreGoal[] {
+  if (driver.isolation === undefined) return [];
+  const goal = { properties: ['TX-2'], situation: situations.contended };
+  const wait = hold(driver, 2000);
+  const canFailOver = asReplicated(driver)?.fixedLeader === undefined && toleratedOutages(driver) > 0;
+  const failover = scenario('transactions contend during a failover', contending, stop('leader'), write, wait);
+  return [
+    { ...goal, scenarios: scenario('transactions contend for rows', contending, wait) },
+    ...(canFailOver && !mayLose(driver.budget) ? [extra({ ...goal, scenarios: failover })] : []),
+  ];
+}
+
+/** A transaction is there whole or not at all. */
+export const wholeTransactions: StoreCheck = {
+  properties: [{ id: 'TX-1', subjects: [], title: 'a transaction on several rows is there whole or not at all' }],
+  needs: transactions.needs,
+  checker: wholeness,
+  goals: (driver) => (transactions.needs.every((name) => driver[name]) ? wholenessGoals(driver) : []),
+};
+
+/** No committed update is lost. */
+export const keptUpdates: StoreCheck = {
+  properties: [{ id: 'TX-2', subjects: [], title: 'no committed update is lost, at the named isolation level' }],
+  needs: [...transactions.needs, 'isolation'],
+  checker: updates,
+  goals: (driver) => (transactions.needs.every((name) => driver[name]) ? updateGoals(driver) : []),
+};

@@ -1,0 +1,97 @@
+/**
+ * The fixed scenarios in which a node is away for long, and those in which faults hit the full copy that it then needs.
+ * They mostly wait, so they cost little beside the scenarios on other clusters.
+ */
+
+import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
+import type { Replicated, Store } from './driver/store.ts';
+import type { Fault } from './faults/fault.ts';
+import { stepsOf, wasInForce } from './goals/goals.ts';
+import { restart, rolesOf, type StoreGoal, scenario, start, stop, write, writers } from './goals/shorthands.ts';
+import { situations } from './goals/situations.ts';
+import type { NodeRef, StoreStep } from './goals/step.ts';
+import { isLazy, isLeaderless, toleratedOutages } from './state/quorum.ts';
+
+const oldKeys = { do: 'writeOldKeys' } as const;
+const properties = ['DU-1', 'WQ-3', 'WQ-12', 'WQ-13', 'SC-24', 'CL-4'];
+
+/** The faults under which a node stores nothing, each with the words for that. */
+const absences = new Map([
+  ['crash', 'down'],
+  ['freeze', 'frozen'],
+  ['partition', 'cut off'],
+]);
+
+/** A former leader comes back as a follower, so its scenarios need the time, but not as much to catch up. */
+const WRITES_WITHOUT_LEADER = 2000;
+
+/** How long after its start a node may be amid its copy, for a driver that cannot tell. */
+const GUESSES_MS = [100, 400, 1500];
+
+function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store): readonly StoreGoal[] {
+  const state = absences.get(name);
+  if (state === undefined || action === undefined) return [];
+  const hit = stepsOf(action.name);
+  const goal = (who: string, ...steps: readonly StoreStep[]): StoreGoal => ({
+    properties,
+    situation: wasInForce(name),
+    isExtra: true,
+    scenarios: scenario(`${who} ${state} for long`, writers, ...steps, write),
+  });
+  const replicated = asReplicated(driver);
+  const canServe = replicated === undefined || toleratedOutages(driver) > 0;
+  const tooMany = rolesOf(driver).slice(0, driver.nodes.length - quorumOf(driver) + 1);
+  return [
+    ...(canServe
+      ? [goal(replicated ? 'a follower is' : 'a node is', oldKeys, hit('follower1'), { do: 'outlast' })]
+      : []),
+    ...(canServe && replicated?.leader
+      ? [goal('the leader is', hit('leader'), { do: 'outlast', writes: WRITES_WITHOUT_LEADER })]
+      : []),
+    ...(reach === 'all' && quorumOf(driver) > 1
+      ? [goal('too many nodes are', hit(...tooMany), { do: 'outlast' })]
+      : []),
+  ];
+}
+
+/** Each fault comes once a copy is on its way, and the next when the copy has begun again. */
+function copyGoals(driver: Replicated, offered: readonly Fault[]): readonly StoreGoal[] {
+  if (toleratedOutages(driver) === 0 || isLazy(driver)) return [];
+  const has = (name: string): boolean => offered.some((fault) => fault.name === name);
+  const faultsOn = (node: NodeRef): readonly (readonly StoreStep[])[] => [
+    [restart(node)],
+    has('partition') ? [stepsOf('partition')(node), write, stepsOf('reconnect')(node)] : [restart(node)],
+    has('power') ? [stepsOf('power')(node), start(node)] : [restart(node)],
+  ];
+  const goal = (who: string, node: NodeRef, outage: readonly StoreStep[]): StoreGoal => {
+    const hits = faultsOn(node).flatMap((steps, nth): readonly StoreStep[] => [
+      { do: 'awaitCopy', node: 'follower1', ms: GUESSES_MS[nth] ?? 0 },
+      ...steps,
+    ]);
+    const steps = [writers, oldKeys, stop('follower1'), ...outage, start('follower1'), ...hits];
+    return {
+      properties,
+      situation: wasInForce('crash'),
+      ...(driver.isReceivingCopy && { proof: [situations.hitDuringCopy] }),
+      isExtra: true,
+      scenarios: scenario(`the ${who} of a copy fails`, ...steps),
+    };
+  };
+  // A store that cannot be told to discard its log may do so in a long outage.
+  const discarded: readonly StoreStep[] = driver.compact ? [write, { do: 'compact' }, write] : [];
+  const source = isLeaderless(driver) || driver.fixedLeader !== undefined ? 'leader' : 'newLeader';
+  return [
+    goal('receiver', 'follower1', [{ do: 'outlast' }, ...discarded]),
+    goal('source', source, driver.compact ? discarded : [{ do: 'outlast' }]),
+  ];
+}
+
+/** All those goals, with the faults that are offered. */
+export function longOutageGoals(driver: Store, offered: readonly Fault[]): readonly StoreGoal[] {
+  if (driver.nodes.length === 1 || asSharded(driver)?.replicas === 1) return [];
+  const replicated = asReplicated(driver);
+  return [
+    ...offered.flatMap((fault) => outagesUnder(fault, driver)),
+    ...(replicated ? copyGoals(replicated, offered) : []),
+  ];
+}

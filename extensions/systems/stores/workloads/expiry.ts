@@ -1,0 +1,36 @@
+/** Defines the workload of keys with a time to live. A read must have such a key until that time has passed. */
+
+import { wrongAnswer } from '../../history/answers.ts';
+import type { Workload } from './workload.ts';
+
+/** Most keys expire within a scenario, some of them while a node is away. The others show a fault that expires keys early. */
+const LIVES_MS = [2000, 5000, 2000, 3_600_000];
+/** Stores round their times, and count them by another clock than the history's. */
+const ROUNDING_MS = 100;
+
+/** Keys that the store removes by itself. Each is written once. */
+export const expiry: Workload = {
+  title: 'keys that expire',
+  needs: ['writeExpiring', 'readExpiring'],
+  writeMethods: ['writeExpiring'],
+  writers: 1,
+  restMs: 100,
+  writes(store) {
+    let count = 0;
+    return () => {
+      const [key, ttlMs = 0] = [`x${++count}`, LIVES_MS[count % LIVES_MS.length]];
+      return { method: 'writeExpiring', args: [key, ttlMs], send: () => store.writeExpiring?.(key, ttlMs) };
+    };
+  },
+  readMethod: () => 'readExpiring',
+  async read(store, node) {
+    const answer: unknown = await (node === undefined ? store.readExpiring?.() : store.readExpiring?.(node));
+    if (Array.isArray(answer) && answer.every((key) => typeof key === 'string')) return answer;
+    throw wrongAnswer('readExpiring', answer, 'an array of strings');
+  },
+  changeOf: ({ method, args: [key, ttlMs] = [] }) =>
+    method === 'writeExpiring'
+      ? { key: String(key), item: String(key), keptMs: Number(ttlMs) - ROUNDING_MS }
+      : undefined,
+  keyOf: (key) => key,
+};
