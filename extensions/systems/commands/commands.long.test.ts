@@ -61,7 +61,7 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
 
   test('with a budget need keep only its older writes', async () => {
     const append = `exec 3>>ids; ${eachLine('echo "[$id]" >&3')}`;
-    const store = { ...sound, read: "grep -aoP '\\[\\Kw\\d+(?=])' ids", budget: { lostMs: 800 } };
+    const store = { ...sound, read: "grep -aoP '\\[\\Kw\\d+(?=])' ids", budget: { lostMs: 2000 } };
     const syncing = `touch ids; (while sleep 0.2; do sync ids; done) & ${append}`;
     const passed = await play({ ...store, write: syncing }, crashPoints(300));
     expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);

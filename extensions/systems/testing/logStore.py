@@ -72,7 +72,8 @@ def put(key):
     if not flaws & {'mmap', 'never syncs', 'syncs another file', 'elsewhere'}:
         unless('ignores a failed sync', os.fdatasync, log)
     keys.append(key)
-    if 'rotates' in flaws and len(keys) % 25 == 0:
+    # Even a slow machine gets this far in the time for which the kit writes.
+    if 'rotates' in flaws and len(keys) == recovered + 5:
         compact()
 
 
@@ -107,6 +108,7 @@ if 'counts its starts' in flaws:
         os.fsync(starts.fileno())
 log = os.open(LOG, os.O_RDWR | os.O_CREAT | os.O_APPEND)
 keys = recover(os.pread(log, os.fstat(log).st_size, 0))
+recovered = len(keys)
 if 'keeps a torn record' not in flaws:
     unless('ignores a failed truncation', os.ftruncate, log, len(keys) * RECORD)
 if 'forgets the folder' not in flaws:

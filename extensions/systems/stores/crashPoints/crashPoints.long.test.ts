@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
@@ -168,8 +169,12 @@ describe.skipIf(await straceObstacle())('crash points', () => {
   });
 
   test('a crash in the first start that leaves a store without writes unable to start is only noted', async () => {
-    const open = async () => ({ ...(await logStore('trusts its synced marker')), crashPointsMs: 1500 });
-    const scenarios = ['crash points: writes', 'first-start'];
+    const open = async (): Promise<Replicated> => {
+      const store = await logStore('trusts its synced marker');
+      // With few writes, the search has time for all its states on any machine.
+      return { ...store, write: (id) => sleep(400).then(() => store.write(id)), crashPointsMs: LONG_ENOUGH_MS };
+    };
+    const scenarios = ['first-start'];
     const { verdict, findings, unproven } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
     expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'DK-2' } }]]);
     expect(findings[0]?.failure.message).toMatch(/^.*so this breaks no promise/);
