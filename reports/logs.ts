@@ -6,6 +6,9 @@ export const FRONTEND_LOG = 'frontend.log';
 /** And that of the backends. */
 export const BACKENDS_LOG = 'backends.log';
 
+/** The logs of the servers of a system that has not started. */
+export const START_LOG = 'start.log';
+
 /** One process judges all frontends of a run, and keeps up with no more. */
 export const MOST_FRONTENDS = 3;
 
@@ -16,7 +19,10 @@ export function logsOf(nth: number): readonly [frontend: string, backends: strin
 }
 
 /** The files that a target may write into the folder of the report, from the moment it opens until it closes. */
-export const logNames: readonly string[] = Array.from({ length: MOST_FRONTENDS }, (_, nth) => logsOf(nth + 1)).flat();
+export const logNames: readonly string[] = [
+  START_LOG,
+  ...Array.from({ length: MOST_FRONTENDS }, (_, nth) => logsOf(nth + 1)).flat(),
+];
 
 /** How each log looked when a run of this process began, by its path. */
 const atStart = new Map<string, string | undefined>();

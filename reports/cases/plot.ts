@@ -75,6 +75,12 @@ function layoutOf(runs: readonly PlottedRun[]) {
 
 type Layout = ReturnType<typeof layoutOf>;
 
+/** The names of nodes tend to differ at their ends. */
+function shortName(node: string): string {
+  const characters = [...node];
+  return characters.length <= 8 ? node : `…${characters.slice(-7).join('')}`;
+}
+
 function axes({ x, y, decades, nodes, bottom }: Layout): Content {
   const label = (at: number, text: string) =>
     html`<text class="soft" x="${LEFT - 8}" y="${at + 4}" text-anchor="end">${text}</text>`;
@@ -83,7 +89,7 @@ function axes({ x, y, decades, nodes, bottom }: Layout): Content {
       html`<path class="rule" d="M${LEFT} ${y(ms)}H${RIGHT}"/>`,
       label(y(ms), ms < 1000 ? `${ms} ms` : `${ms / 1000} s`),
     ]),
-    nodes.map((node, nth) => label(TOP + (nth + 0.4) * ROW, clip(node, 8))),
+    nodes.map((node, nth) => label(TOP + (nth + 0.4) * ROW, shortName(node))),
     x
       .ticks(10)
       .map(

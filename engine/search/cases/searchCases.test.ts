@@ -44,6 +44,14 @@ test('a sound target conforms, but only if its property was checked', async () =
   });
 });
 
+test('a property that no case has exercised names what has ended its case', async () => {
+  const cases = [{ name: 'empty', scenario: [] }];
+  const goals = [{ situation: 'zero was stored', decides: ['P-1'], isOptional: true, cases }];
+  const check = () => ({ failures: [], exercised: {}, obstacle: 'a node has not rejoined' });
+  const { properties } = await searched({ ...sound, goals, check }, { runs: 0 });
+  expect(properties[0]?.reason).toBe('no case exercised it; a node has not rejoined');
+});
+
 test('a failure is shrunk, also where the arbitrary needs its context for that', async () => {
   const arbitrary = fc.array(fc.nat(50).map((each) => 2 * each));
   expect(await searched({ ...failingIf(hasLarge), arbitrary })).toMatchObject({

@@ -1,6 +1,15 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { type Claim, factsOf, type UnprovenClaim, unseenIn } from './facts.ts';
-import { type CaseGoalResult, type CaseResult, type FindingStatus, failedFirst, propertiesBrokenBy } from './result.ts';
+import {
+  type CaseGoalResult,
+  type CaseResult,
+  EXTRA_NOT_RUN,
+  type FindingStatus,
+  failedFirst,
+  NOT_BROUGHT_ABOUT,
+  OUT_OF_TIME,
+  propertiesBrokenBy,
+} from './result.ts';
 import type { CaseTarget } from './target.ts';
 
 /** What a search says of one property. */
@@ -68,7 +77,14 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   }
   if (unreached[0] !== undefined) return { ...notShown(unreached[0]), tolerated: true };
   if (result.exercised[id]) return { verdict: 'pass' };
-  return { verdict: 'vacuous', reason: 'no case exercised it; give it more --runs or --time' };
+  return { verdict: 'vacuous', reason: `no case exercised it; ${adviceOn(id, result)}` };
+}
+
+/** More time does not help if the target has said why a case ended early. */
+function adviceOn(id: string, { goals }: CaseResult): string {
+  const usual: readonly (string | undefined)[] = [undefined, EXTRA_NOT_RUN, NOT_BROUGHT_ABOUT, OUT_OF_TIME];
+  const hindered = goals.find(({ decides, obstacle }) => decides.includes(id) && !usual.includes(obstacle));
+  return hindered?.obstacle ?? 'give it more --runs or --time';
 }
 
 function notShown({ situation, obstacle, isPending }: CaseGoalResult): Pick<CaseProperty, 'verdict' | 'reason'> {

@@ -74,12 +74,20 @@ async function build(engine: Engine, { files, project }: Cluster, lease: Lease, 
   return image;
 }
 
-async function pull(engine: Engine, { files }: Cluster, name: string, { image, platform, pull_policy }: Service) {
+async function pull(
+  engine: Engine,
+  { files, nodes }: Cluster,
+  name: string,
+  { image, platform, pull_policy }: Service,
+) {
   const missing = `the image ${image} of ${name} is not in the engine`;
+  const advice = nodes.includes(name)
+    ? ''
+    : ` (if the cluster does not need ${name}, list it under skip in x-tabletproof)`;
   if (pull_policy === 'never') throw new TargetError('unable', `${missing}, and its pull_policy is never`);
   await engine
     .compose({ name: 'tabletproof', file: { services: { pulled: { image, platform } } }, folder: files.folder }, 'pull')
-    .catch(failing(`${missing}, and cannot be pulled`));
+    .catch(failing(`${missing}, and cannot be pulled${advice}`));
 }
 
 /**

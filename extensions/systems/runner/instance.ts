@@ -16,7 +16,7 @@ import type { Step } from '../scenarios/check.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import type { AnyKind, Session, SystemScenario } from '../scenarios/kind.ts';
 import { checkingFor, headerOf } from './header.ts';
-import { logTails, startupHints } from './logs.ts';
+import { logTails, saveStartLogs, startupHints } from './logs.ts';
 
 const OPEN_MS = 300_000;
 const CLOSE_MS = 8000;
@@ -47,6 +47,13 @@ export interface PlayOptions {
   /** Whether a system that is slow to start may play further scenarios after it has lost writes. */
   readonly outlastsLoss?: boolean;
   isOver(): boolean;
+}
+
+interface OpenOptions {
+  /** Those that the run goes on without, each with its problem. */
+  readonly failedMethods?: ReadonlyMap<string, string>;
+  /** The folder of the report, which gets the logs of a start that fails. */
+  readonly out?: string | undefined;
 }
 
 interface Attached {
@@ -92,14 +99,11 @@ export class Instance {
     public startMs: number,
   ) {}
 
-  /**
-   * @param failedMethods those that the run goes on without, each with its problem.
-   * @throws DriverError if `open` throws, hangs or gives no valid driver.
-   */
+  /** @throws DriverError if `open` throws, hangs or gives no valid driver. */
   static async open(
     open: () => unknown,
     isOver: () => boolean,
-    failedMethods: ReadonlyMap<string, string> = new Map(),
+    { failedMethods = new Map(), out }: OpenOptions = {},
   ): Promise<Instance> {
     const scope = new Scope();
     const over = new AbortController();
@@ -112,7 +116,8 @@ export class Instance {
         const failure = new DriverError('open', problemOf(outcome, performance.now() - beganMs));
         // The kit's own drivers word their errors for users who have written no driver.
         const own = outcome.is === 'rejected' && outcome.error instanceof TargetError ? outcome.error : failure;
-        failure.message = scope.redact([own.message, ...(await startupHints(scope))].join('; '));
+        const saved = over.signal.aborted ? [] : await saveStartLogs(scope, out);
+        failure.message = scope.redact([own.message, ...saved, ...(await startupHints(scope))].join('; '));
         throw failure;
       }
       const { driver, kind } = validated(outcome.value);

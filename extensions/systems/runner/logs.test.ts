@@ -1,6 +1,21 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { Scope } from '../../host/processes/scope.ts';
+import { Instance } from './instance.ts';
 import { errorsOfNamed, startupHints } from './logs.ts';
+
+test('the logs of a system that does not start are stored beside the report', async () => {
+  const out = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+  onTestFinished(() => rmSync(out, { recursive: true }));
+  const open = () => {
+    Scope.adopt({ close: async () => {}, logs: async () => [{ name: 'a', text: 'the cause\nwaiting' }] });
+    throw new Error('no leader');
+  };
+  await expect(Instance.open(open, () => false, { out })).rejects.toThrow(`the logs are in ${join(out, 'start.log')}`);
+  expect(readFileSync(join(out, 'start.log'), 'utf8')).toBe('==> a <==\nthe cause\nwaiting\n');
+});
 
 test.each([
   [

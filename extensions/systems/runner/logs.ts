@@ -3,8 +3,12 @@
  * error messages quote them when a system does not start.
  */
 
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import { START_LOG } from '../../../reports/logs.ts';
 import { clip } from '../../../reports/text.ts';
+import { inert } from '../../../reports/wrapping.ts';
 import type { Scope } from '../../host/processes/scope.ts';
 import { within } from '../history/run.ts';
 
@@ -71,4 +75,18 @@ export async function startupHints(scope: Scope): Promise<readonly string[]> {
     ...said.flatMap(({ name, error }) => (error === undefined ? [] : `${name} printed: ${error}`)),
     ...said.flatMap(({ name, error, last }) => (error === undefined ? `${name} printed last: ${last}` : [])),
   ];
+}
+
+/** Stores the logs of a system that has not come up, whose last lines may not say why. Gives the words that point to them. */
+export async function saveStartLogs(scope: Scope, out: string | undefined): Promise<readonly string[]> {
+  const logs = out === undefined ? [] : await logTails(scope);
+  if (out === undefined || logs.length === 0) return [];
+  const path = join(out, START_LOG);
+  const text = logs.map(({ name, text }) => `==> ${name} <==\n${text}\n`).join('\n');
+  const saving = mkdir(out, { recursive: true }).then(() => writeFile(path, inert(text)));
+  // What is wrong with the folder is said when the report is written.
+  return saving.then(
+    () => [`the logs are in ${path}`],
+    () => [],
+  );
 }

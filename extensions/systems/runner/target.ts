@@ -138,7 +138,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     const uncaught = new UncaughtErrors();
     let first: Instance | undefined;
     try {
-      first = await Instance.open(open, () => uncaught.first !== undefined || options.isOver?.() === true);
+      const isOver = (): boolean => uncaught.first !== undefined || options.isOver?.() === true;
+      first = await Instance.open(open, isOver, { out: options.out });
       return new SystemTarget(open, uncaught, first, options);
     } catch (error) {
       const hasFailed = error instanceof DriverError && !(error instanceof InvalidDriver);
@@ -331,7 +332,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
       await lane.system?.close();
       if (isOver()) return unplayed(ENDED_FIRST);
       const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
-      lane.system = new RecordedSystem(await Instance.open(open, isOver, this.#failedMethods), nodes, this.#recording);
+      const instance = await Instance.open(open, isOver, { failedMethods: this.#failedMethods, out: this.options.out });
+      lane.system = new RecordedSystem(instance, nodes, this.#recording);
     }
     expectPlayable(scenario, lane.system.instance);
     if (isOver()) return unplayed(ENDED_FIRST);

@@ -346,7 +346,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   async #giveUpReplacing(): Promise<never> {
     await this.heal();
-    throw new Stopped('the node that last got an empty disk has not rejoined, so no further disk was emptied');
+    const advice = 'If an operator must take such a node back, name SC-11 in notPromised';
+    throw new Stopped(
+      `the node that last got an empty disk has not rejoined, so no further disk was emptied. ${advice}`,
+    );
   }
 
   #writeWithout(node: string): Promise<boolean> {
