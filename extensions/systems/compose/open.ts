@@ -172,6 +172,7 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
     settleMs: settling.settleMs,
     ...(voting.outsideVoters && { outsideVoters: true }),
     notes: [
+      ...stack.revivals.notes,
       ...cluster.notes,
       ...notesOn(blueprint.runbooks.whole, storage),
       ...notes,

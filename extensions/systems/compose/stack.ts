@@ -39,6 +39,7 @@ import { withoutPasswords } from './file/secrets.ts';
 import { Firewall } from './firewall.ts';
 import type { Images } from './images.ts';
 import { createFixedNetworks } from './networks.ts';
+import { Revivals } from './revivals.ts';
 import { Server } from './server.ts';
 
 const SERVICE_LABEL = 'com.docker.compose.service';
@@ -73,6 +74,10 @@ export class Stack implements Resource {
   /** By the names of the client's endpoints, their ports on 127.0.0.1. */
   readonly ports: Record<string, number> = {};
   readonly firewall = new Firewall((node) => this.server(node).isStopped);
+  readonly revivals = new Revivals(async (service) => {
+    const container = await this.#containerOf(service);
+    await (this.#servers.get(service)?.start() ?? persistently(() => container.start()).catch(accepting(304)));
+  });
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
   #filesFolder = '';

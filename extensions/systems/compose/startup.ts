@@ -37,21 +37,37 @@ function classified(error: unknown): unknown {
   return new Lasting(`${message}. Check user, password and database in x-tabletproof`);
 }
 
-function expectAlive(stack: Stack): void {
+async function expectAlive(stack: Stack): Promise<void> {
   if (stack.isClosed) throw new Error('the cluster has been closed');
-  for (const node of stack.blueprint.cluster.nodes) {
-    const { exitCode, restarts } = stack.server(node);
-    if (exitCode !== undefined) throw new Error(`${node} has ended before any fault`);
+  const { nodes } = stack.blueprint.cluster;
+  const [ended] = await stack.revivals.hopelessAmong(nodes.filter((node) => stack.server(node).exitCode !== undefined));
+  if (ended !== undefined) throw new Error(`${ended} has ended before any fault`);
+  for (const node of nodes) {
+    const { restarts } = stack.server(node);
     if (restarts > MOST_RESTARTS) throw new Error(`${node} has ended ${restarts} times before any fault`);
   }
 }
 
-/** The services beside the nodes without which the cluster hardly forms: proxies, voters, and jobs in a node's image. */
-function helpersOf({ project, nodes, entry, locators, block }: Cluster): readonly string[] {
+/** The proxies and voters. */
+function partnersOf({ nodes, entry, locators, block }: Cluster): readonly string[] {
+  const used = [...entry, ...locators].map(({ service }) => service);
+  return [...used, ...Object.keys(block.sides ?? {})].filter((name) => !nodes.includes(name));
+}
+
+/** The services beside the nodes without which the cluster hardly forms: those, and jobs in a node's image. */
+function helpersOf(cluster: Cluster): readonly string[] {
+  const { project, nodes } = cluster;
   const imageOf = (name: string) => viewOf(project, name).image;
   const jobs = Object.keys(project.services).filter((name) => nodes.some((node) => imageOf(node) === imageOf(name)));
-  const used = [...entry, ...locators].map(({ service }) => service);
-  return [...used, ...Object.keys(block.sides ?? {}), ...jobs].filter((name) => !nodes.includes(name));
+  return [...partnersOf(cluster), ...jobs.filter((name) => !nodes.includes(name))];
+}
+
+/** A cluster may serve without one of its voters, but would then be blamed for not failing over. */
+async function revivePartners(stack: Stack): Promise<void> {
+  for (; ; await sleep(PAUSE_MS)) {
+    const failed = await stack.failedAmong(partnersOf(stack.blueprint.cluster));
+    if ((await stack.revivals.hopelessAmong(failed)).length === failed.length) return;
+  }
 }
 
 /** Whether the client can reach no proxy, or none of the services that name the leader. */
@@ -68,14 +84,15 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
   const beganMs = performance.now();
   let hopefulMs = beganMs;
   for (; ; await sleep(PAUSE_MS)) {
-    expectAlive(stack);
+    await expectAlive(stack);
     try {
       const result = await step();
+      await revivePartners(stack);
       await stack.failedAmong([]);
       return result;
     } catch (thrown) {
       const error = classified(thrown);
-      const failed = await stack.failedAmong(helpersOf(cluster));
+      const failed = await stack.revivals.hopelessAmong(await stack.failedAmong(helpersOf(cluster)));
       const now = performance.now();
       if (!(error instanceof Lasting)) hopefulMs = now;
       const limitMs = failed.length > 0 ? WITHOUT_HELPER_MS : START_MS;
