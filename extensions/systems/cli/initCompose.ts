@@ -9,6 +9,7 @@ import { UsageError } from '../../../cli/errors.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
 import { expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
+import { SWITCH_OVER } from '../compose/file/switchovers.ts';
 
 /** The files to write, and what to tell the user then. */
 export interface ComposeStart {
@@ -46,7 +47,7 @@ export async function composeStart(given: string | undefined, folder: string): P
   if (project['x-tabletproof'] !== undefined)
     return { files: [['compose.test.ts', testOf(own)]], advice: [`${target} has its block already`, command(own)] };
 
-  const { block, protocol, doubt } = proposalFor(project);
+  const { block, protocol, doubt, switchover } = proposalFor(project);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
   const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
   const advice =
@@ -61,11 +62,14 @@ export async function composeStart(given: string | undefined, folder: string): P
           `it needs Docker, and: npm install --save-dev ${packages}`,
           command(all),
         ];
+  const runbook = `${SWITCH_OVER}.yaml`;
+  const rehearsal = `rehearse a switchover, whose commands are a guess too, with: npx tabletproof certify --target system:${[...all, fromRoot(join(folder, runbook))].join(',')} --scenario ${SWITCH_OVER}`;
   return {
     files: [
       ['tabletproof.yaml', block],
+      ...(switchover === undefined ? [] : [[runbook, switchover] as const]),
       ['compose.test.ts', testOf(all)],
     ],
-    advice: [`\n${block}`, ...advice],
+    advice: [`\n${block}`, ...advice, ...(switchover === undefined ? [] : [rehearsal])],
   };
 }

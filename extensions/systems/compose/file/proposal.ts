@@ -13,6 +13,7 @@ import { holdsData, loginFor } from './conventions.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { unsafeSettings } from './safety.ts';
+import { switchoverFor } from './switchovers.ts';
 import { imageName, type View, viewOf } from './view.ts';
 
 const HELPER = /exporter|admin|backup|dump|init|setup|client|insight|commander|express|^mc$|^ui$|-ui$/;
@@ -28,6 +29,8 @@ export interface Proposal {
   readonly protocol?: Protocol;
   /** Why there is no `protocol`, as a sentence. */
   readonly doubt?: string;
+  /** A further compose file with a planned switchover, if the system has a command for one. */
+  readonly switchover?: string | undefined;
 }
 
 /** Whether the settings of a service make it copy another. Undefined if they do not say. */
@@ -62,11 +65,17 @@ function protocolOf(view: View): Protocol | undefined {
   return isServer ? protocol : undefined;
 }
 
+/** The one node that does not look like a replica, if there is just one. */
+function primaryAmong(nodes: readonly View[]): View | undefined {
+  const leaders = nodes.filter((node) => !(followsBySettings(node) ?? FOLLOWER.test(node.name)));
+  return leaders.length === 1 ? leaders[0] : undefined;
+}
+
 function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Guesses): Guesses {
   if (leadership !== 'primary') return {};
-  const leaders = nodes.filter((node) => !(followsBySettings(node) ?? FOLLOWER.test(node.name)));
-  return leaders.length === 1 && own.failover === undefined
-    ? { leader: [leaders[0]?.name, 'the others look like its replicas'] }
+  const leader = primaryAmong(nodes);
+  return leader !== undefined && own.failover === undefined
+    ? { leader: [leader.name, 'the others look like its replicas'] }
     : {};
 }
 
@@ -218,5 +227,7 @@ export function proposalFor(project: Project): Proposal {
   if (protocol === undefined) return withoutClient(unknown);
   const nodes = nodesOf(protocol);
   const others = all.filter((view) => !nodes.includes(view));
-  return { protocol, block: blockFor(project, protocol, nodes, others) };
+  const voters = others.filter((each) => protocol.recognition.isVoter?.(each));
+  const switchover = switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) });
+  return { protocol, block: blockFor(project, protocol, nodes, others), switchover };
 }
