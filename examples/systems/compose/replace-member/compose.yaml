@@ -18,12 +18,8 @@ services:
   etcd3:
     <<: *etcd
     command: etcd --name etcd3 --initial-advertise-peer-urls http://etcd3:2380 --advertise-client-urls http://etcd3:2379
-  # The image of etcd has no shell.
   operator:
-    build:
-      dockerfile_inline: |
-        FROM debian:bookworm-slim
-        COPY --from=quay.io/coreos/etcd:v3.6.4 /usr/local/bin/etcdctl /usr/bin/
+    build: .
     command: sleep infinity
     environment:
       ETCDCTL_ENDPOINTS: etcd1:2379,etcd2:2379

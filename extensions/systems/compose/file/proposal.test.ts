@@ -156,3 +156,37 @@ test('a cluster of an unknown store gets two commands to fill in, even if a know
   expect(proposal.doubt).toContain('q1, q2 (queue:3) look like the cluster');
   expect(parse(proposal.block)['x-tabletproof']).toMatchObject({ client: 'commands', nodes: ['q1', 'q2'] });
 });
+
+const valkey = (...words: string[]): Service => ({ image: 'valkey/valkey:9', command: ['valkey-server', ...words] });
+
+test('a Valkey Cluster gets its own client, and the command that creates it', () => {
+  const shard = valkey('--cluster-enabled', 'yes');
+  expect(parse(proposalFor(projectOf({ a: shard, b: shard, c: shard })).block)['x-tabletproof']).toEqual({
+    client: 'redis-cluster',
+    nodes: ['a', 'b', 'c'],
+    setup: [{ service: 'a', run: 'valkey-cli --cluster create a:6379 b:6379 c:6379 --cluster-yes' }],
+  });
+});
+
+test('a sharded cluster has no quorum, and needs a client or an entry that finds the shards', () => {
+  expect(() => clusterOf({}, { client: 's3', sharded: true, quorum: 2 })).toThrow('quorum in a sharded cluster');
+  expect(() => clusterOf({}, { sharded: true })).toThrow('the client mysql cannot find the shard of a key');
+  expect(clusterOf({ proxy: {} }, { sharded: true, entry: 'proxy' }).nodeEndpoints).toEqual([]);
+});
+
+test.each<[Record<string, Service>, RegExp | undefined]>([
+  [{ a: valkey('--requirepass', 'hunter22'), b: valkey('--replicaof', 'a', '6379') }, /valkey-cli failover/],
+  [{ a: { image: 'patroni' }, b: { image: 'patroni' } }, /patronictl switchover/],
+  [{ a: { image: 'mongo:8' }, b: { image: 'mongo:8' } }, /a:27017,b:27017.*stepDown/],
+  [{ a: { image: 'postgres' }, b: { image: 'postgres' } }, undefined],
+])(
+  'a switchover is proposed where the system has a command for one, and never with a password (%#)',
+  (services, command) => {
+    const { switchover, block } = proposalFor(projectOf(services));
+    if (command === undefined) return expect(switchover).toBeUndefined();
+    expect(switchover).toMatch(command);
+    expect(switchover).not.toContain('hunter22');
+    const merged = { ...parse(block)['x-tabletproof'], ...parse(switchover ?? '')['x-tabletproof'] };
+    expect(Object.keys(clusterOf(services, merged).block.procedures ?? {})).toEqual(['switch-over']);
+  },
+);

@@ -59,7 +59,7 @@ describe('a switchover', () => {
     const budget = { lostMs: 60_000 };
     const result = await onPair((pair) => ({ steps: switchover(pair, false) }), undisturbed, { budget });
     expect(found(result)).toEqual(['DU-1 acknowledged write lost']);
-    expect(row(result, 'the procedure work ran')?.[0]).toMatch(/^\d+, the last [\d.]+ s$/);
+    expect(row(result, 'the procedure work ran')?.[0]).toMatch(/^\d+, over [\d.]+ s$/);
   });
 
   test('is held to the budget for stalls', long, async () => {

@@ -63,7 +63,8 @@ export class Episodes implements View {
 
   readonly follow: Follower = (event, line) => {
     if (this.#isOver) this.all = [];
-    this.#isOver = event.type === 'ended' || (event.type === 'waited' && event.for === 'contents');
+    this.#isOver =
+      event.type === 'ended' || (event.type === 'waited' && event.for === 'contents' && !this.isAmidProcedure);
     const { reached } = this.#progress;
     if (event.type === 'scenario') this.#steps = event.steps;
     else if (reached) this.#takeMilestone(reached, { line, atMs: event.atMs });
@@ -71,6 +72,11 @@ export class Episodes implements View {
     else if (event.type === 'step' && this.#steps[event.step]?.do === 'outlast') this.#harden(' for long');
     else if (event.type === 'call' && event.method === 'compact') this.#harden(', and the log was discarded');
   };
+
+  /** A procedure's episode goes on when the cluster comes to rest between two of its steps. */
+  get isAmidProcedure(): boolean {
+    return this.#progress.name !== undefined && !this.#progress.isOver;
+  }
 
   /** The one that is under way. */
   get current(): Episode | undefined {

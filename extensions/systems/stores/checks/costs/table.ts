@@ -46,7 +46,8 @@ function lossCell(losses: readonly Loss[], ...lines: readonly number[]): Cell {
   const [oldest, newest] = [writes[0], writes.at(-1)];
   if (oldest === undefined || newest === undefined) return cell('none', 0, ...lines);
   const span = seconds(Math.max(...losses.map(({ spanMs }) => spanMs)));
-  const text = `${figure(writes.length)}, the last ${span}${losses.every(isWithinBudget) ? ' (within the budget)' : ''}`;
+  const when = losses.some(({ strike }) => strike) ? `, the last ${span}` : writes.length > 1 ? `, over ${span}` : '';
+  const text = `${figure(writes.length)}${when}${losses.every(isWithinBudget) ? ' (within the budget)' : ''}`;
   // A loss beyond the budget must not hide behind a larger count within it.
   const harm = writes.length + (losses.every(isWithinBudget) ? 0 : UNBOUNDED);
   const sentence = `${amount(writes.length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;
@@ -116,6 +117,7 @@ class Table {
   #tell(wait: Waited | undefined, now: Moment): void {
     if (this.#isTold) return;
     const lost = wait && this.#lostSince(wait.since);
+    if (wait?.isLate === false && lost?.length === 0 && this.#episodes.isAmidProcedure) return;
     for (const episode of this.#episodes.all) {
       const title = this.#episodes.titleOf(episode);
       if (title === undefined) continue;
