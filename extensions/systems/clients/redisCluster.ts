@@ -6,6 +6,7 @@
 
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { answerTo, Refusal } from './answers.ts';
@@ -20,8 +21,8 @@ import { connectorFor, isRedisRefusal, isSharded, redis } from './redis.ts';
  * a real cluster.
  */
 const BAND = 64;
-/** So many hash tags are all but certain to have one in each band. */
-const CANDIDATES = 4096;
+/** So many hash tags are all but certain to have one among the first few slots of each band. */
+const CANDIDATES = 16_384;
 const MOST_REDIRECTIONS = 5;
 const USUAL_TIMEOUT_MS = 5000;
 const WAIT_MS = 1000;
@@ -108,7 +109,10 @@ async function tagsBy(connection: Redis): Promise<readonly string[]> {
   const slots = (await connection.pipeline(candidates.map((tag) => ['cluster', 'keyslot', tag])).exec()) ?? [];
   const [error] = slots.flatMap(([failure]) => failure ?? []);
   if (error !== undefined) throw error;
-  return [...new Map(candidates.map((tag, nth) => [Math.floor(Number(slots[nth]?.[1]) / BAND), tag])).values()];
+  const all = candidates.map((tag, nth) => ({ tag, slot: Number(slots[nth]?.[1]) }));
+  const bands = grouped(all, ({ slot }) => Math.floor(slot / BAND));
+  // Tools move the lowest slots first, so that even a short move meets data.
+  return [...bands.values()].map((band) => band.reduce((low, each) => (each.slot < low.slot ? each : low)).tag);
 }
 
 function operationsOn({ wait = 0 }: RedisClusterOptions, tags: readonly string[], writes: Router, reads: Router) {

@@ -23,13 +23,13 @@ x-tabletproof:
       steps:
         - service: operator
           run: >
-            valkey-cli --cluster reshard shard1:6379 --cluster-slots 2000 --cluster-timeout 3000 --cluster-yes
+            valkey-cli --cluster reshard shard1:6379 --cluster-slots 640 --cluster-timeout 3000 --cluster-yes
             --cluster-from $$(valkey-cli -h shard1 cluster myid) --cluster-to $$(valkey-cli -h shard2 cluster myid)
-        - &moved { service: operator, until: valkey-cli -h shard2 cluster nodes | grep -q 'myself.* 0-1999' }
+        - &moved { service: operator, until: valkey-cli -h shard2 cluster nodes | grep -q 'myself.* 0-639' }
       recover:
         - { service: operator, run: "valkey-cli --cluster fix shard1:6379 --cluster-yes" }
     migrate-slots:
       steps:
         - service: operator
-          run: valkey-cli -h shard1 cluster migrateslots slotsrange 0 1999 node $$(valkey-cli -h shard2 cluster myid) | grep OK
+          run: valkey-cli -h shard1 cluster migrateslots slotsrange 0 639 node $$(valkey-cli -h shard2 cluster myid) | grep OK
         - *moved

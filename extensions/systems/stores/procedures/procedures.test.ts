@@ -98,7 +98,10 @@ describe('a runbook', () => {
   test.each<[StepFunction, string]>([
     [{ run: () => Promise.reject(new Error('ERR unknown command')) }, 'failed: ERR unknown command'],
     [{ until: async () => false }, 'did not succeed within 30 s'],
-    [{ run: (signal) => working(1e6, signal) }, 'did not return within 30 s'],
+    [
+      { run: (signal) => working(1e6, signal) },
+      'failed: it did not end within 30 s (see timeoutMs): the command was killed',
+    ],
   ])('is told of its own mistake, and the store is not blamed (%#)', long, async (step, problem) => {
     const result = await onPair(() => ({ steps: [{ ...step, text: 'do it', place: 'file:7' }] }));
     expect([result.verdict, ...found(result)]).toEqual(['unknown']);

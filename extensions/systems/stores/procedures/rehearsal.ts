@@ -59,6 +59,7 @@ export class Rehearsal {
     const changesNodes = changedBy(step).length > 0;
     if (step.isCondition) await this.run.until(() => this.#holds(index, this.run.settleMs), ms);
     else {
+      await this.#awaitFirstMove();
       const outcome = await this.#outcome(changesNodes ? this.#limitOf(step) : ms);
       if (outcome.is === 'rejected' || (changesNodes && outcome.is === 'pending'))
         return this.#stop(this.#failure(step, problemOf(outcome, this.#limitOf(step))));
@@ -85,6 +86,19 @@ export class Rehearsal {
     if (!this.#progress.isInterrupted) await this.#noteNewLeader();
     this.#tell('finished', `${this.name} ran to its end`);
     await this.#awaitMoves();
+  }
+
+  /** A tool may look at the cluster for long before it moves anything, and an interruption would show nothing then. */
+  async #awaitFirstMove(): Promise<void> {
+    if (this.driver.openMoves === undefined) return;
+    const hasBegun = async () =>
+      (await this.#outcome(1)).is !== 'pending' || Boolean((await this.#openMoves())?.length);
+    await this.run.until(hasBegun, this.run.settleMs / 6);
+  }
+
+  #openMoves(): Promise<readonly string[] | undefined> {
+    const ask = async () => asMoves(await this.driver.openMoves?.());
+    return this.run.attempt({ method: 'openMoves', kept: (value) => ({ value }) }, ask);
   }
 
   async #advanceTo(index: number): Promise<void> {
@@ -143,9 +157,10 @@ export class Rehearsal {
     const outcome = await this.#outcome(1);
     if (outcome.is !== 'pending') return outcome;
     await this.#killStep();
-    this.#command = Promise.reject(new Error(`it did not end within ${seconds(ms)}`));
-    this.#command.catch(() => {});
-    return outcome;
+    const killed = await this.#outcome(this.run.settleMs / 10);
+    const cause = killed.is === 'rejected' ? killed.error : undefined;
+    this.#command = Promise.reject(new Error(`it did not end within ${seconds(ms)} (see timeoutMs)`, { cause }));
+    return this.#outcome(1);
   }
 
   async #recover(): Promise<void> {
@@ -196,9 +211,8 @@ export class Rehearsal {
     const { driver, run } = this;
     if (driver.openMoves === undefined || run.isFailing) return;
     let open: readonly string[] | undefined;
-    const ask = async () => asMoves(await driver.openMoves?.());
     const haveEnded = await run.until(async () => {
-      open = await run.attempt({ method: 'openMoves', kept: (value) => ({ value }) }, ask);
+      open = await this.#openMoves();
       return open?.length === 0 || run.isFailing;
     });
     const state = open ? `${someOf(open)} has not ended` : `openMoves() ${run.problemWith('openMoves')}`;

@@ -19,7 +19,10 @@ export const rehearsalCases: Cases<RehearsalStep, 'do'> = {
     {
       name: text(200, 1),
       step: optional('Pauses the procedure in this step, counted from 1.', between(1, 1000)),
-      ms: optional('How long that step runs before the pause, unless it ends sooner.', between(0, LONGEST_WAIT_MS)),
+      ms: optional(
+        'How long that step runs before the pause, unless it ends sooner. A move of shards counts from its start.',
+        between(0, LONGEST_WAIT_MS),
+      ),
     },
   ],
   killCommand: ['Kills the command of the step in which the procedure was paused.', {}],
