@@ -145,10 +145,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     await this.startLoad();
   }
 
-  /** Writes thousands of keys, which the load then overwrites and deletes before any others. */
+  /** Writes thousands of keys, which the load then overwrites and deletes before any others. A store without keys gets ids. */
   async writeOldKeys(): Promise<void> {
-    const set = this.client.data.setOf(keys);
-    if (set === undefined || !this.hasQuorum) return;
+    const set = this.client.data.setOf(keys) ?? this.client.data.ids;
+    if (!this.hasQuorum) return;
     await this.startLoad();
     await this.load.hurry(WRITES.ofOldKeys, longOutageMs(this.driver) / 2, [set], 'new key');
   }

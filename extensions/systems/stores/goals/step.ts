@@ -40,7 +40,7 @@ export type PlacementStep =
 
 /** The steps that rehearse an operator's procedure. */
 export type RehearsalStep =
-  | { readonly do: 'writeOldData' | 'killCommand' | 'finishProcedure' }
+  | { readonly do: 'killCommand' | 'finishProcedure' }
   | { readonly do: 'runProcedure'; readonly name: string; readonly step?: number; readonly ms?: number };
 
 /** `stepSchema` says what each does. */

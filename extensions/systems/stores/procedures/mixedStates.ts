@@ -38,6 +38,17 @@ export class MixedStates {
   }
 
   /**
+   * No operator recovers at once, so clients get time to work on what an interruption has left, and TCP to deliver what
+   * a cut has held back. A store that does not serve is not kept waiting, since that would lengthen its stall.
+   */
+  async awaitOperator(): Promise<void> {
+    const { run, cluster } = this;
+    if (!(await this.#serves(4 * cluster.liveness.patienceMs))) return;
+    await run.until(() => run.isFailing, cluster.nodes.outages.cutMs);
+    await this.hold();
+  }
+
+  /**
    * Compares the copies after a restart or a condition, if the store serves then. After any other command the store may
    * still be at work, and a pause of the load would hide what that work loses.
    */

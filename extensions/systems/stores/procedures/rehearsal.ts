@@ -29,6 +29,8 @@ export class Rehearsal {
   #at = 0;
   /** The index of the step that has begun last. */
   #begun = -1;
+  /** Whether the step before has failed. */
+  #hasFailed = false;
   /** The command that is under way. */
   #command: Promise<unknown> | undefined;
   /** The conditions that did not hold before the commands which they follow. */
@@ -111,6 +113,7 @@ export class Rehearsal {
       // A command may have done its work before it was interrupted. Only a condition can tell.
       const mayGoOn = this.#progress.isInterrupted && !step.isCondition && next?.isCondition;
       if (problem !== undefined && !mayGoOn) return this.#stop(this.#failure(step, problem));
+      this.#hasFailed = problem !== undefined;
       this.#at += 1;
       if (next !== undefined && !this.run.isFailing) await this.#states.compareAfter(step);
     }
@@ -165,9 +168,11 @@ export class Rehearsal {
 
   async #recover(): Promise<void> {
     const { driver, run, name } = this;
-    const interrupted = this.procedure.steps[this.#at];
+    const { steps, recover = [] } = this.procedure;
+    const interrupted = steps[this.#at];
     if (interrupted && this.#command) await this.#awaitCommand(this.#limitOf(interrupted));
-    for (const [index, step] of (this.procedure.recover ?? []).entries()) {
+    if (recover.length > 0) await this.#states.awaitOperator();
+    for (const [index, step] of recover.entries()) {
       if (run.isFailing) return;
       const ms = step.timeoutMs ?? run.settleMs;
       const take = async () => ({ answer: await driver.runRecovery?.(name, index) });
@@ -236,7 +241,7 @@ export class Rehearsal {
 
   /** A store may give a procedure up when it is interrupted, and waiting long for that would only cost time. */
   #limitOf({ timeoutMs }: ProcedureStep): number {
-    return timeoutMs ?? (this.#progress.isInterrupted ? 1 : 3) * this.run.settleMs;
+    return timeoutMs ?? (this.#hasFailed ? 1 / 3 : this.#progress.isInterrupted ? 1 : 3) * this.run.settleMs;
   }
 
   #neverHeld(method: string, ms: number): string {

@@ -9,13 +9,15 @@ import { crash } from '../faults/crash.ts';
 import { freeze } from '../faults/freeze.ts';
 import { partition } from '../faults/partition.ts';
 import { placesOf } from '../goals/goals.ts';
-import { hold, rolesOf, type StoreGoal, scenario } from '../goals/shorthands.ts';
+import { hold, rolesOf, type StoreGoal, scenario, writers } from '../goals/shorthands.ts';
 import { LONGEST_WAIT_MS, type NodeRef, type StoreStep, wordsFor } from '../goals/step.ts';
 
 /** How far into a step the fixed scenarios interrupt it. A command needs some of this time to start. */
 const USUAL_MOMENT_MS = 600;
 /** Random moments are spread evenly over the powers of two up to this one, since steps last from instants to minutes. */
 const LATEST_MOMENT_BITS = 14;
+
+const oldData = [writers, { do: 'writeOldKeys' }] as const;
 
 const verbs = new Map([
   [crash, 'crashes'],
@@ -31,6 +33,10 @@ export function hadEffect(name: string): string {
 /** The situation that a procedure was interrupted. A command may be too brief to be killed. */
 export function wasInterrupted(name: string): string {
   return `the procedure ${name} was interrupted`;
+}
+
+function propertiesOf({ readNode }: Store): readonly string[] {
+  return ['DU-1', 'OP-1', 'WQ-6', 'WQ-12', ...(readNode ? ['SC-24', 'CL-4'] : [])];
 }
 
 /** The actions of the faults that this driver offers, each with its words. */
@@ -55,7 +61,7 @@ const canBeKilled = (step: ProcedureStep | undefined, { killStep }: Store): bool
   killStep !== undefined && step !== undefined && !step.isCondition && changedBy(step).length === 0;
 
 function interrupted(name: string, index: number, ms: number, by: readonly StoreStep[]): readonly StoreStep[] {
-  return [{ do: 'writeOldData' }, { do: 'runProcedure', name, step: index + 1, ms }, ...by, { do: 'finishProcedure' }];
+  return [...oldData, { do: 'runProcedure', name, step: index + 1, ms }, ...by, { do: 'finishProcedure' }];
 }
 
 /** Each fault comes once in each step, and the nodes take turns. Random scenarios try the other pairs. */
@@ -64,7 +70,7 @@ function interruptionGoals(name: string, procedure: Procedure, driver: Store): r
   const outage = { do: 'wait', ms: Math.min(Math.ceil(driver.settleMs / 4), LONGEST_WAIT_MS) } as const;
   return procedure.steps.flatMap((step, index) => {
     const goal = (what: string, ...by: readonly StoreStep[]): StoreGoal => ({
-      properties: ['DU-1', 'OP-1'],
+      properties: propertiesOf(driver),
       situation: wasInterrupted(name),
       isOptional: true,
       scenarios: scenario(`${name}, step ${index + 1}: ${what}`, ...interrupted(name, index, ms, by)),
@@ -85,10 +91,10 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
   const all = Object.entries(driver.procedures ?? {});
   const undisturbed = all.map(
     ([name]): StoreGoal => ({
-      properties: ['DU-1', 'OP-1', 'WQ-6', 'WQ-12', 'SC-24', 'CL-4'],
+      properties: propertiesOf(driver),
       situation: hadEffect(name),
       tableRow: -1,
-      scenarios: scenario(`${name}, undisturbed`, { do: 'writeOldData' }, { do: 'runProcedure', name }),
+      scenarios: scenario(`${name}, undisturbed`, ...oldData, { do: 'runProcedure', name }),
     }),
   );
   return [...undisturbed, ...all.flatMap(([name, procedure]) => interruptionGoals(name, procedure, driver))];

@@ -8,12 +8,8 @@ import type { Store } from '../driver/store.ts';
 import { LONGEST_WAIT_MS, type RehearsalStep } from '../goals/step.ts';
 import { Rehearsal } from './rehearsal.ts';
 
-/** Enough that a move takes a while and has old keys to overwrite, unless writing it takes too long. */
-const OLD_DATA = { writes: 10_000, ms: 8000 };
-
 /** The cases of the schema of steps. */
 export const rehearsalCases: Cases<RehearsalStep, 'do'> = {
-  writeOldData: ['Starts the writers, and lets them fill the store.', {}],
   runProcedure: [
     "Runs one of the driver's procedures. A cluster sees only one.",
     {
@@ -40,7 +36,6 @@ export function rehearses(steps: readonly Step[]): boolean {
 }
 
 const words = {
-  writeOldData: 'start concurrent writers, and write old data',
   killCommand: 'kill the command',
   finishProcedure: 'end all faults, recover, and finish the procedure',
 };
@@ -78,7 +73,6 @@ export class RehearsalSteps {
 
   async apply(step: RehearsalStep): Promise<void> {
     const { driver, run, cluster } = this;
-    if (step.do === 'writeOldData') return this.#writeOldData();
     if (step.do !== 'runProcedure') return step.do === 'killCommand' ? this.#rehearsal?.kill() : this.finish();
     const procedure = driver.procedures?.[step.name];
     if (procedure === undefined || this.#rehearsal !== undefined) return;
@@ -90,12 +84,5 @@ export class RehearsalSteps {
   /** Finishes the procedure that is under way, if there is one. */
   async finish(): Promise<void> {
     await this.#rehearsal?.finish();
-  }
-
-  async #writeOldData(): Promise<void> {
-    const { run, cluster } = this;
-    await cluster.startLoad();
-    const isDone = () => cluster.client.data.acknowledged >= OLD_DATA.writes || run.isFailing;
-    await run.until(isDone, Math.min(OLD_DATA.ms, this.driver.settleMs / 4));
   }
 }
