@@ -28,6 +28,8 @@ class Machines {
     return {
       nodes: ['a', 'b'],
       settleMs: SETTLE_MS,
+      // The kit then writes few old ids, which keeps the tests quick.
+      outageMs: 200,
       stop: async (node: string) => this.down.add(node),
       start: async (node: string) => this.down.delete(node),
       close: async () => {},

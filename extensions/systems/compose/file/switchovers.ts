@@ -25,7 +25,8 @@ interface Draft {
   readonly steps: readonly WrittenStep[];
 }
 
-const portOption = (port: string | undefined, option: string): string => (port === undefined ? '' : ` ${option} ${port}`);
+const portOption = (port: string | undefined, option: string): string =>
+  port === undefined ? '' : ` ${option} ${port}`;
 
 /** The block must have no password, so one that no variable of the container holds is left to the user. */
 function redisCli(view: View, { recognition }: Protocol, port: string | undefined): string {
@@ -61,7 +62,9 @@ function ofPatroni({ nodes: [first] }: Recognised): Draft | undefined {
 function ofMongodb({ protocol, nodes }: Recognised): Draft | undefined {
   const [first] = nodes;
   if (first === undefined) return undefined;
-  const seeds = nodes.map((node) => `${node.name}:${node.setting(protocol.recognition.portFrom)?.value ?? protocol.port}`);
+  const seeds = nodes.map(
+    (node) => `${node.name}:${node.setting(protocol.recognition.portFrom)?.value ?? protocol.port}`,
+  );
   const login = first.variables.MONGO_INITDB_ROOT_USERNAME
     ? ' -u "$$MONGO_INITDB_ROOT_USERNAME" -p "$$MONGO_INITDB_ROOT_PASSWORD"'
     : '';
@@ -76,7 +79,8 @@ function ofEtcd({ nodes: [first] }: Recognised): Draft | undefined {
     `other=$$(echo "$$members" | grep -m1 ', false, false,' | cut -d, -f2)`,
     'etcdctl --endpoints $$leader move-leader $$other',
   ].join('\n');
-  const remark = 'The images of etcd 3.5.7 and later have no shell. With one of those, name a service that has sh and etcdctl.';
+  const remark =
+    'The images of etcd 3.5.7 and later have no shell. With one of those, name a service that has sh and etcdctl.';
   return first && { remark, steps: [{ service: first.name, run }] };
 }
 

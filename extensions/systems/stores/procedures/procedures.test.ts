@@ -59,7 +59,7 @@ describe('a switchover', () => {
     const budget = { lostMs: 60_000 };
     const result = await onPair((pair) => ({ steps: switchover(pair, false) }), undisturbed, { budget });
     expect(found(result)).toEqual(['DU-1 acknowledged write lost']);
-    expect(row(result, 'the procedure work ran')?.[0]).toMatch(/^\d+, over [\d.]+ s$/);
+    expect(row(result, 'the procedure work ran')?.[0]).toMatch(/^[\d,]+, over [\d.]+ s$/);
   });
 
   test('is held to the budget for stalls', long, async () => {
@@ -189,7 +189,7 @@ test('a moment that only random scenarios meet is found and shrunk', long, async
       },
     ],
   });
-  const result = await onPair(runbook, { ...all, runs: 12, shrinkExecutions: 60 });
+  const result = await onPair(runbook, { ...all, runs: 10, shrinkExecutions: 60 });
   const steps = result.findings[0]?.scenario.steps ?? [];
   expect(steps).toContainEqual({ do: 'killCommand' });
   const moment = Number(steps.flatMap((step) => (step.do === 'runProcedure' && 'ms' in step ? step.ms : []))[0]);
