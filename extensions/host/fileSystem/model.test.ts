@@ -16,6 +16,12 @@ function endings(lines: readonly string[], rules?: Rules): readonly string[] {
 
 const old = ['create f', 'write f 0 o', 'sync'];
 
+test.each<Rules>(['linux', 'posix'])('by the rules of %s, only the failed sync of a file drops data', (rules) => {
+  const drops = (name: string) =>
+    new DiskModel(recordingOf(...old, 'write f 1 a', 'rename f g', `fail ${name}`), rules).hasDroppedData;
+  expect(['g', '.'].map(drops)).toEqual([true, false]);
+});
+
 describe('what a crash may leave', () => {
   test.each<[string, string[], string[]]>([
     ['a synced file stays, with its name', ['create f', 'write f 0 n', 'sync f'], ['f=n']],

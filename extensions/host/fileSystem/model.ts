@@ -86,6 +86,11 @@ export class DiskModel {
     return this.#oldLengths.get(index);
   }
 
+  /** Whether a sync that has failed has dropped any data. That of a folder has none to drop. */
+  get hasDroppedData(): boolean {
+    return [...this.#droppedBy.keys()].some((index) => this.recording.operations[index]?.kind === 'write');
+  }
+
   /** The index of the sync that makes a change safe; infinite if there is none. */
   safeAfter(index: number): number {
     return this.#safeAfter.get(index) ?? Number.POSITIVE_INFINITY;

@@ -73,6 +73,8 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
     ...(isNote(trial) && { isNote: true }),
     kind: search === 'first-start' ? `${kind} after a crash in its first start` : kind,
     message: message.join('\n'),
+    // A flaw that shows without a failed call is not blamed on one.
+    precedence: failsCalls(search) ? 1 : 0,
     steps: [step],
     ...(outcome.is === 'lost' && { lost: outcome.items ?? [] }),
   };

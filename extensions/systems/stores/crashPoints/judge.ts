@@ -87,7 +87,7 @@ export class Judge {
       search,
       form,
       acknowledged: acknowledged.length,
-      hasLostPage: this.#hasLostPage(built),
+      hasLostPage: built.hasLostPage,
       hasFailedCall,
       outcome,
     };
@@ -209,7 +209,7 @@ export class Judge {
 
   /** The property that a state breaks, if that is checked. */
   #brokenBy({ built, outcome, hasFailedCall }: Tried): string | undefined {
-    const property = propertyOf({ hasFailedCall, hasLostPage: this.#hasLostPage(built), outcome });
+    const property = propertyOf({ hasFailedCall, hasLostPage: built.hasLostPage, outcome });
     return property !== undefined && this.stage.servers.run.isChecked(property) ? property : undefined;
   }
 
@@ -217,11 +217,6 @@ export class Judge {
     const { driver } = this.stage.servers;
     const mayBeStale = 'staleReads' in driver && driver.staleReads === true;
     return mayBeStale || (absent !== undefined && absent === asReplicated(driver)?.fixedLeader);
-  }
-
-  /** A failed sync drops pages as a power loss does. */
-  #hasLostPage({ hasLostPage, isPowerLoss }: Built): boolean {
-    return hasLostPage || (isPowerLoss && this.recorded.failures.some((text) => text.includes('sync(')));
   }
 
   async #explain({ choice }: Tried) {

@@ -214,11 +214,12 @@ class CrashPointService implements CrashPointCalls {
     const models = disks.map(({ model }) => (choice.ifSynced ? withoutFailedSyncs(model) : model));
     this.#built = found ?? models.map((model, nth) => model.imageAfter(state.crashes[nth] ?? NO_CRASH));
     this.#write(this.#built);
+    const isPowerLoss = state.crashes.some(({ loss }) => loss.rule !== 'nothing');
     return {
       form: state.form,
       untilMs: Math.min(state.untilMs, Number.MAX_SAFE_INTEGER),
-      isPowerLoss: state.crashes.some(({ loss }) => loss.rule !== 'nothing'),
-      hasLostPage: hasLostPage(state),
+      isPowerLoss,
+      hasLostPage: hasLostPage(state) || (isPowerLoss && models.some(({ hasDroppedData }) => hasDroppedData)),
       ...(state.withoutLeader && ending.leader !== undefined && { absent: ending.leader }),
     };
   }

@@ -93,6 +93,7 @@ export interface Built {
   /** The writes that were acknowledged before this time must be there. */
   readonly untilMs: number;
   readonly isPowerLoss: boolean;
+  /** A failed sync drops pages as a power loss does. */
   readonly hasLostPage: boolean;
   /** The node that stays down. */
   readonly absent?: string;
