@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Deletes a key whose move between two primaries has timed out, and reads it. Both reads should print nothing.
+# Deletes one key and overwrites another after their move between two primaries has timed out, and reads them before
+# and after the repair. Each read should show a=new and no b.
 # Needs root, valkey-server, valkey-cli and iproute2.
 [ -n "$IN_NAMESPACES" ] || IN_NAMESPACES=1 exec unshare --mount --net --pid --fork --kill-child --mount-proc bash "$0"
 mount -t tmpfs private /run
@@ -18,16 +19,18 @@ until from cluster info | grep -q state:ok && to cluster info | grep -q state:ok
 
 slot=$(from cluster keyslot order)
 {
-  from set order open
+  from mset '{order}a' old '{order}b' old
   to cluster setslot "$slot" importing "$(from cluster myid)"
   from cluster setslot "$slot" migrating "$(to cluster myid)"
 } >/dev/null
 kill -STOP $target
-echo "MIGRATE: $(from migrate 127.0.0.1 7002 order 0 500)"
+echo "MIGRATE: $(from migrate 127.0.0.1 7002 '' 0 500 keys '{order}a' '{order}b')"
 kill -CONT $target
 sleep 1
 
-echo "DEL: $(from del order)"
-echo "GET: $(from get order)"
+show() { echo "$1: a=$(from get '{order}a') b=$(from get '{order}b')"; }
+echo "SET a new: $(from set '{order}a' new)"
+echo "DEL b: $(from del '{order}b')"
+show 'before --cluster fix'
 valkey-cli --cluster fix 127.0.0.1:7001 --cluster-yes >/dev/null
-echo "GET after --cluster fix: $(from get order)"
+show 'after --cluster fix'
