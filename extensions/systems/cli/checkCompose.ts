@@ -8,7 +8,7 @@ import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
 import { isObject } from '../../../model/util/json.ts';
 import { missingFiles } from '../compose/copy/notes.ts';
 import { storageFor } from '../compose/copy/storage.ts';
-import { checkBlockForm } from '../compose/file/block.ts';
+import { checkFurtherBlock } from '../compose/file/block.ts';
 import { clusterIn } from '../compose/file/cluster.ts';
 import { placed, readComposeFiles } from '../compose/file/read.ts';
 import { runbooksOf } from '../compose/file/runbooks.ts';
@@ -19,7 +19,7 @@ import { runbooksOf } from '../compose/file/runbooks.ts';
  */
 export async function checkCompose(path: string, text: string): Promise<CheckedFile> {
   if (topOfYaml(text).size === 1 && topOfYaml(text).has('x-tabletproof')) {
-    const check = (value: unknown) => checkBlockForm(isObject(value) ? value['x-tabletproof'] : undefined);
+    const check = (value: unknown) => checkFurtherBlock(isObject(value) ? value['x-tabletproof'] : undefined);
     return checkedAs({ parse: parseAnyYaml, check }, text, 'block for a compose file');
   }
   return checkComposeFiles(path);

@@ -26,6 +26,8 @@ function announce(text: string): void {
 export interface Images {
   readonly names: ReadonlyMap<string, string>;
   readonly volumes: ImageVolumes;
+  /** Those that were built: by the `image` of a service, which others may use too, or else by its `build`. */
+  readonly built: ReadonlyMap<string, string>;
 }
 
 const dockerfile = fileURLToPath(new URL('./tools.Dockerfile', import.meta.url));
@@ -92,13 +94,13 @@ async function pull(
 
 /**
  * Builds and pulls the images that are missing, as `docker compose up` would.
+ * @param before those of the same cluster before a file was applied. They are not built again.
  * @throws TargetError with the service and the cause.
  */
-export async function imagesOf(engine: Engine, cluster: Cluster): Promise<Images> {
+export async function imagesOf(engine: Engine, cluster: Cluster, before?: Images): Promise<Images> {
   const services = Object.entries(cluster.project.services);
   const names = new Map<string, string>();
-  /** By the `image` of a service, which others may use too, or else by its `build`. */
-  const built = new Map<string, string>();
+  const built = new Map(before?.built);
   let lease: Lease | undefined;
   const keyOf = (service: Service) => service.image ?? JSON.stringify(service.build);
   for (const [name, service] of services) {
@@ -122,5 +124,5 @@ export async function imagesOf(engine: Engine, cluster: Cluster): Promise<Images
     const unmounted = cluster.nodes.includes(name) ? unmountedDataOf(cluster, name, WorkingDir) : [];
     volumes.set(name, [...declared, ...unmounted.filter((path) => !declared.some((each) => isWithin(path, each)))]);
   }
-  return { names, volumes };
+  return { names, volumes, built };
 }

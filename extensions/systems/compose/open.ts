@@ -41,7 +41,7 @@ async function blueprintOf(target: string): Promise<Blueprint> {
   await cluster.protocol.library?.load().catch(asTargetError);
   const engine = await Engine.open();
   async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
-    const images = await imagesOf(engine, stage);
+    const images = await imagesOf(engine, stage, before?.images);
     return { images, storage: storageFor(stage, images.volumes, before?.storage) };
   }
   const materials = await materialsOf(runbooks.whole);
@@ -88,7 +88,8 @@ function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
   const client = `the client ${block.client}`;
   return {
     readNode: block.ownCopies === false ? 'ownCopies is false' : `${client} cannot read the copy of a single node`,
-    readValue: 'add valueBytes to the block',
+    readValue:
+      block.client === 'redis-cluster' ? `${client} stores values only under keys` : 'add valueBytes to the block',
     writeExpiring: `${client} has none with these servers`,
     transact: `${client} has none with these servers`,
     putKey: 'add valueBytes and overwrites to the block',

@@ -62,6 +62,8 @@ export function notTried(driver: Store): readonly string[] {
     ...(driver.transact && driver.isolation === undefined
       ? ['transactions that contend for the same rows (name their isolation level under isolation)']
       : []),
-    'clock faults, and changes of membership during a fault',
+    driver.procedures
+      ? 'clock faults, and the quorum once a procedure has begun'
+      : 'clock faults, and changes of membership during a fault',
   ];
 }

@@ -284,6 +284,17 @@ export function checkBlockForm(given: unknown): Checked<Block> {
   return 'value' in checked ? checked : { flaws: checked.flaws.map(inBlock) };
 }
 
+const checkProcedures = checkOfWritten<Pick<Block, 'procedures'>>(
+  closed<Pick<Block, 'procedures'>>({ procedures: commonKeys.procedures }).json,
+);
+
+/** The same for the block of a further file, which may have nothing but procedures. */
+export function checkFurtherBlock(given: unknown): Checked<Partial<Block>> {
+  if (!isObject(given) || Object.keys(given).join() !== 'procedures') return checkBlockForm(given);
+  const checked = checkProcedures(given);
+  return 'value' in checked ? checked : { flaws: checked.flaws.map(inBlock) };
+}
+
 /** Checks the block of a project against its schema and its services. */
 export function checkBlock(project: Project): Checked<Block> {
   const flawsIn = (block: Block) => [...nameFlaws(block, project), ...contradictions(block, project)].map(inBlock);

@@ -108,6 +108,25 @@ describe('a runbook', () => {
     expect(result.interrupted?.message).toBe(`the procedure work fails without any fault: file:7: "do it" ${problem}`);
   });
 
+  test('is not taken past a killed command by a condition that always holds', long, async () => {
+    function runbook(pair: Pair): Procedure<StepFunction> {
+      let isCopied = false;
+      const dropUnlessCopied = async () => isCopied || [...pair.ids.values()].map((ids) => ids.clear());
+      const noteCopy = (): void => {
+        isCopied = true;
+      };
+      return {
+        steps: [
+          { run: (signal) => working(2000, signal).then(noteCopy) },
+          { until: async () => true },
+          { run: dropUnlessCopied },
+        ],
+      };
+    }
+    const result = await onPair(runbook, { scenarios: ['step 1: the command is killed'] });
+    expect([result.verdict, ...complaints(result)]).toEqual(['conforms']);
+  });
+
   test('must name nodes that exist, and must not be given as bare functions', () => {
     const driver = new Pair().open({ steps: [{ run: async () => {}, restarts: ['c'] }] });
     expect(() => validated(driver)).toThrow('the procedure work names c, which is no node');

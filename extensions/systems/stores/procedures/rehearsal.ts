@@ -110,8 +110,8 @@ export class Rehearsal {
       if (this.#begun < this.#at) await this.#begin(step);
       const problem = await this.#complete(step);
       const next = this.procedure.steps[this.#at + 1];
-      // A command may have done its work before it was interrupted. Only a condition can tell.
-      const mayGoOn = this.#progress.isInterrupted && !step.isCondition && next?.isCondition;
+      // A command may have done its work before it was interrupted. Only a condition that did not hold before can tell.
+      const mayGoOn = this.#progress.isInterrupted && !step.isCondition && this.#unmet.has(this.#at + 1);
       if (problem !== undefined && !mayGoOn) return this.#stop(this.#failure(step, problem));
       this.#hasFailed = problem !== undefined;
       this.#at += 1;
