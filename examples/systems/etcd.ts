@@ -1,7 +1,6 @@
 // etcd, reached through all of its members.
 // Needs etcd 3.4 or newer on the PATH, and: npm install --save-dev etcd3
-import assert from 'node:assert';
-import { etcdClient, Processes, ports, type Replicated, retry } from 'tabletproof/systems';
+import { etcdClient, Processes, ports, type Replicated } from 'tabletproof/systems';
 
 export default async function open(size = 3, ...moreFlags: string[]): Promise<Replicated> {
   const processes = new Processes({ nemesis: 'all' });
@@ -20,12 +19,12 @@ export default async function open(size = 3, ...moreFlags: string[]): Promise<Re
       ...['--snapshot-count=500', ...moreFlags],
     ]);
   }
-  const client = await etcdClient({ nodes, addresses: port });
+  const client = await etcdClient({ nodes, addresses: port, isolation: 'serializable' });
 
   await Promise.all(nodes.map((node) => start(node)));
-  const operations = await client.prepare();
   return {
-    ...operations,
+    ...(await client.prepare()),
+    ...(await client.catchUp()),
     nodes,
     clusterSizes: [3, 5],
     quorum: (size + 1) / 2,
@@ -41,12 +40,6 @@ export default async function open(size = 3, ...moreFlags: string[]): Promise<Re
       await processes.wipe(node);
       await start(node, 'existing');
     },
-    // etcd keeps 5,000 entries of its log before the last snapshot. Only a member that lacks more is sent a snapshot.
-    async compact() {
-      const addEntry = () => retry(async () => assert.equal(await operations.deleteKey?.('nothing'), 'ok'), 5000);
-      for (let added = 0; added <= 5500; added += 100) await Promise.all(Array.from({ length: 100 }, addEntry));
-    },
-    fullCopies: async (node) => processes.log(node).split('"applied snapshot"').length - 1,
     close: processes.close,
   };
 }

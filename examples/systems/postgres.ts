@@ -12,7 +12,7 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
   const port = await ports(nodes);
   const password = randomUUID();
   const options = { unprivileged: true, env: { PGPASSWORD: password } };
-  const client = await postgresClient({ nodes, addresses: port, password, leader: 'a' });
+  const client = await postgresClient({ nodes, addresses: port, password, leader: 'a', isolation: 'repeatable read' });
 
   async function start(node: string) {
     const settings = [

@@ -21,11 +21,22 @@ export default async function open(size = 3, moreSettings = (_node: string): str
   }
 
   // A write counts as acknowledged once WAIT has confirmed one replica.
-  const client = await redisClient({ nodes, addresses: port, password, leader: 'a', wait: 1 });
+  const client = await redisClient({
+    nodes,
+    addresses: port,
+    password,
+    leader: 'a',
+    wait: 1,
+    isolation: 'serializable',
+  });
 
   await Promise.all(nodes.map(start));
+  const operations = await client.prepare();
+  // A replica that restarts gets a full copy anyway, so the backlog need not be overflowed.
+  const { compact: _, ...fullCopies } = await client.catchUp();
   return {
-    ...(await client.prepare()),
+    ...operations,
+    ...fullCopies,
     nodes,
     clusterSizes: [3, 5],
     quorum: 2,
@@ -40,7 +51,6 @@ export default async function open(size = 3, moreSettings = (_node: string): str
     stop: processes.stop,
     freeze: processes.freeze,
     replace: (node) => processes.wipe(node).then(() => start(node)),
-    fullCopies: async (node) => processes.log(node).split('Full resync from').length - 1,
     close: processes.close,
   };
 }

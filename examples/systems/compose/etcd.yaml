@@ -27,5 +27,7 @@ x-tabletproof:
   nodes: [etcd1, etcd2, etcd3]
   quorum: 2
   monotonicReads: true
+  isolation: serializable
+  incremental: true
   notPromised:
     corruption: etcd serves a damaged database unless its initial corruption check is turned on

@@ -2,6 +2,7 @@
 # MariaDB's default, it gives up after ten seconds and acknowledges writes that no replica has.
 # With WAIT_POINT=AFTER_SYNC, a partition can stop all writes:
 # see examples/systems/found/mariadb-waits-for-a-lost-ack.bug-report.md.
+# With SNAPSHOT_ISOLATION=OFF, the default before MariaDB 11.6, transactions at REPEATABLE READ lose updates.
 x-db: &db
   image: mariadb:10.11
   volumes: [/var/lib/mysql]
@@ -15,6 +16,7 @@ services:
     command: >-
       --server-id=1 --log-bin=bin --sync-binlog=1 --rpl-semi-sync-master-enabled
       --rpl-semi-sync-master-wait-point=${WAIT_POINT:-AFTER_COMMIT} --rpl-semi-sync-master-timeout=${TIMEOUT_MS:-86400000}
+      --innodb-snapshot-isolation=${SNAPSHOT_ISOLATION:-ON}
   replica1:
     <<: *db
     command: --server-id=2 --relay-log=relay --rpl-semi-sync-slave-enabled --slave-net-timeout=4
@@ -27,6 +29,7 @@ x-tabletproof:
   nodes: [primary, replica1, replica2]
   leader: primary
   quorum: 2
+  isolation: repeatable read
   notPromised:
     disk-full: a full disk can cut the binary log within an event, and the replicas then stop with error 1236
   # A new replica is seeded from a dump of the primary.

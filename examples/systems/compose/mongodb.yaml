@@ -15,6 +15,7 @@ x-tabletproof:
   nodes: [mongo1, mongo2, mongo3]
   writeConcern: ${W:-majority}
   readConcern: linearizable
+  isolation: snapshot
   settleMs: 45000
   setup:
     - service: mongo1

@@ -65,5 +65,10 @@ export interface Client {
   close(): Promise<void>;
 }
 
+/** A client whose protocol shows how nodes catch up. */
+export interface ReplicationClient extends Client {
+  catchUp(): Promise<CatchUp>;
+}
+
 /** The rejection of `leads` for a server that answers, but is not yet a member of any cluster. */
 export class NoRole extends Error {}

@@ -9,7 +9,7 @@ import { firstOf, retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, Refusal, refusingIf } from './answers.ts';
-import { type Client, type ClientOptions, type Operations, someValues } from './client.ts';
+import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { etcdCatchUp } from './etcdCatchUp.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
@@ -43,7 +43,7 @@ export function isEtcdRefusal(error: unknown): boolean {
 }
 
 /** A client of etcd's members. */
-export interface EtcdClient extends Client {
+export interface EtcdClient extends ReplicationClient {
   /** Removes the member with this peer URL and adds it anew, as is needed before it starts with an empty disk. */
   readdMember(peerUrl: string): Promise<void>;
   /** The name and the peer URLs of each member. */

@@ -1,6 +1,6 @@
 /** Exports the built-in clients for etcd, MongoDB, MySQL, PostgreSQL, Redis and S3, which drivers use to write and read. */
 
-export type { Address, CatchUp, Client, ClientOptions, Operations } from './client.ts';
+export type { Address, CatchUp, Client, ClientOptions, Operations, ReplicationClient } from './client.ts';
 export { type EtcdClient, etcdClient } from './etcd.ts';
 export { type MongodbOptions, mongodbClient } from './mongodb.ts';
 export { mysqlClient } from './mysql.ts';

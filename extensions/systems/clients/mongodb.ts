@@ -9,7 +9,14 @@ import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
-import { type Client, type ClientOptions, NoRole, type Operations, someValues } from './client.ts';
+import {
+  type Client,
+  type ClientOptions,
+  NoRole,
+  type Operations,
+  type ReplicationClient,
+  someValues,
+} from './client.ts';
 import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
@@ -162,7 +169,7 @@ function operationsOn(options: MongodbOptions, routes: Routes, on: (server: stri
 }
 
 /** A client that writes to and reads from the primary. It connects to each member directly, whatever name the set has for it. */
-export async function mongodbClient(options: MongodbOptions): Promise<Client> {
+export async function mongodbClient(options: MongodbOptions): Promise<ReplicationClient> {
   const mongo = await library.load();
   const {
     nodes,
@@ -222,7 +229,7 @@ export async function mongodbClient(options: MongodbOptions): Promise<Client> {
     await data.collection(ROWS).createIndex({ _id: 1 });
     return { ...basic, ...expiry, ...(setName !== undefined && transactions), serverVersion };
   }
-  return adopted<Client>(options, {
+  return adopted<ReplicationClient>(options, {
     prepare: (waitMs) => retry(() => routes.write(setUp), waitMs),
     catchUp: () => mongodbCatchUp(on, selfDeclaredLeader(nodes, leads)),
     leads,

@@ -11,7 +11,7 @@ import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
-import { type Client, type ClientOptions, type Operations, someValues } from './client.ts';
+import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { optionalLibrary } from './library.ts';
@@ -49,7 +49,7 @@ export interface RedisOptions extends ClientOptions {
 }
 
 /** A client of Redis servers. */
-export interface RedisClient extends Client {
+export interface RedisClient extends ReplicationClient {
   /** Sends a command to one server, for a driver's own setup. */
   command(server: string, name: string, ...args: readonly (string | number)[]): Promise<unknown>;
 }

@@ -6,7 +6,7 @@
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { answerTo, Refusal } from './answers.ts';
-import { type Client, type ClientOptions, type Operations, someValues } from './client.ts';
+import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { namedLevel } from './isolation.ts';
 import type { Routes } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
@@ -24,7 +24,7 @@ export interface SqlOptions extends ClientOptions {
 }
 
 /** A client of SQL servers. */
-export interface SqlClient extends Client {
+export interface SqlClient extends ReplicationClient {
   /** Runs a statement on one server, for a driver's own setup. Placeholders are those of the library. */
   query(server: string, statement: string, values?: readonly unknown[]): Promise<readonly Row[]>;
 }

@@ -1,9 +1,10 @@
-/** Flaws that show only in a long outage, in the values, or in the order of lagging reads. */
-import { expect, test } from 'vitest';
+/** Flaws that show only in a long outage, in values, expiring keys or transactions, or in the order of lagging reads. */
+import { describe, expect, test } from 'vitest';
 import type { SystemOptions } from '../runner/checkSystem.ts';
 import type { Design } from '../testing/generated/design.ts';
 import { Replicas } from '../testing/generated/replicas.ts';
 import { replicatedStore } from '../testing/generated/soundStore.ts';
+import { type Flaw, openStore } from '../testing/generated/store.ts';
 import { check } from '../testing/verdicts.ts';
 import type { Replicated } from './driver/store.ts';
 
@@ -60,7 +61,7 @@ test.for([
   ['fetches only the first 1,000 missed writes', catchingUp((missed) => missed.slice(1000))],
 ] as const)('a store that %s is caught only by the long outage', { tags: 'long' }, async ([, flaw]) => {
   expect(await kindsWith(flaw, { scenarios: ['followers crash in turn'] })).toEqual([]);
-  expect(await kindsWith(flaw, { scenarios: ['down for long'] })).toEqual(['replica lost writes']);
+  expect(await kindsWith(flaw, { scenarios: ['a follower is down for long'] })).toEqual(['replica lost writes']);
 });
 
 test('a store that lists its ids in an outage must also serve their values', { tags: 'long' }, async () => {
@@ -106,4 +107,123 @@ test('the kit empties no second disk while the first node has not rejoined', { t
   });
   expect([...emptied]).toEqual([1]);
   expect(findings.map(({ failure }) => failure.message)).toEqual([expect.stringContaining('may not have rejoined')]);
+});
+
+describe('richer data', { tags: 'long' }, () => {
+  const rich: Design = {
+    ...design,
+    hasKeys: true,
+    hasValues: true,
+    hasFewValues: true,
+    hasExpiry: true,
+    transactions: 'isolated',
+  };
+  const crash = { fault: 'crash', role: 'a follower', load: 'always', nth: 1, count: 2 } as const;
+  const scenarios = [
+    'contend for rows',
+    'the leader crashes amid',
+    'followers crash in turn',
+    'freeze of a follower, under',
+  ];
+
+  async function found(flaw: Flaw | undefined, selected = scenarios): Promise<readonly string[]> {
+    const open = () => openStore({ design: rich, ...(flaw && { flaw }) });
+    const { findings, verdict } = await check(open, { scenarios: selected, bail: true, shrinkExecutions: 0 });
+    expect(verdict).not.toBe('unknown');
+    return [...new Set(findings.map(({ failure }) => `${failure.property}: ${failure.kind}`))];
+  }
+
+  test('a sound store conforms', async () => {
+    expect(await found(undefined)).toEqual([]);
+  });
+
+  test.for<[Partial<Flaw> & Pick<Flaw, 'effect'>, string]>([
+    [{ effect: 'tears transactions' }, 'TX-1: transaction torn'],
+    [{ effect: 'tears transactions on a node' }, 'TX-1: transaction torn'],
+    [{ effect: 'loses updates' }, 'TX-2: update lost'],
+    [{ effect: 'expires keys early', count: 100 }, 'DU-1: acknowledged write lost'],
+    [{ effect: 'brings expired keys back', fault: 'freeze', nth: 3 }, 'DU-1: expired key is back'],
+    [{ effect: 'keeps expired keys on a node', fault: 'freeze', nth: 3 }, 'CL-4: copies differ'],
+    [{ effect: 'gives a node names without their bytes' }, 'SC-24: replica lacks a value'],
+  ])('a store that $0.effect violates', async ([flaw, finding]) => {
+    expect(await found({ ...crash, ...flaw })).toEqual([finding]);
+  });
+
+  test.for<[string, Partial<Flaw> & Pick<Flaw, 'effect'>]>([
+    ['a follower is frozen for long', { effect: 'leaves a node behind', fault: 'freeze', afterMs: 15_000 }],
+    ['a follower is cut off for long', { effect: 'leaves a node behind', fault: 'partition', afterWrites: 10_000 }],
+    [
+      'the leader is frozen for long',
+      { effect: 'loses its newest writes', fault: 'freeze', role: 'the leader', afterMs: 15_000 },
+    ],
+    [
+      'too many nodes are down for long',
+      { effect: 'acknowledges ahead of its replicas', role: 'a majority', afterMs: 15_000 },
+    ],
+  ])('"%s" shows a flaw that needs a timeout or a full buffer', async ([scenario, flaw]) => {
+    expect(await found({ ...crash, ...flaw }, [scenario])).not.toEqual([]);
+  });
+});
+
+test('values are left out for a driver whose write drops them', { tags: 'long' }, async () => {
+  const open = (): Replicated => {
+    const sound = replicatedStore({ ...design, hasValues: true, hasFewValues: true });
+    return { ...sound, write: (id) => sound.write(id) };
+  };
+  const { verdict, notTried } = await check(open, { scenarios: ['followers crash in turn'] });
+  expect(verdict).toBe('conforms');
+  expect(notTried).toContainEqual(expect.stringContaining('does not return the value that write() got'));
+});
+
+describe('a full copy', { tags: 'long' }, () => {
+  /** A node that returns after the log was discarded gets a copy, which takes three seconds. */
+  function copying(resumesWrongly: boolean): Replicated {
+    const replicas = new Replicas(design);
+    const sound = replicatedStore(design, replicas);
+    const [outrun, hollow, endsMs] = [new Set<string>(), new Set<string>(), new Map<string, number>()];
+    const isReceiving = (node: string): boolean => performance.now() < (endsMs.get(node) ?? 0);
+    let copies = 0;
+    return {
+      ...sound,
+      notPromised: { 'CL-1': 'it is not the subject here' },
+      async compact() {
+        for (const { name, isStopped } of replicas.all) if (isStopped) outrun.add(name);
+      },
+      stop(node) {
+        if (isReceiving(node)) (resumesWrongly ? hollow : outrun).add(node);
+        endsMs.delete(node);
+        return sound.stop(node);
+      },
+      start(node) {
+        if (outrun.delete(node)) {
+          copies += 1;
+          endsMs.set(node, performance.now() + 3000);
+        }
+        return sound.start(node);
+      },
+      isReceivingCopy: async (node) => isReceiving(node),
+      fullCopies: async () => copies,
+      async readNode(node) {
+        if (isReceiving(node)) throw new Error('loading');
+        return ((await sound.readNode?.(node)) ?? []).slice(hollow.has(node) ? 100 : 0);
+      },
+    };
+  }
+  const receiver = { scenarios: ['the receiver of a copy'], bail: true, shrinkExecutions: 0 };
+
+  test('is told from an incremental one in the table', async () => {
+    const { totals } = await check(() => copying(false), {
+      scenarios: ['a follower crashes under', 'log is discarded'],
+    });
+    expect(totals?.incidents?.map(({ happened, costs }) => [happened, costs[2]?.text.split(', ').at(-1)])).toEqual([
+      ['a follower crashed', 'incrementally'],
+      ['a follower crashed, and the log was discarded', 'by a full copy'],
+    ]);
+  });
+
+  test('that a crash has interrupted must begin again', async () => {
+    expect(await check(() => copying(false), receiver)).toMatchObject({ verdict: 'conforms', unproven: [] });
+    const { findings } = await check(() => copying(true), receiver);
+    expect(findings.map(({ failure }) => failure.kind)).toEqual(['replica lost writes']);
+  });
 });

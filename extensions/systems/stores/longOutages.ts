@@ -40,10 +40,12 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   });
   const replicated = asReplicated(driver);
   const canServe = replicated === undefined || toleratedOutages(driver) > 0;
+  // A client that is stuck on the absent node would write nothing. Without a leader, clients tend to prefer the first node.
+  const absent = isLeaderless(driver) ? 'leader' : 'follower1';
   const tooMany = rolesOf(driver).slice(0, driver.nodes.length - quorumOf(driver) + 1);
   return [
     ...(canServe
-      ? [goal(replicated ? 'a follower is' : 'a node is', oldKeys, hit('follower1'), { do: 'outlast' })]
+      ? [goal(isLeaderless(driver) ? 'a node is' : 'a follower is', oldKeys, hit(absent), { do: 'outlast' })]
       : []),
     ...(canServe && replicated?.leader
       ? [goal('the leader is', hit('leader'), { do: 'outlast', writes: WRITES_WITHOUT_LEADER })]
