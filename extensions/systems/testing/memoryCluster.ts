@@ -243,6 +243,8 @@ export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicate
     nodes: cluster.members.map(({ name }) => name),
     quorum: cluster.quorum,
     settleMs: 20_000,
+    // None of these flaws needs a long outage, whose writes would take most of a test's time.
+    outageMs: 500,
     ...(cluster.has('fixed leader') ? { fixedLeader: 'a' } : { leader: async () => cluster.leader()?.name }),
     ...(cluster.has('machine faults') && machineFaults(cluster)),
     write: (id) => cluster.write(id),

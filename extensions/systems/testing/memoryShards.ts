@@ -75,6 +75,8 @@ const idsOf = (replicas: readonly Stored[]) =>
 /** A scheduler of repairs and moves in memory, for fake timers. */
 export class MemoryShards implements Sharded {
   readonly settleMs = 12_000;
+  /** None of these flaws needs a long outage, whose writes would take most of a test's time. */
+  readonly outageMs = 500;
   readonly nodes: readonly string[];
   readonly replicas: number;
   readonly spread: number;

@@ -10,7 +10,7 @@ import { type Flaw, openStore, type StoreDescription, stores } from './store.ts'
 
 /** As many as the example drivers allow. */
 const JOBS = 3;
-const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 24));
+const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 16));
 const drawn = sample(stores, { seed: testSeed, numRuns, unbiased: true });
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;

@@ -138,7 +138,7 @@ function shardedStore({ size, recoveryMs, callMs, hasLocalRead, hasKeys }: Desig
     ...(recoveryMs > 10 ? (['slow start'] as const) : []),
     ...(recoveryMs > 1000 ? (['slow failover'] as const) : []),
   );
-  const { putKey, deleteKey, readKeys, readNode, ...others } = shards.withMachines();
+  const { putKey, deleteKey, readKeys, readNode, outageMs: _, ...others } = shards.withMachines();
   const slowly =
     <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
     (...args: Args) =>
