@@ -40,9 +40,9 @@ describe('a plain store', () => {
     'conforms if it is $layout and sound',
     long,
     async (design) => {
-      const result = await check(() => asPlain(soundStore(design)), { runs: 2 });
+      const result = await check(() => asPlain({ ...soundStore(design), outageMs: 500 }), { runs: 2 });
       expect(complaints(result)).toEqual([]);
-      expect(withVerdict('pass', result)).toEqual(['WQ-6', 'DU-1', 'WQ-12']);
+      expect(withVerdict('pass', result).filter((id) => !id.startsWith('TX-'))).toEqual(['WQ-6', 'DU-1', 'WQ-12']);
     },
   );
 

@@ -7,7 +7,18 @@ import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import { stepsOf, wasInForce } from './goals/goals.ts';
-import { restart, rolesOf, type StoreGoal, scenario, start, stop, write, writers } from './goals/shorthands.ts';
+import {
+  followersOf,
+  heal,
+  restart,
+  rolesOf,
+  type StoreGoal,
+  scenario,
+  start,
+  stop,
+  write,
+  writers,
+} from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
 import type { NodeRef, StoreStep } from './goals/step.ts';
 import { isLazy, isLeaderless, toleratedOutages } from './state/quorum.ts';
@@ -22,11 +33,18 @@ const absences = new Map([
   ['partition', 'cut off'],
 ]);
 
-/** A former leader comes back as a follower, so its scenarios need the time, but not as much to catch up. */
-const WRITES_WITHOUT_LEADER = 2000;
+/** One scenario of each fault has much to catch up. The other outages need only the time. */
+const fewerWrites = [{ do: 'outlast', writes: 2000 }, write] as const;
 
 /** How long after its start a node may be amid its copy, for a driver that cannot tell. */
 const GUESSES_MS = [100, 400, 1500];
+
+/** A majority that leaves too few nodes for a quorum, as far as it can while it spares the leader. */
+function mostOf(driver: Store): readonly NodeRef[] {
+  const { length } = driver.nodes;
+  const count = Math.max(length - quorumOf(driver) + 1, Math.floor(length / 2) + 1);
+  return rolesOf(driver).slice(0, Math.min(count, length - 1));
+}
 
 function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store): readonly StoreGoal[] {
   const state = absences.get(name);
@@ -36,23 +54,22 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
     properties,
     situation: wasInForce(name),
     isExtra: true,
-    scenarios: scenario(`${who} ${state} for long`, writers, ...steps, write),
+    scenarios: scenario(`${who} ${state} for long`, writers, ...steps),
   });
   const replicated = asReplicated(driver);
   const canServe = replicated === undefined || toleratedOutages(driver) > 0;
   // A client that is stuck on the absent node would write nothing. Without a leader, clients tend to prefer the first node.
-  const absent = isLeaderless(driver) ? 'leader' : 'follower1';
-  const tooMany = rolesOf(driver).slice(0, driver.nodes.length - quorumOf(driver) + 1);
+  const [first = 'follower1', second] = isLeaderless(driver) ? rolesOf(driver).toReversed() : followersOf(driver);
+  // Beside a node that hangs, a stall counts only if it comes again with another node.
+  const needsSecond = name !== 'crash' && replicated !== undefined && replicated.fixedLeader === undefined;
+  const again = needsSecond && second !== undefined ? [heal, hit(second), ...fewerWrites] : [];
+  const one = [oldKeys, hit(first), { do: 'outlast' } as const, write, ...again];
+  const most = mostOf(driver);
+  const areTooMany = reach === 'all' && most.length > (replicated ? toleratedOutages(driver) : 1);
   return [
-    ...(canServe
-      ? [goal(isLeaderless(driver) ? 'a node is' : 'a follower is', oldKeys, hit(absent), { do: 'outlast' })]
-      : []),
-    ...(canServe && replicated?.leader
-      ? [goal('the leader is', hit('leader'), { do: 'outlast', writes: WRITES_WITHOUT_LEADER })]
-      : []),
-    ...(reach === 'all' && quorumOf(driver) > 1
-      ? [goal('too many nodes are', hit(...tooMany), { do: 'outlast' })]
-      : []),
+    ...(canServe ? [goal(isLeaderless(driver) ? 'a node is' : 'a follower is', ...one)] : []),
+    ...(canServe && replicated?.leader ? [goal('the leader is', hit('leader'), ...fewerWrites)] : []),
+    ...(areTooMany ? [goal('too many nodes are', hit(...most), ...fewerWrites)] : []),
   ];
 }
 

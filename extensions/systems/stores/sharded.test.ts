@@ -126,8 +126,8 @@ test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
 });
 
 test('every property has a mutant', () => {
-  // Crash points need real files. They and transactions have their mutants in their own folder.
-  const inMemory = propertiesOf(sharded).filter(({ id }) => !/^(DK|TX)-/.test(id));
+  // The checks that need a certain fault or method have their mutants in tests of their own.
+  const inMemory = propertiesOf({ checks: sharded.checks.filter(({ fault, needs }) => !fault && !needs) });
   expect(new Set(mutants.map(([, id]) => id))).toEqual(new Set(inMemory.map(({ id }) => id)));
 });
 

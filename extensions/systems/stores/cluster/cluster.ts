@@ -7,7 +7,6 @@ import { wrongAnswer } from '../../history/answers.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import { LONG_OUTAGE_WRITES } from '../goals/step.ts';
 import {
   canLoseDisk,
   canReachQuorum,
@@ -28,7 +27,7 @@ import { Probes } from './probes.ts';
 import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
-const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000 };
+const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000, toWearOut: 5000 };
 
 /** For how long a slow store gets to take the writes of a long outage. */
 const LONG_WRITING_MS = 60_000;
@@ -96,7 +95,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Each check at rest reads all data, of which a long outage leaves more than a new system costs. */
   protected get hasMuchData(): boolean {
-    return isWornOut(this.client) || this.#hasOutlasted;
+    return isWornOut(this.client) || (this.#hasOutlasted && this.client.data.acknowledged > WRITES.toWearOut);
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -136,7 +135,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
       return;
     }
     const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
-    this.#hasOutlasted ||= writes >= LONG_OUTAGE_WRITES;
+    this.#hasOutlasted = true;
     await load.hurry(writes, Math.min(LONG_WRITING_MS, 3 * longOutageMs(driver)), sets);
     if (run.isFailing || performance.now() >= endMs) return;
     // Further writes would cost time and memory, and show nothing new.
