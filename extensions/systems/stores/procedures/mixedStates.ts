@@ -43,7 +43,7 @@ export class MixedStates {
    */
   async awaitOperator(): Promise<void> {
     const { run, cluster } = this;
-    if (!(await this.#serves(4 * cluster.liveness.patienceMs))) return;
+    if (!(await this.serves(4 * cluster.liveness.patienceMs))) return;
     await run.until(() => run.isFailing, cluster.nodes.outages.cutMs);
     await this.hold();
   }
@@ -56,7 +56,7 @@ export class MixedStates {
     const { run, cluster } = this;
     if (restarts.length === 0 && !isCondition) return;
     const members = [...cluster.nodes.members];
-    if (!(await this.#serves(isCondition ? cluster.liveness.patienceMs : run.settleMs))) return;
+    if (!(await this.serves(isCondition ? cluster.liveness.patienceMs : run.settleMs))) return;
     if (!isCondition) await this.hold();
     await this.#leaveOut(isCondition ? run.settleMs / 8 : run.settleMs);
     const wasLoaded = cluster.isLoaded;
@@ -66,16 +66,14 @@ export class MixedStates {
     if (wasLoaded) await cluster.startLoad();
   }
 
-  /** Takes the nodes that do not follow the others out of the cluster. Says whether the store serves within `ms`. */
-  async leaveOutLaggards(ms: number): Promise<boolean> {
-    if (!(await this.#serves(ms))) return false;
+  /** Takes the nodes that do not follow the others out of the cluster. */
+  async leaveOutLaggards(): Promise<void> {
     await this.hold();
     await this.#leaveOut(this.run.settleMs / 2);
-    return true;
   }
 
-  /** Without a quorum the store may have shards, each of which has to serve. */
-  #serves(ms: number): Promise<boolean> {
+  /** Whether the store takes writes within `ms`. Without a quorum it may have shards, each of which has to. */
+  serves(ms: number): Promise<boolean> {
     const [{ client, liveness }, since] = [this.cluster, this.run.line];
     if (asReplicated(this.driver) === undefined) return liveness.batch(ms);
     const writes = async () => client.data.hasWrittenSince(since) || (await client.write(ms / 4)) === 'ok';

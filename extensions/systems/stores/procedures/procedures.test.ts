@@ -70,7 +70,17 @@ describe('a switchover', () => {
   test('violates if an interruption leaves the primary fenced', long, async () => {
     const result = await onPair((pair) => ({ steps: switchover(pair) }), all);
     expect(found(result)).toEqual(['OP-1 no service']);
-    expect(complaints(result)[0]).toContain('work was left at step 2, and lists nothing under recover');
+    expect(complaints(result)[0]).toContain('work was left at step 2, and it lists nothing under recover');
+  });
+
+  test('violates if a restart undoes it, so that no node leads', long, async () => {
+    const open = (pair = new Pair()) => ({
+      ...pair.open({ steps: switchover(pair) }),
+      start: async (node: string) => pair.down.delete(node) && Object.assign(pair, { isFenced: pair.primary === node }),
+    });
+    const result = await check(() => open(), { scenarios: ['step 2: follower1 crashes'] });
+    expect(found(result)).toEqual(['OP-1 no service']);
+    expect(complaints(result)[0]).toContain('work ran to its end, and it lists nothing under recover');
   });
 
   test('conforms under all interruptions if its recovery lifts the fence', long, async () => {

@@ -7,6 +7,8 @@ import { texts } from '../../../../model/util/schema.ts';
 import { answerOf } from '../../history/answers.ts';
 import { DriverError, type Outcome, problemOf, type Run, Stopped, seconds } from '../../history/run.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { longestStallMs } from '../driver/budget.ts';
+import { replicationOf } from '../driver/design.ts';
 import { changedBy, type Procedure, type ProcedureStep } from '../driver/procedures.ts';
 import type { Store } from '../driver/store.ts';
 import { someOf } from '../state/dataset.ts';
@@ -87,6 +89,7 @@ export class Rehearsal {
     await this.#states.hold();
     if (!this.#progress.isInterrupted) await this.#noteNewLeader();
     this.#tell('finished', `${this.name} ran to its end`);
+    if (this.#progress.isInterrupted) await this.#expectService(`${this.name} ran to its end`);
     await this.#awaitMoves();
   }
 
@@ -197,12 +200,26 @@ export class Rehearsal {
     const when = `${name} was left at step ${this.#at + 1}`;
     this.#tell('unfinished', `${when}: ${reason}`);
     if (this.#command !== undefined) await this.#killStep();
-    const isServing = await this.#states.leaveOutLaggards(isMistake ? run.settleMs / 4 : run.settleMs);
-    if (isMistake && isServing) await this.cluster.heal();
-    if (isMistake) throw mistake;
-    if (isServing) return this.#awaitMoves();
-    const advice = this.procedure.recover?.length ? 'in spite of its recovery' : 'and lists nothing under recover';
-    this.#tell('no service', `the store refuses writes for ${seconds(run.settleMs)}; ${when}, ${advice}`);
+    if (!isMistake) await this.#expectService(when);
+    else if (!(await this.#states.serves(run.settleMs / 4))) throw mistake;
+    await this.#states.leaveOutLaggards();
+    if (!isMistake) return this.#awaitMoves();
+    // A step may have failed because the store has lost data, which would be the finding.
+    await this.cluster.heal();
+    throw mistake;
+  }
+
+  /** A driver that can restore its quorum, or a store that has already failed, is left to the final check. */
+  async #expectService(when: string): Promise<void> {
+    const { driver, run, cluster } = this;
+    const ms = Math.max(run.settleMs, longestStallMs(driver.budget)) + cluster.nodes.outages.cutMs;
+    if ((await this.#states.serves(ms)) || run.isFailing || replicationOf(driver).restoreQuorum) return;
+    const advice = this.procedure.recover?.length ? 'its recovery has not helped' : 'it lists nothing under recover';
+    const cause = cluster.client.data.thrownBy('write') || cluster.client.data.thrownBy('read');
+    this.#tell(
+      'no service',
+      `after an interruption, writes are refused for ${seconds(ms)}: ${when}, and ${advice}${cause}`,
+    );
     throw new Stopped(`${when}, and the store refuses writes`);
   }
 
