@@ -8,6 +8,7 @@
  * 4. `crashStates` enumerates, `folder.write(model.imageAfter(state))` rebuilds, and `explain` words a finding.
  */
 
+export { allowsBootId, bootWords } from './bootId.ts';
 export { type Explanation, explain } from './explanation.ts';
 export { differences, Folder } from './folder.ts';
 export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';

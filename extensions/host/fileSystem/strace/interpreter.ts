@@ -3,8 +3,9 @@
  * from which crash states are built. It also notes what the trace cannot show, such as calls that a kill has cut off.
  */
 
+import { BOOT_ID } from '../bootId.ts';
 import type { Image, Recording } from '../recording.ts';
-import { type Call, cloneCalls, numberIn, writeCalls } from './calls.ts';
+import { type Call, cloneCalls, numberIn, textOf, writeCalls } from './calls.ts';
 import { allocate, setAttributes, truncate, write } from './contents.ts';
 import { OperationLog, type Workplace } from './log.ts';
 import { link, make, openFile, remove, rename } from './names.ts';
@@ -27,6 +28,8 @@ export interface Trace extends Recording, Mappings {
   readonly syncedElsewhere: readonly string[];
   /** How many calls have failed with `EIO` or `ENOSPC` outside the folder, such as writes to a pipe. */
   readonly strayFailures: number;
+  /** Whether a program has asked for the id of the machine's boot. */
+  readonly readsBootId: boolean;
 }
 
 const NOT_ON_A_DISK = /^\/(dev(?!\/shm\/)|proc|sys)\//;
@@ -41,6 +44,7 @@ class Interpreter {
   readonly #writtenElsewhere = new Set<string>();
   readonly #syncedElsewhere = new Set<string>();
   #strayFailures = 0;
+  #readsBootId = false;
 
   constructor(private readonly setting: Setting) {
     this.#log = new OperationLog(setting);
@@ -59,6 +63,7 @@ class Interpreter {
       inDoubt: [...this.#inDoubt],
       syncedElsewhere: [...this.#syncedElsewhere],
       strayFailures: this.#strayFailures,
+      readsBootId: this.#readsBootId,
     };
   }
 
@@ -74,7 +79,7 @@ class Interpreter {
     const { threads } = log;
     if (cloneCalls.has(name)) threads.clone(call);
     else if (writeCalls.has(name)) this.#write(call);
-    else if (/^(open|creat)/.test(name)) openFile(log, call);
+    else if (/^(open|creat)/.test(name)) this.#open(call);
     else if (/^(read|lseek|fcntl|dup)/.test(name)) threads.followDescriptor(call);
     else if (SYNC.test(name)) this.#sync(call);
     else if (name === 'sync' || name === 'syncfs') log.add(call, '.', '', { kind: 'sync' });
@@ -89,6 +94,11 @@ class Interpreter {
     else if (name.endsWith('truncate')) truncate(log, call);
     else if (name === 'fallocate') allocate(log, call);
     else if (/chmod|utimensat/.test(name)) setAttributes(log, call);
+  }
+
+  #open(call: Call): void {
+    this.#readsBootId ||= textOf(call.result) === BOOT_ID;
+    openFile(this.#log, call);
   }
 
   #write(call: Call): void {

@@ -19,6 +19,8 @@ export interface KeptServer {
   readonly image: Image;
   /** Undefined if it stays down. */
   readonly program: Program | undefined;
+  /** The words before the program. */
+  readonly wrapper: readonly string[];
 }
 
 /** Configuration files are no longer than this. */
@@ -30,11 +32,16 @@ function withoutSecrets(text: string): string {
   return redacted === text ? text : redacted.replaceAll('***', 'hidden-password');
 }
 
-function commandOf({ name, folder }: KeptServer, { name: program, args, env, isUnprivileged }: Program): string {
+function commandOf(
+  { name, folder, wrapper }: KeptServer,
+  { name: program, args, env, isUnprivileged }: Program,
+): string {
   const variables = Object.entries({ HOME: folder, TMPDIR: folder, ...env }).flatMap(([key, value]) =>
     value === undefined ? [] : `${key}=${value}`,
   );
-  const words = ['env', ...variables, program, ...args].map((word) => shellWord(withoutSecrets(String(word))));
+  const words = ['env', ...variables, ...wrapper, program, ...args].map((word) =>
+    shellWord(withoutSecrets(String(word))),
+  );
   return `(cd "$work"/${name} && exec ${isUnprivileged ? '$unprivileged ' : ''}${words.join(' ')}) &\nservers="$servers $!"`;
 }
 

@@ -4,7 +4,10 @@
  * and gives only plain data. The kit stops the servers before it asks for a change of their folders.
  */
 
+import { randomUUID } from 'node:crypto';
+import { statSync } from 'node:fs';
 import {
+  allowsBootId,
   DiskModel,
   explain,
   type Image,
@@ -31,7 +34,7 @@ import { type ClusterState, clusterStates, type RecordedDisk } from './clusterSt
 import { type FailurePoint, failurePoints } from './failurePoints.ts';
 import { idsIn } from './idSearch.ts';
 import { keepState } from './keep.ts';
-import { Tracer } from './tracer.ts';
+import { type Boots, Tracer } from './tracer.ts';
 
 /** Some servers sync each of their files when they start. Slowed syncs may add this much to such a start. */
 const SLOW_START_MS = 3000;
@@ -88,6 +91,10 @@ class CrashPointService implements CrashPointCalls {
   #rehearsed: readonly Image[] = [];
   /** The calls with which the store has synced files that it maps for writing. Once there are any, its syncs are watched. */
   readonly #syncsOfMappings = new Set<string>();
+  /** The boot ids under which the latest recording was made. */
+  #recordedBoots: Boots = new Map();
+  /** The servers that read the boot id, and so get a new one after a power loss. */
+  readonly #readersOfBootId = new Set<string>();
   #isPartial = false;
 
   constructor(
@@ -113,6 +120,7 @@ class CrashPointService implements CrashPointCalls {
 
   restore(): void {
     this.#tracer.discard();
+    this.#tracer.boots = new Map();
     this.#write(this.#saved);
   }
 
@@ -137,6 +145,7 @@ class CrashPointService implements CrashPointCalls {
     const options = this.#points[point]?.attempts[attempt];
     // An injection would take the place of the stop that lets the kit see what these calls sync.
     if (options === undefined || this.#syncsOfMappings.has(options.injection?.call ?? '')) return false;
+    this.#tracer.boots = this.#recordedBoots;
     this.#write(this.#rehearsed);
     return true;
   }
@@ -145,6 +154,7 @@ class CrashPointService implements CrashPointCalls {
     const point = failure && this.#points[failure.point];
     const attempt = failure && point?.attempts[failure.attempt];
     this.#rehearsed = this.#read();
+    this.#recordedBoots = this.#tracer.boots;
     this.#isPartial = attempt?.injection?.path !== undefined;
     const { names } = this.#tracer;
     const files = Math.max(1, ...this.#saved.map(({ size }) => size));
@@ -168,6 +178,10 @@ class CrashPointService implements CrashPointCalls {
         const problem = this.#isPartial ? undefined : problemOf(trace, disks[nth]?.model.finalImage, real[nth]);
         if (problem !== undefined) return `in the folder of ${name}, ${problem}`;
         if (trace.syncedElsewhere[0]) return `${name} keeps data outside its folder, in ${trace.syncedElsewhere[0]}`;
+        if (!trace.readsBootId || this.#readersOfBootId.has(name)) continue;
+        if (!allowsBootId(statSync(this.#tracer.folder(name).path)))
+          return `${name} reads the boot id, and the kit needs user namespaces to give it a new one after a power loss`;
+        this.#readersOfBootId.add(name);
       }
       const choice = { ...ending, sinceMs: this.#tracer.sinceMs };
       const { states, forms, suspects, firstRound } = clusterStates(disks, choice);
@@ -214,6 +228,10 @@ class CrashPointService implements CrashPointCalls {
     const models = disks.map(({ model }) => (choice.ifSynced ? withoutFailedSyncs(model) : model));
     this.#built = found ?? models.map((model, nth) => model.imageAfter(state.crashes[nth] ?? NO_CRASH));
     this.#write(this.#built);
+    const rebooted = this.#tracer.names.filter(
+      (name, nth) => this.#readersOfBootId.has(name) && (state.crashes[nth] ?? NO_CRASH).loss.rule !== 'nothing',
+    );
+    this.#tracer.boots = new Map([...this.#recordedBoots, ...rebooted.map((name) => [name, randomUUID()] as const)]);
     const isPowerLoss = state.crashes.some(({ loss }) => loss.rule !== 'nothing');
     return {
       form: state.form,
@@ -256,7 +274,13 @@ class CrashPointService implements CrashPointCalls {
     const servers = this.#tracer.names.map((name, nth) => {
       const { folder, program } = this.machine.member(name);
       const isAbsent = nodeOf(name, this.nodes) === absent;
-      return { name, folder, image: this.#built[nth] ?? new Map(), program: isAbsent ? undefined : program };
+      return {
+        name,
+        folder,
+        image: this.#built[nth] ?? new Map(),
+        program: isAbsent ? undefined : program,
+        wrapper: this.#tracer.bootWordsOf(name),
+      };
     });
     keepState(destination, servers, finding, acknowledged);
   }

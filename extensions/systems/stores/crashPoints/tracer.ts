@@ -6,6 +6,7 @@
 import { chownSync, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
+  bootWords,
   Folder,
   type Image,
   interpret,
@@ -25,10 +26,16 @@ interface Tape {
   readonly watchers: Watcher[];
 }
 
+/** Boot ids by the names of servers. */
+export type Boots = ReadonlyMap<string, string>;
+
 /** The folders of some servers, by the names under which the driver starts them. */
 export class Tracer {
   /** When the last server was started. The folders are all known only from then on. */
   sinceMs = 0;
+  /** The boot ids that programs see in place of the real one. */
+  #boots: Boots = new Map();
+  #optionsFor: ((name: string, nth: number) => TraceOptions) | undefined;
   readonly #folders = new Map<string, Folder>();
   readonly #tapes = new Map<string, Tape>();
   #files: string[] = [];
@@ -58,12 +65,23 @@ export class Tracer {
   begin(optionsFor: (name: string, nth: number) => TraceOptions): void {
     this.discard();
     for (const name of this.names) this.#rewind(name);
-    this.machine.wrapperFor = (name, program) => {
-      if (!this.names.includes(name)) return undefined;
-      if (program.isServer) this.#rewind(name);
-      const options = optionsFor(name, this.#tapes.get(name)?.files.length ?? 0);
-      return straceWords(this.#newFile(name, options), options);
-    };
+    this.#optionsFor = optionsFor;
+    this.#wrapPrograms();
+  }
+
+  get boots(): Boots {
+    return this.#boots;
+  }
+
+  set boots(boots: Boots) {
+    this.#boots = boots;
+    this.#wrapPrograms();
+  }
+
+  /** The words before a program of this server that show it its boot id. */
+  bootWordsOf(name: string): readonly string[] {
+    const id = this.#boots.get(name);
+    return id === undefined ? [] : bootWords(id);
   }
 
   /** Ends the recording. No program may be running. */
@@ -85,10 +103,25 @@ export class Tracer {
 
   /** Ends the recording without reading it. */
   discard(): void {
-    this.machine.wrapperFor = undefined;
+    this.#optionsFor = undefined;
+    this.#wrapPrograms();
     this.#tapes.clear();
     for (const file of this.#files) rmSync(file, { force: true });
     this.#files = [];
+  }
+
+  #wrapPrograms(): void {
+    const isPlain = this.#optionsFor === undefined && this.#boots.size === 0;
+    this.machine.wrapperFor = isPlain
+      ? undefined
+      : (name, { isServer }) => [...this.bootWordsOf(name), ...this.#straceWordsOf(name, isServer)];
+  }
+
+  #straceWordsOf(name: string, isServer: boolean): readonly string[] {
+    if (this.#optionsFor === undefined || !this.names.includes(name)) return [];
+    if (isServer) this.#rewind(name);
+    const options = this.#optionsFor(name, this.#tapes.get(name)?.files.length ?? 0);
+    return straceWords(this.#newFile(name, options), options);
   }
 
   /** What the driver has put into a folder before it starts the server counts as synced. */
