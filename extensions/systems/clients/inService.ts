@@ -6,11 +6,40 @@
 import type { Flaw } from '../../../model/util/flaw.ts';
 import { optional, text } from '../../../model/util/schema.ts';
 import type { Client } from './client.ts';
-import { CommandClient, type Commands, commandsMembers, operationsOf, shellCommand } from './commands.ts';
+import {
+  type CommandCalls,
+  CommandClient,
+  type Commands,
+  commandsMembers,
+  operationsOf,
+  shellCommand,
+} from './commands.ts';
 import type { Protocol } from './protocol.ts';
 
 /** How long the writer may take to acknowledge its first write. */
 const FIRST_ANSWER_MS = 30_000;
+
+/** Begins the id by which the kit finds the test's data in a node's files. Other ids are so short that any large file has them. */
+const MARK = 'w86420975';
+
+/** Follows the first write that succeeds with that of a long id, which no listing shows. */
+export function withMark(calls: CommandCalls, valueBytes: number | undefined): CommandCalls {
+  let tries = 0;
+  let isDue = true;
+  return {
+    async send(id, value) {
+      const answer = await calls.send(id, value);
+      if (!isDue) return answer;
+      isDue = false;
+      // A write that has failed may have taken effect, so each try has an id of its own.
+      await calls.send(`${MARK}${tries++}`, valueBytes === undefined ? undefined : 'x'.repeat(valueBytes)).catch(() => {
+        isDue = true;
+      });
+      return answer;
+    },
+    list: async () => new Map([...(await calls.list())].filter(([id]) => !id.startsWith(MARK))),
+  };
+}
 
 /** The keys of the block that this client reads. The schema cannot demand them, since other clients have none of them. */
 interface Settings extends Partial<Commands> {
@@ -44,6 +73,7 @@ export const commands: Protocol<Settings> = {
   },
   recognition: { servers: /(?!)/ },
   flaws,
+  mark: () => MARK,
   async open(options, site) {
     const { service = '', write = '', read = '', leader } = options;
     const given = { ...options, write, read };
@@ -51,7 +81,10 @@ export const commands: Protocol<Settings> = {
     const client: Client = {
       async prepare() {
         await calls.list();
-        return { ...operationsOf(given, calls), ...(leader !== undefined && { fixedLeader: leader }) };
+        return {
+          ...operationsOf(given, withMark(calls, given.valueBytes)),
+          ...(leader !== undefined && { fixedLeader: leader }),
+        };
       },
       leads: async () => false,
       // The commands end with their container.
