@@ -70,19 +70,22 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     expect(violations).toMatchObject([{ property: 'DK-1' }]);
   });
 
-  test.runIf(allowsBootId(userInfo()))('that trusts its unsynced data until the next boot sees a new boot after a power loss', async () => {
-    // The index is never synced. The note of its boot is, and says whether the index must be rebuilt.
-    const rebuild = 'for each in w*; do [ ! -e $each ] || echo $each; done >index; echo $now >boot; sync boot .';
-    const open = (boot: string) => `now=$(${boot}); [ "$now" = "$(cat boot 2>&-)" ] || { ${rebuild}; }`;
-    const storeWith = (boot: string) => ({
-      write: `${open(boot)}; ${eachLine(': >$id && sync . && printf "\\n$id" >>index')}`,
-      read: `${open(boot)}; grep -ax 'w[0-9]*' index | sort -u`,
-      settleSeconds: 4,
-    });
-    const passed = await play(storeWith('cat /proc/sys/kernel/random/boot_id'), crashPoints(0));
-    expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);
-    expect((await play(storeWith('echo same'), crashPoints(0))).violations).toMatchObject([{ property: 'DK-1' }]);
-  });
+  test.runIf(allowsBootId(userInfo()))(
+    'that trusts its unsynced data until the next boot sees a new boot after a power loss',
+    async () => {
+      // The index is never synced. The note of its boot is, and says whether the index must be rebuilt.
+      const rebuild = 'for each in w*; do [ ! -e $each ] || echo $each; done >index; echo $now >boot; sync boot .';
+      const open = (boot: string) => `now=$(${boot}); [ "$now" = "$(cat boot 2>&-)" ] || { ${rebuild}; }`;
+      const storeWith = (boot: string) => ({
+        write: `${open(boot)}; ${eachLine(': >$id && sync . && printf "\\n$id" >>index')}`,
+        read: `${open(boot)}; grep -ax 'w[0-9]*' index | sort -u`,
+        settleSeconds: 4,
+      });
+      const passed = await play(storeWith('cat /proc/sys/kernel/random/boot_id'), crashPoints(0));
+      expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);
+      expect((await play(storeWith('echo same'), crashPoints(0))).violations).toMatchObject([{ property: 'DK-1' }]);
+    },
+  );
 
   test('is said to garble its data if a read has a part of a value', async () => {
     const inPlace = eachLine('echo "$id $value" >$id && sync $id .');
