@@ -29,6 +29,7 @@ import { persistently } from './engine/attempts.ts';
 import { accepting, type Container } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
 import { execute, executeUntil, launchIn, textOf } from './engine/exec.ts';
+import { failedHealthCheckOf } from './engine/health.ts';
 import { COPY_LABEL } from './engine/removal.ts';
 import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
@@ -219,7 +220,7 @@ export class Stack implements Resource {
       const frames = await persistently(() =>
         container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES }),
       );
-      return { name: service, text: withoutPasswords(await textOf(frames)) };
+      return { name: service, text: withoutPasswords((await textOf(frames)) + (await failedHealthCheckOf(container))) };
     });
     return (await Promise.all(logs)).sort((one, other) => one.name.localeCompare(other.name));
   }

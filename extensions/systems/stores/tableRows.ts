@@ -49,7 +49,10 @@ export function withTableRows(given: readonly StoreGoal[], driver: Store): reado
   const goals = [...given, ...lackingRows(given.map(nameOf), driver)];
   const names = goals.map(nameOf);
   return goals.map((goal, nth) => {
-    const tableRow = tableScenarios.indexOf(nameOf(goal));
-    return tableRow < 0 || goal.isExtra || names.indexOf(nameOf(goal)) < nth ? goal : { ...goal, tableRow };
+    const place = tableScenarios.indexOf(nameOf(goal));
+    if (place < 0 || goal.isExtra || names.indexOf(nameOf(goal)) < nth) return goal;
+    // Without a leader, a cluster that has lost all nodes often waits for an operator, which costs a new one.
+    const isLate = isLeaderless(driver) && nameOf(goal).startsWith('all nodes');
+    return { ...goal, tableRow: isLate ? tableScenarios.indexOf(FOLLOWER_CRASHES) : place };
   });
 }
