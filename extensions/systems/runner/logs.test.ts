@@ -30,6 +30,10 @@ test.each([
     '1:S 04 Jan 2027 09:00:01.183 # Bad file format reading the append only file',
     '# Bad file format reading the append only file',
   ],
+  [
+    "mysqld: File 'bin.index' not found (OS errno 13 - Permission denied)\n[ERROR] The designated data directory /d is unusable.",
+    "mysqld: File 'bin.index' not found (OS errno 13 - Permission denied)",
+  ],
   ['ready for connections', undefined],
 ])('a finding quotes the last error of the server that it names: %j', (text, error) => {
   const logs = ['db1', 'db10'].map((name) => ({ name, text }));
