@@ -29,7 +29,7 @@ const ERROR =
   /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b(error|fatal|panic):|\[(emerg|ALERT)\]|"(s|level)":\s*"(E|F|error|fatal|panic)"|\d # .*([Ee]rror|[Ff]ail|[Cc]an't|[Uu]nable|[Bb]ad )|Permission denied|No space left/;
 /** Warnings, and what only follows from another error or from a crash that the kit has caused. */
 const AFTERMATH =
-  /# WARNING|Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins|designated data directory|data directory has files in it/;
+  /^its health check|# WARNING|Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins|designated data directory|data directory has files in it/;
 /** The times and process ids with which lines begin. */
 const STAMP = /^(\d+:[A-Z] \d+ \w+ \d+ |[\d-]{10}[ T]+)[\d:.,]+(Z|[+-][\d:]+| [A-Z]{3,4}(?= \[))?( \[\d+\]| \d+)? */;
 

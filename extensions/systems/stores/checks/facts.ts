@@ -158,7 +158,8 @@ class Facts {
     const onNodes = this.#nodeValues - this.#intactOnNodes;
     const sources = `that the application fetched${onNodes > 0 ? `, and of ${figure(onNodes)} from single nodes,` : ''}`;
     const fetched = values > 0 ? `, and the bytes of ${amount(values, 'value')} ${sources} were right` : '';
-    const excused = sets.some(({ due }) => due.some(({ excuse }) => excuse)) ? ' and not lost within its budget' : '';
+    const excuse = this.context.header.driver.budget ? 'within its budget' : 'in an earlier scenario';
+    const excused = sets.some(({ due }) => due.some((write) => write.excuse)) ? ` and not lost ${excuse}` : '';
     const expired = gone > 0 ? `, apart from ${figure(gone)} that need not stay, such as expired keys` : '';
     const text = `afterwards ${readers} had all ${amount(writes, 'write')} that this cluster had acknowledged${excused}${expired}${fetched}`;
     this.#atRest = { text, lines: own.map(({ answered }) => answered), writes };

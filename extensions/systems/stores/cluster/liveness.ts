@@ -184,6 +184,8 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
       await client.readAll(this.ownCopies(), ms);
+      // A client that takes the nodes in turn may send the same read of each round to one that is down.
+      for (const copy of this.ownCopies()) if (copy.called <= since) await client.read(ms, copy);
       areValuesIntact = await verifyValues(ms);
       const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
       // A leader that did not know of its successor yet may have taken the write by which the kit sees who is up to date.

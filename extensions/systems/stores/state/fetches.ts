@@ -21,6 +21,8 @@ export class Fetches {
   intact = 0;
   /** The ids whose latest answer was not their value. */
   readonly #failing = new Map<Write, Fetch>();
+  /** For each id, the line of the latest call that has brought its value. */
+  readonly #intactAt = new Map<Write, number>();
   /** For each id that was asked for and has had no answer since, the line of the latest call. */
   readonly #waiting = new Map<Write, number>();
 
@@ -38,6 +40,9 @@ export class Fetches {
     const fetch: Fetch = { write, state, called: reply.call, answered: line };
     this.#waiting.delete(write);
     this.intact += Number(state === 'intact');
+    // A call that has hung may fail after a later one has brought the value.
+    if (state === 'unreadable' && reply.call < (this.#intactAt.get(write) ?? 0)) return fetch;
+    if (state === 'intact') this.#intactAt.set(write, Math.max(reply.call, this.#intactAt.get(write) ?? 0));
     if (state === 'intact') this.#failing.delete(write);
     else this.#failing.set(write, fetch);
     return fetch;
