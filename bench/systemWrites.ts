@@ -26,7 +26,7 @@ async function play(system: Instance, steps: readonly Step[], onEvent?: (event: 
   if (obstacle !== undefined) throw new Error(obstacle);
 }
 
-/** As many writers as the kit has, without readers, deadlines or a history. */
+/** As many writers as the kit runs at full speed, without readers, deadlines or a history. */
 async function bareRate(system: Instance): Promise<number> {
   const { driver } = system;
   if (!isStore(driver) || system.kind.name !== 'replicated')
@@ -37,7 +37,7 @@ async function bareRate(system: Instance): Promise<number> {
   const endMs = performance.now() + MEASURED_MS;
   let acknowledged = 0;
   const writers = workloads
-    .filter(({ needs }) => needs.every((method) => driver[method]))
+    .filter(({ needs, restMs }) => restMs === undefined && needs.every((method) => driver[method]))
     .flatMap((workload) => {
       const next = workload.writes(driver);
       for (let nth = 0; nth < used; nth += 1) next();

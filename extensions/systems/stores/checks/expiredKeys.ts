@@ -3,6 +3,7 @@
  * judged like any other lost write, and that the copies agree like any other difference between them.
  */
 
+import { countOf } from '../../../../model/util/lists.ts';
 import { amount } from '../../../../reports/cases/figures.ts';
 import type { StoreCheck } from '../goals/shorthands.ts';
 import { Data } from '../state/data.ts';
@@ -26,7 +27,10 @@ export const expiredKeys: StoreCheck = {
       const { called, answered, atMs } = former;
       former = { called: own.called, answered: own.answered, atMs: own.atMs };
       if (answered > own.called) return;
-      expired += event.removed?.length ?? 0;
+      expired += countOf(
+        event.removed ?? [],
+        (key) => own.atMs >= (own.dataset.writeOf(key)?.keptUntilMs ?? Number.POSITIVE_INFINITY),
+      );
       const back = data.read.added.filter(
         ({ due, keptUntilMs, excuse }) => due < called && keptUntilMs <= atMs && !excuse,
       );
