@@ -63,6 +63,8 @@ export class View implements ServiceView {
       ...commandsIn([healthcheck, post_start]),
       ...mountedTexts(this.project, this.service),
       ...this.#files.values(),
+      // A variable may hold a whole file of settings, as PATRONI_CONFIGURATION does.
+      ...Object.values(this.service.environment ?? {}).flatMap((value) => (value?.includes('\n') ? value : [])),
     ].map((text) => text.replace(/^[ \t]*#.*/gm, ''));
     return this.#texts;
   }
