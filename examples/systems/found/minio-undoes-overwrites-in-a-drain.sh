@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Overwrites objects while their pool is decommissioned, and counts the contents afterwards. All should be "new".
-# Needs root, minio, mc, curl 7.75 and iproute2. VERSIONING=1 and DRAIN=0 are the controls.
+# Needs root, minio, mc, curl 7.75 and iproute2. VERSIONING=1 turns versioning on, and DRAIN=0 is the control.
+# With DELETE=1, the objects are deleted instead, and all should be gone.
 [ -n "$IN_NAMESPACES" ] || IN_NAMESPACES=1 exec unshare --mount --net --pid --fork --kill-child --mount-proc bash "$0"
 set -e
 mount -t tmpfs private /run
@@ -29,7 +30,7 @@ kill $server && wait $server
 start '/run/first{1...4}' '/run/second{1...4}'
 
 [ "$DRAIN" = 0 ] || mc admin decommission start own '/run/first{1...4}'
-s3 "$objects" --request PUT --data new
-echo 'every overwrite was acknowledged'
+if [ "$DELETE" = 1 ]; then s3 "$objects" --request DELETE; else s3 "$objects" --request PUT --data new; fi
+echo 'every request was acknowledged'
 [ "$DRAIN" = 0 ] || until mc admin decommission status own | grep -E 'Complete|Failed'; do sleep 1; done
-s3 "$objects" --write-out '\n' | sort | uniq --count
+s3 "$objects" --no-fail-early --write-out ' %{http_code}\n' | sort | uniq --count

@@ -85,7 +85,9 @@ class Gateway {
   }
 
   async put(Key: string, Body: string): Promise<void> {
-    await this.#client.send(new this.sdk.PutObjectCommand({ Bucket: this.#bucket, Key, Body }), this.#limit());
+    // The SDK takes an empty body for a stream, and prints a warning unless it is told the length.
+    const object = { Bucket: this.#bucket, Key, Body, ContentLength: Buffer.byteLength(Body) };
+    await this.#client.send(new this.sdk.PutObjectCommand(object), this.#limit());
   }
 
   async delete(Key: string): Promise<void> {

@@ -1,5 +1,5 @@
 # One MinIO server gets a second pool of drives, and the first is decommissioned. Without versioning, the move undoes
-# overwrites that were acknowledged meanwhile. With VERSIONING=true, it does not.
+# overwrites that were acknowledged meanwhile. With VERSIONING=true, it undoes deletions. Adding the pool does no harm.
 x-login: &login
   MINIO_ROOT_USER: example-user
   MINIO_ROOT_PASSWORD: example-password
@@ -24,6 +24,9 @@ x-tabletproof:
     - service: mc
       run: mc mb --ignore-existing it/tabletproof; ! ${VERSIONING:-false} || mc version enable it/tabletproof
   procedures:
+    add-pool:
+      steps:
+        - apply: two-pools.yaml
     drain:
       steps:
         - apply: two-pools.yaml
