@@ -57,7 +57,12 @@ function powerLoss<Case extends { setup: string; run: string }>(
     ${commits ? commit : ''}
     cp --sparse=always images/live images/after; umount --lazy live; sleep 0.1
     mount -o loop${kind === 'xfs' ? ',nouuid' : ''} images/after after; cp -a after kept`;
-  execFileSync('unshare', ['--mount', 'bash', '-ec', script], { cwd: home, env: mountingEnv, stdio: 'pipe' });
+  // With a socket as its input, each bash would run the user's .bashrc under strace, and XFS commits within 30 s.
+  execFileSync('unshare', ['--mount', 'bash', '-ec', script], {
+    cwd: home,
+    env: mountingEnv,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   return cases.map((each, nth) => {
     const directory = join(home, `live/${nth}`);
     const before = new Folder(join(home, `before/${nth}`)).read();
