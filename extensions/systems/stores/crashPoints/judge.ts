@@ -4,7 +4,7 @@
  *
  * - What may be a matter of time or of a busy port must happen again, on the state built anew and with more time.
  * - A store that answers no read must still do so on the folders with which the search began. Otherwise the cause is
- *   its client, which has seen a later state.
+ *   its client, which has seen a later state. If the client is known to refuse such stores, silence never counts.
  * - Without the leader, the followers must show all writes after a mere kill. If the leader is fixed, a lacking id
  *   must also be in their files after that kill, and not after the power loss.
  */
@@ -19,6 +19,7 @@ import { asReplicated } from '../driver/design.ts';
 import { Data } from '../state/data.ts';
 import { someOf } from '../state/dataset.ts';
 import { mayNeedOperator } from './design.ts';
+import { remembers } from './memory.ts';
 import type { Stage } from './moments.ts';
 import { isNote, type Outcome, observed, propertyOf } from './observations.ts';
 import { acknowledgedBy, type Recorded } from './recorder.ts';
@@ -137,7 +138,7 @@ export class Judge {
     const excuseAgain = this.#excuseFor(again);
     if (excuseAgain !== undefined) return this.#leaveUnjudged(excuseAgain);
     if (again.outcome.is === 'kept') return again;
-    if (again.outcome.is === 'silent') await this.#expectServiceAsBefore();
+    if (again.outcome.is === 'silent') await this.#expectServiceAsBefore(again.outcome);
     if (built.absent === undefined)
       return isCertain && built.isPowerLoss ? this.#blame(await this.#simplest(again)) : again;
     if (await this.#isDueToPowerLoss(again, built.absent)) return again;
@@ -147,8 +148,10 @@ export class Judge {
   }
 
   /** @throws ClientRemembers */
-  async #expectServiceAsBefore(): Promise<void> {
+  async #expectServiceAsBefore(silence: Outcome): Promise<void> {
     const { ask, run } = this.stage.servers;
+    // Such a client may word its refusal in another way.
+    if (remembers(this.stage.servers)) throw new ClientRemembers(run, silence.text);
     await ask('restore');
     const { is, text } = await tryState(this.stage, {
       acknowledged: [],
@@ -181,6 +184,9 @@ export class Judge {
     const hasPart = (is === 'lost' || is === 'garbled' || is === 'behind') && items.length < acknowledged.length;
     if (replaced !== undefined && built.untilMs <= replaced.filledMs && !hasPart && is !== 'invented' && is !== 'kept')
       return `${replaced.node} did not recover from some crashes before it had its copy, which an operator would make again`;
+    // The error of such a client may be that of the node which is down, and then hides its refusal.
+    if (is === 'silent' && built.absent !== undefined && remembers(this.stage.servers))
+      return 'on some states without the leader no read was answered, which may be due to the client';
     if ((is === 'silent' || is === 'refused') && mayNeedOperator(this.stage.servers.driver))
       return 'on some states the nodes did not form a quorum by themselves, which a dynamic quorum need not';
     return undefined;
