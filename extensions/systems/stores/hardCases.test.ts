@@ -5,6 +5,7 @@ import type { Design } from '../testing/generated/design.ts';
 import { Replicas } from '../testing/generated/replicas.ts';
 import { replicatedStore } from '../testing/generated/soundStore.ts';
 import { type Flaw, openStore } from '../testing/generated/store.ts';
+import { pause } from '../testing/memoryCluster.ts';
 import { check } from '../testing/verdicts.ts';
 import type { Replicated } from './driver/store.ts';
 
@@ -162,6 +163,17 @@ describe('richer data', { tags: 'long' }, () => {
     ],
   ])('"%s" shows a flaw that needs a timeout or a full buffer', async ([scenario, flaw]) => {
     expect(await found({ ...crash, ...flaw }, [scenario])).not.toEqual([]);
+  });
+});
+
+test('a store whose read takes half of settleMs gets its verdict', { tags: 'long' }, async () => {
+  const open = (): Replicated => {
+    const sound = replicatedStore(design);
+    return { ...sound, read: () => pause(sound.settleMs / 2).then(sound.read) };
+  };
+  expect(await check(open, { scenarios: ['followers crash in turn', 'all nodes crash under'] })).toMatchObject({
+    verdict: 'conforms',
+    findings: [],
   });
 });
 

@@ -20,6 +20,8 @@ const GAP_MS = 15_000;
 export class Waits<Driver extends Store> {
   protected readonly outages: Outages;
   #healthyWriteMs = 0;
+  /** How long a healthy read takes, if that is longer than a try usually gets. */
+  #slowReadMs = 0;
 
   constructor(
     protected readonly driver: Driver,
@@ -55,12 +57,23 @@ export class Waits<Driver extends Store> {
       for (const method of set.workload.writeMethods)
         await this.expect(method, (ms) => client.write(ms, set).then(() => client.data.working.has(method)));
     }
-    for (const copy of [...this.ownCopies(), ...this.nodeCopies()])
-      await this.expect(copy.dataset.workload.readMethod(copy.node), (ms) => client.read(ms, copy));
+    for (const copy of [...this.ownCopies(), ...this.nodeCopies()]) await this.#expectRead(copy);
     if (client.values.isOffered) await this.#expectValues();
     const timeWrite = async (beganMs = performance.now()) =>
       client.write(run.settleMs).then(() => performance.now() - beganMs);
     this.#healthyWriteMs = Math.min(await timeWrite(), await timeWrite());
+  }
+
+  /** A read may take as long as a start, since a library is started for each. */
+  async #expectRead(copy: Copy): Promise<void> {
+    const [{ client, run }, firstMs] = [this, performance.now()];
+    await this.expect(copy.dataset.workload.readMethod(copy.node), async (ms) => {
+      const beganMs = performance.now();
+      const hasAnswered = await client.read(Math.max(ms, Math.min(beganMs - firstMs, run.settleMs)), copy);
+      const tookMs = performance.now() - beganMs;
+      if (hasAnswered && tookMs > run.settleMs / 4) this.#slowReadMs = Math.max(this.#slowReadMs, tookMs);
+      return hasAnswered;
+    });
   }
 
   /** A driver may have replaced the `write` of a built-in client by one that stores no values, and is then checked without them. */
@@ -162,7 +175,7 @@ export class Waits<Driver extends Store> {
     const beganMs = performance.now();
     return () => {
       const spentMs = performance.now() - beganMs;
-      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * this.patienceMs, spentMs);
+      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * (this.patienceMs + this.#slowReadMs), spentMs);
     };
   }
 }
