@@ -177,6 +177,26 @@ test('a store whose read takes half of settleMs gets its verdict', { tags: 'long
   });
 });
 
+test('the value of a write that was only seen, and never acknowledged, gets time to reach a node', {
+  tags: 'long',
+}, async () => {
+  const lagging = (sound: Replicated): Partial<Replicated> => {
+    const asked = new Set<string>();
+    const isUnanswered = (id: string): boolean => id === 'w9';
+    return {
+      monotonicReads: true,
+      valueEvery: 8,
+      write: async (id, value) => sound.write(id, value).then((answer) => (isUnanswered(id) ? 'unknown' : answer)),
+      async readNodeValue(node, id) {
+        const isFirst = !asked.has(node + id);
+        asked.add(node + id);
+        return isFirst && isUnanswered(id) ? undefined : sound.readNodeValue?.(node, id);
+      },
+    };
+  };
+  expect(await kindsWith(lagging, { scenarios: ['followers crash in turn'] }, true)).toEqual([]);
+});
+
 test('values are left out for a driver whose write drops them', { tags: 'long' }, async () => {
   const open = (): Replicated => {
     const sound = replicatedStore({ ...design, hasValues: true, hasFewValues: true });

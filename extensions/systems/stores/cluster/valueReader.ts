@@ -108,8 +108,8 @@ export class ValueReader {
         const state = await this.#fetch(write, callMs);
         this.#verified.delete(write);
         this.#doubtful.delete(write);
-        // A write that was never acknowledged may be listed without a value, so the kit does not wait for that value.
-        (state === 'intact' || write.answer !== 'ok' ? this.#verified : this.#doubtful).add(write);
+        // A write that reads need not show may be listed without a value. The checks judge all others, so the wait is for those.
+        (state === 'intact' || write.due > this.run.line ? this.#verified : this.#doubtful).add(write);
         if (goesOn && state === 'intact') endMs = performance.now() + totalMs;
         if (performance.now() > endMs) return;
       }

@@ -137,11 +137,14 @@ export class Waits<Driver extends Store> {
     let tries = 0;
     return async (ms) => {
       const isFirst = ++tries === 1;
+      const listings = () => [undefined, ...nodes].map((node) => client.data.ids.copy(node).answered).join();
+      const before = listings();
       const areIntact = await Promise.all([
         !run.isChecked('DU-1') || client.values.verify(ms, isFirst),
         ...this.alive(nodes).map((node) => client.valuesOn(node).verify(ms, isFirst && outages.disturbed.has(node))),
       ]);
-      return areIntact.every(Boolean);
+      // A listing that has come late may name values which were not fetched since they failed.
+      return areIntact.every(Boolean) && (!client.values.isOffered || listings() === before);
     };
   }
 
