@@ -60,7 +60,8 @@ class Recheck {
     // The checkers drop the violations of any other property, so it must not pass.
     const properties = today.properties.filter(({ id }) => header.checked.includes(id));
     const goals = today.goals.filter(
-      ({ cases, obstacle }) => obstacle !== undefined || cases.some(({ name }) => wasPlanned(header, played, name)),
+      ({ cases, obstacle, isOptional }) =>
+        obstacle !== undefined || cases.some(({ name }) => wasPlanned(header, played, name, isOptional)),
     );
     this.plan = { ...today, properties, goals };
     this.target = { properties, ...scopeOf(kind, this.plan), version: driver.serverVersion, sizeOf };

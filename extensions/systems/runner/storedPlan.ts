@@ -27,10 +27,19 @@ const firstRelease = [
   /^in turn, (lose the answer to each request|hold each request while a second run starts)$/,
 ];
 
+/** That release played this only as a required scenario of a store with failover. Others now get it for their table. */
+const LEADER_CRASHES = 'the leader crashes under load';
+
 /**
  * Whether the run of a history has set out to play a fixed scenario of today's plan.
  * @param played the names in all of its histories. The first release named its sweeps of a backup job in many ways.
  */
-export function wasPlanned({ planned }: Opened, played: ReadonlySet<string>, name: string): boolean {
-  return planned?.includes(name) ?? (played.has(name) || firstRelease.some((pattern) => pattern.test(name)));
+export function wasPlanned(
+  { planned }: Opened,
+  played: ReadonlySet<string>,
+  name: string,
+  isOptional = false,
+): boolean {
+  const wasReleased = firstRelease.some((pattern) => pattern.test(name)) && !(name === LEADER_CRASHES && isOptional);
+  return planned?.includes(name) ?? (played.has(name) || wasReleased);
 }
