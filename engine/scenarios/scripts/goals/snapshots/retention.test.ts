@@ -103,6 +103,11 @@ test('two frontends share that plan, and no episode is played twice or beside an
 }, async () => {
   const opened: { readonly by: string; readonly commands: readonly Command[] | undefined }[] = [];
   const reference = memoryAdapter(options.profile);
+  // Which frontend is free first depends on the machine. So the first episode lasts until the other frontend has one.
+  let noteBothBusy = (): void => {};
+  const bothBusy = new Promise<void>((resolve) => {
+    noteBothBusy = resolve;
+  });
   const frontend = (by: string): AsyncAdapter => {
     const still = drifting(reference, { looks: Number.MAX_SAFE_INTEGER, commands: Number.MAX_SAFE_INTEGER });
     let isBusy = false;
@@ -110,7 +115,10 @@ test('two frontends share that plan, and no episode is played twice or beside an
       expect(isBusy).toBe(false);
       isBusy = true;
       // A fixed scenario does not know its commands beforehand.
-      if (commands !== undefined) opened.push({ by, commands });
+      if (commands !== undefined) {
+        if (opened.push({ by, commands }) === 2) noteBothBusy();
+        await bothBusy;
+      }
       const close = async (): Promise<void> => {
         isBusy = false;
       };
@@ -125,7 +133,10 @@ test('two frontends share that plan, and no episode is played twice or beside an
   await runCampaign({ adapter, reference, profile: options.profile, suites, properties, ...drawing });
 
   expect(new Set(opened.map(({ by }) => by))).toEqual(new Set(['first', 'second']));
-  expect(opened.map(({ commands }) => commands)).toEqual(episodes.map(({ scenario }) => scenario.commands));
+  const inAnyOrder = (all: readonly unknown[]) => all.map((each) => JSON.stringify(each)).sort();
+  expect(inAnyOrder(opened.map(({ commands }) => commands))).toEqual(
+    inAnyOrder(episodes.map(({ scenario }) => scenario.commands)),
+  );
 });
 
 test('a release may stamp the finish time of a job again, but not after the next job has begun', () => {
