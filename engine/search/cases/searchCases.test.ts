@@ -345,7 +345,7 @@ describe('goals that measure something', () => {
   }
 
   test('run first, and before any finding is confirmed', async () => {
-    expect(await order(false)).toEqual(['search 50', 'search 2', 'confirm 50', 'measured', 'search 1']);
+    expect(await order(false)).toEqual(['search 50', 'search 2', 'measured', 'confirm 50', 'search 1']);
   });
 
   test('keep their places with bail', async () => {

@@ -130,10 +130,17 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     const [group, first] = [groups.find((each) => each.some((one) => one === goal)), goal?.cases[0]];
     if (group === undefined || first === undefined) return measurements.end();
     this.#taken.add(group);
-    const checked = yield* this.#run(this.#placeOf(first.name, first.name), first.scenario, 0);
-    const wasCutShort = budget.isSearchOver;
-    measurements.end();
-    if (measurements.isComplete && !wasCutShort) options.onMeasured?.(result);
+    let hasEnded = false;
+    // The lane may go on to confirm what the case has found, and the measurements must not wait for that.
+    const end = (): void => {
+      if (hasEnded) return;
+      hasEnded = true;
+      const wasCutShort = budget.isSearchOver;
+      measurements.end();
+      if (measurements.isComplete && !wasCutShort) options.onMeasured?.(result);
+    };
+    const checked = yield* this.#run(this.#placeOf(first.name, first.name), first.scenario, 0, end);
+    end();
     this.#taken.delete(group);
     const isDone = checked !== undefined && group.every((each) => reachedGoal(each, checked));
     if (isDone || measurements.waiting === 0) yield* this.#pursueAll(group, all);
@@ -210,7 +217,12 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   }
 
   /** A case is not repeated once it has shown a failure that stands. */
-  *#run(place: CasePlace, scenario: Case, attempt: number): Trials<Case, Checked<CaseFailure> | undefined> {
+  *#run(
+    place: CasePlace,
+    scenario: Case,
+    attempt: number,
+    onRun?: () => void,
+  ): Trials<Case, Checked<CaseFailure> | undefined> {
     const { name } = place;
     const runs = this.#runs.get(name) ?? [];
     this.#runs.set(name, runs);
@@ -218,10 +230,12 @@ class FixedCases<Case, Run, F extends CaseFailure> {
       this.#context.result.findings.some(
         (each) => isSameKind(each.failure, failure) && !undecided.includes(each.status),
       );
+    const onChecked = (checked: Checked<CaseFailure>): void => {
+      runs.push(checked);
+      onRun?.();
+    };
     if (attempt >= runs.length && !runs.at(-1)?.failures.some(stands))
-      yield [
-        { cases: [withoutContext(scenario)], run: 0, source: name, place, onChecked: (checked) => runs.push(checked) },
-      ];
+      yield [{ cases: [withoutContext(scenario)], run: 0, source: name, place, onChecked }];
     return runs[attempt];
   }
 }

@@ -11,20 +11,23 @@ const LEADER_CRASHES = 'the leader crashes under load';
 const LEADER_FREEZES = 'the leader freezes under load';
 const FOLLOWER_CRASHES = 'a follower crashes under load';
 
-/** By their names, and in the order in which an operator asks for them. A store has those that its design and its faults allow. */
+/**
+ * By their names, in the order in which they begin. An operator asks for the first two. Then come those with several
+ * recoveries, so that the last cluster to finish has a short one. A store has those that its design and its faults allow.
+ */
 export const tableScenarios: readonly string[] = [
   LEADER_CRASHES,
   "the leader's machine is lost",
+  'the nodes are shut down in turn',
+  'disks are full',
   'all nodes lose power under load',
   'all nodes crash under load',
+  'a bit flips in a file of one node',
+  'a disk is lost',
   'the leader is in the minority',
   'a node is cut off',
   LEADER_FREEZES,
-  'the nodes are shut down in turn',
   FOLLOWER_CRASHES,
-  'disks are full',
-  'a bit flips in a file of one node',
-  'a disk is lost',
 ];
 
 const nameOf = ({ scenarios }: StoreGoal): string => scenarios[0]?.name ?? '';
