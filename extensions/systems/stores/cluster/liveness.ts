@@ -198,7 +198,7 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       if (areAllAlive() && isLevel(false)) await whenLevel?.();
       return true;
     };
-    await this.waitFor('contents', tries, () => areValuesIntact && this.hasOnlyStragglers(nodes, since));
+    await this.waitFor('contents', tries, () => this.hasOnlyStragglers(nodes, since));
     return areAllAlive() && isLevel(false);
   }
 

@@ -46,6 +46,11 @@ export class ValueReader {
     return this.isOffered && (this.store.valueEvery ?? 1) === 1;
   }
 
+  /** Whether the last check at rest has left a value that it did not find intact. */
+  get isInDoubt(): boolean {
+    return this.#doubtful.size > 0;
+  }
+
   /** The writes with a value that reads must show, the oldest first. */
   get due(): readonly Write[] {
     const { due } = this.data.ids;

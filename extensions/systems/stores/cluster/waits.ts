@@ -111,6 +111,8 @@ export class Waits<Driver extends Store> {
     const { ids, sets, newest } = this.client.data;
     const others = nodes.filter((node) => ids.copy(node).called > since && newest && ids.copy(node).shows(newest));
     const copies = sets.flatMap((set) => [undefined, ...others].map((node) => set.copy(node)));
+    const readers = [this.client.values, ...others.map((node) => this.client.valuesOn(node))];
+    if (readers.some(({ isInDoubt }) => isInDoubt)) return false;
     return others.length < nodes.length && copies.every((copy) => copy.called > since && !copy.lacks(since).length);
   }
 
