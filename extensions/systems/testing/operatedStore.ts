@@ -67,13 +67,17 @@ export class Pair extends Machines {
 export class Shards extends Machines {
   owner = 'b';
   isMoving = false;
-  /** Whether the odd ids are refused. */
+  /** Whether the odd ids are not taken. */
   isLocked = false;
+  /** What a write of one does meanwhile. */
+  whileLocked: 'fails' | 'waits' = 'fails';
 
   open(given: Procedure<StepFunction>): Store {
     const isOdd = (id: string): boolean => Number(id.slice(1)) % 2 === 1;
-    const write = (id: string): Answer =>
-      this.isLocked && isOdd(id) ? 'failed' : this.of(isOdd(id) ? this.owner : 'a').add(id) && 'ok';
+    const write = async (id: string): Promise<Answer> => {
+      while (this.isLocked && isOdd(id) && this.whileLocked === 'waits') await pause(CALL_MS);
+      return this.isLocked && isOdd(id) ? 'failed' : this.of(isOdd(id) ? this.owner : 'a').add(id) && 'ok';
+    };
     return {
       ...this.driver(given),
       write: (id) => pause(CALL_MS).then(() => write(id)),

@@ -196,6 +196,23 @@ describe('the move of a shard', () => {
     expect(row(result, 'the procedure work ran')?.[1]).toMatch(/^up to (2\.9|3|3\.[12]) s$/);
   });
 
+  test.each([
+    ['for longer than the kit waits for a write', 9000, /^up to (8\.[7-9]|9|9\.[12]) s$/],
+    ['for a moment', 200, /^up to [1-4]\d\d ms$/],
+  ])('has its stall measured if it holds its writes %s', long, async (_, ms, stall) => {
+    const result = await onShards((shards) => {
+      async function run(signal: AbortSignal): Promise<string> {
+        Object.assign(shards, { isLocked: true, whileLocked: 'waits' });
+        await working(ms, signal);
+        shards.isLocked = false;
+        return 'the shard was locked';
+      }
+      return { steps: [{ run }] };
+    });
+    expect(result.verdict).toBe('conforms');
+    expect(row(result, 'the procedure work ran')?.[1]).toMatch(stall);
+  });
+
   test('must copy before it hands the shard over', async () => {
     expect(found(await onShards((shards) => move(shards, 'removes first')))[0]).toMatch(/^DU-1/);
   });

@@ -33,6 +33,8 @@ export class Data implements View {
   acknowledged = 0;
   /** The acknowledged write of an id that was sent last. */
   newest: Write | undefined;
+  /** The write that the current event sends. */
+  sent: Write | undefined;
   /** The write that the current event answers. */
   written: Write | undefined;
   /** The read that the current event answers, with the writes that are new in it. */
@@ -54,6 +56,7 @@ export class Data implements View {
   }
 
   readonly follow: Follower = (event, line, call) => {
+    this.sent = undefined;
     this.written = undefined;
     this.read = undefined;
     this.fetched = undefined;
@@ -96,7 +99,9 @@ export class Data implements View {
     if (call.method === 'readValue' || call.method === 'readNodeValue') this.fetchesFrom(call.node).ask(call, line);
     for (const set of this.sets) {
       const change = set.workload.changeOf(call);
-      if (change !== undefined) this.#pending.set(line, [set, set.send(change, line, call.atMs)]);
+      if (change === undefined) continue;
+      this.sent = set.send(change, line, call.atMs);
+      this.#pending.set(line, [set, this.sent]);
     }
   }
 

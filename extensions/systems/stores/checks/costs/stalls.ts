@@ -10,10 +10,12 @@ import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
 import { asReplicated, asSharded } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import { Data } from '../../state/data.ts';
+import type { Write } from '../../state/dataset.ts';
 import { Losses } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook } from '../../state/quorum.ts';
 import { type Episode, Episodes, type Moment } from './episodes.ts';
+import { HangingWrites } from './hangingWrites.ts';
 
 /** So many acknowledgements in a row for each node are all but certain to include one of every shard. */
 const IN_A_ROW_PER_NODE = 20;
@@ -40,8 +42,9 @@ export class Stalls {
   #promisedMs: number | undefined = 0;
   /** The episode in which the stall that is under way has begun. */
   #episode: Episode | undefined;
-  /** Since a store that may have shards has refused a write: the acknowledgements in a row, with the first of them. */
+  /** Since a store that may have shards has refused or held a write: the acknowledgements in a row, with the first of them. */
   #inARow: { count: number; first?: Moment } | undefined;
+  readonly #hanging = new HangingWrites();
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #episodes: Episodes;
@@ -64,7 +67,9 @@ export class Stalls {
 
   take(event: HistoryEvent, line: number, method: string | undefined): void {
     const { atMs } = event;
-    if (this.#data.written) this.#answered(this.#data.written.answer === 'ok', { line, atMs });
+    const { sent, written } = this.#data;
+    if (sent && this.#mayHaveShards) this.#hanging.send(sent, atMs);
+    else if (written) this.#answered(written, { line, atMs });
     else if (event.type === 'fault' || this.#episodes.current?.began.line === line) this.#changed({ line, atMs });
     else if (event.type === 'observed' && event.what === 'load') this.#load(event.value === true);
     else if (event.type === 'ended') this.#measure({ line, atMs }, 'unseen');
@@ -73,11 +78,16 @@ export class Stalls {
     else if (method === 'restoreQuorum') this.#promisedMs = atMs;
   }
 
+  get #mayHaveShards(): boolean {
+    return asReplicated(this.driver) === undefined && this.#outages.members.length > 1;
+  }
+
   /** The acknowledgements of the other shards must not end the stall of one. */
-  #answered(isAcknowledged: boolean, now: Moment): void {
+  #answered(write: Write, now: Moment): void {
     const [inARow, { length }] = [this.#inARow, this.#outages.members];
-    const mayHaveShards = asReplicated(this.driver) === undefined && length > 1;
-    if (!isAcknowledged) this.#inARow = mayHaveShards && this.#isLoaded ? { count: 0 } : undefined;
+    const isHeld = this.#hanging.answer(write, now.atMs) && this.#isLoaded;
+    if (isHeld || write.answer !== 'ok')
+      this.#inARow = this.#mayHaveShards && this.#isLoaded ? { count: 0 } : undefined;
     else if (inARow === undefined) this.#served(now);
     else {
       inARow.first ??= now;
@@ -148,7 +158,7 @@ export class Stalls {
     this.context.suspect({
       property: asSharded(this.driver) ? 'SC-24' : 'WQ-12',
       kind: 'stall beyond the budget',
-      message: `${this.#inARow ? 'some writes were refused' : 'no write was acknowledged'} for ${seconds(ms)} after ${cause}, and the budget is ${seconds(allowedMs)}`,
+      message: `${this.#inARow ? 'some writes were refused or held' : 'no write was acknowledged'} for ${seconds(ms)} after ${cause}, and the budget is ${seconds(allowedMs)}`,
       isLate: true,
       lines: [since.line, episode.began.line, now.line],
     });
