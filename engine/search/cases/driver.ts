@@ -29,11 +29,12 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     this.#oracle = oracle;
   }
 
-  run({ cases, run, place }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
-    const { target, options, budget } = this.#context;
+  async run({ cases, run, place, isMeasurement }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
+    const { target, options, budget, measurements } = this.#context;
     const [scenarios, planned] = [cases.map(({ value }) => value), this.#whileSearching('search', endMs)];
     // A finding in another lane can bring the end of the search forward.
     const how = { ...planned, isOver: () => planned.isOver() || isOver(budget.searchEndMs) };
+    if (!isMeasurement && !measurements.isComplete) await measurements.awaitLast(() => budget.isSearchOver);
     if (target.batch !== undefined && run > 0) return target.batch.run(scenarios, how);
     options.onCase?.(place);
     return Promise.all(scenarios.map((each) => this.#runOnTarget(each, { ...how, ...(run > 0 && { run }) })));
@@ -45,7 +46,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     const isWaiting = ({ failure }: Finding<Case, F>) =>
       !tried.has(failure) && !this.#deciding.has(findingKey(failure));
     const { budget, measurements } = this.#context;
-    while (!budget.hasBailed && measurements.waiting === 0) {
+    while (!budget.hasBailed && measurements.isComplete) {
       const finding = this.#oracle.withStatus('untried').find(isWaiting);
       if (finding === undefined) return;
       const key = findingKey(finding.failure);

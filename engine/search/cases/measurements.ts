@@ -1,6 +1,8 @@
 /** Follows the cases that measure something, such as those that fill the table of a report. They go before all other work. */
 import type { Goal } from './target.ts';
 
+const POLL_MS = 100;
+
 /** The goals with a `measureRank`, until their first case has run. */
 export class Measurements<Case> {
   readonly #waiting: Goal<Case>[];
@@ -20,6 +22,14 @@ export class Measurements<Case> {
   /** Whether all have run. */
   get isComplete(): boolean {
     return this.waiting + this.#running === 0;
+  }
+
+  /**
+   * Waits while the last ones run. Other work on the same machine would hold them up, and distort their times.
+   * @param isOver ends the wait, since a case that breaks off never ends.
+   */
+  async awaitLast(isOver: () => boolean): Promise<void> {
+    while (this.waiting === 0 && !this.isComplete && !isOver()) await new Promise((go) => setTimeout(go, POLL_MS));
   }
 
   /** Gives the next one, which counts as running until `end` is called. */

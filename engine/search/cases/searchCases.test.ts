@@ -348,6 +348,19 @@ describe('goals that measure something', () => {
     expect(await order(false)).toEqual(['search 50', 'search 2', 'measured', 'confirm 50', 'search 1']);
   });
 
+  test('have the machine to themselves until the last has ended', async () => {
+    const seen: string[] = [];
+    const plain = failingIf(() => false);
+    async function run(numbers: number[], how: RunOptions) {
+      seen.push(`begin ${numbers[1]}`);
+      await new Promise((go) => setTimeout(go, numbers[1] === 50 ? 30 : 1));
+      seen.push(`end ${numbers[1]}`);
+      return plain.run(numbers, how);
+    }
+    await searched({ ...plain, run, goals, lanes: 2 }, { runs: 0 });
+    expect(seen.indexOf('begin 1')).toBeGreaterThan(seen.indexOf('end 50'));
+  });
+
   test('keep their places with bail', async () => {
     expect(await order(true)).toEqual(['search 1', 'search 2', 'search 50', 'confirm 50']);
   });

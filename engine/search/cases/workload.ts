@@ -23,6 +23,7 @@ export interface CaseTrial<Case> {
   readonly run: number;
   readonly source?: string;
   readonly place: CasePlace;
+  readonly isMeasurement?: boolean;
   readonly onChecked?: (checked: Checked<CaseFailure>) => void;
 }
 
@@ -221,7 +222,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     place: CasePlace,
     scenario: Case,
     attempt: number,
-    onRun?: () => void,
+    onMeasured?: () => void,
   ): Trials<Case, Checked<CaseFailure> | undefined> {
     const { name } = place;
     const runs = this.#runs.get(name) ?? [];
@@ -232,10 +233,19 @@ class FixedCases<Case, Run, F extends CaseFailure> {
       );
     const onChecked = (checked: Checked<CaseFailure>): void => {
       runs.push(checked);
-      onRun?.();
+      onMeasured?.();
     };
     if (attempt >= runs.length && !runs.at(-1)?.failures.some(stands))
-      yield [{ cases: [withoutContext(scenario)], run: 0, source: name, place, onChecked }];
+      yield [
+        {
+          cases: [withoutContext(scenario)],
+          run: 0,
+          source: name,
+          place,
+          isMeasurement: onMeasured !== undefined,
+          onChecked,
+        },
+      ];
     return runs[attempt];
   }
 }
