@@ -28,7 +28,7 @@ import { type Blueprint, type Materials, Stack } from './stack.ts';
 import { expectJoined, patiently, runSetup } from './startup.ts';
 
 /** A run mostly waits, so copies of a cluster run side by side: at most so many, with so many services in all. */
-const SIDE_BY_SIDE = { copies: 3, services: 20 };
+const SIDE_BY_SIDE = { copies: 3, services: 30 };
 /** How long one attempt to create the tables may be repeated by the client itself. */
 const PREPARE_MS = 1000;
 
