@@ -4,6 +4,7 @@ import { offeredBy } from '../scenarios/faultSelection.ts';
 import { budgetGoals, machineLossGoals } from './costScenarios.ts';
 import { asSharded } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
+import { crash } from './faults/crash.ts';
 import { faultsFor } from './faults/index.ts';
 import { extra } from './goals/goals.ts';
 import { lostDiskGoals, stayIdle } from './goals/placementScenarios.ts';
@@ -51,7 +52,9 @@ function inOrder(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreG
   const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
   const further = ofFaults.flatMap((own) => own.slice(1));
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
-  const last = [...longOutageGoals(driver, offered), ...gridGoals(offered, driver), ...membershipGoals(driver)];
+  // A store with a placement has its own steps for short crashes, but none for a long one.
+  const outages = longOutageGoals(driver, sharded ? [crash, ...offered] : offered);
+  const last = [...outages, ...gridGoals(offered, driver), ...membershipGoals(driver)];
   if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));

@@ -48,11 +48,12 @@ function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly St
   // A node counts for a dynamic quorum only once it has rejoined, so such a cluster comes to rest between faults.
   if (isDynamic(driver)) return [hit(...first), write, heal, hit(...later), write, heal, hit(...later), write];
   const end = stepsOf(action.endedBy)(...rolesOf(driver));
-  const steps = [hit(...first), write, end, write, hit(...later), end, hit(...later)];
   // The leader's disk must not hide what the followers have lost, so they are read before it returns.
   const canFailOver = driver.fixedLeader === undefined && toleratedOutages(driver) > 0;
   const followersFirst = target === 'all' && action.endedBy === 'start' && canFailOver;
-  return [...steps, ...(followersFirst ? [start(...followersOf(driver))] : []), write];
+  const served = followersFirst ? [start(...followersOf(driver)), write] : [write];
+  const watched = followersFirst ? [write, ...served] : served;
+  return [hit(...first), ...watched, end, write, hit(...later), end, hit(...later), ...served];
 }
 
 function byTarget(faults: readonly Fault[], driver: Replicated): readonly StoreGoal[] {

@@ -164,6 +164,27 @@ describe('richer data', { tags: 'long' }, () => {
   ])('"%s" shows a flaw that needs a timeout or a full buffer', async ([scenario, flaw]) => {
     expect(await found({ ...crash, ...flaw }, [scenario])).not.toEqual([]);
   });
+
+  test.for<[string, Partial<Design>, Partial<Flaw> & Pick<Flaw, 'effect'>]>([
+    [
+      'a node is cut off for long',
+      { layout: 'leaderless', callMs: 200 },
+      { effect: 'loses its newest writes', fault: 'partition', role: 'one node', afterWrites: 1500 },
+    ],
+    [
+      'a node is down for long',
+      { layout: 'sharded' },
+      { effect: 'loses its oldest writes', role: 'one node', afterMs: 15_000 },
+    ],
+    [
+      'power of all nodes, idle',
+      { recoveryMs: 3000 },
+      { effect: 'syncs only on the leader', fault: 'power', role: 'all nodes', load: 'idle' },
+    ],
+  ])('"%s" shows a flaw although the store is slow, or has shards', async ([scenario, changes, flaw]) => {
+    const open = () => openStore({ design: { ...design, ...changes }, flaw: { ...crash, ...flaw } });
+    expect((await check(open, { scenarios: [scenario], bail: true, shrinkExecutions: 0 })).verdict).toBe('violates');
+  });
 });
 
 test('a store whose read takes half of settleMs gets its verdict', { tags: 'long' }, async () => {

@@ -4,6 +4,7 @@
  */
 
 import type { Run } from '../../history/run.ts';
+import type { Answer } from '../driver/store.ts';
 import type { Dataset } from '../state/dataset.ts';
 import type { Wish } from '../workloads/workload.ts';
 import type { Client } from './client.ts';
@@ -23,6 +24,8 @@ const WRITES_PER_READ = 4;
 
 /** The built-in clients allow 40 calls at once. */
 const HURRY = { firstWriters: 6, mostWriters: 24, roundMs: 1000, gain: 1.2 };
+/** A writer in a hurry waits for so many times the latency of its last write, and at least for this share of the usual time. */
+const IMPATIENCE = { latencies: 2.5, share: 1 / 8 };
 
 /** Some clients that run until this is over. */
 interface Shift {
@@ -64,13 +67,9 @@ export class Load {
     this.#begin([...calls, ...(values.isOffered && !values.isForEachId ? [() => this.#sample(RARE_SAMPLE_MS)] : [])]);
   }
 
-  /** Adds writers that never rest to a load that runs. They end with the load, or when the result is called. */
-  addWriters(set: Dataset, writers: number, wish?: Wish): () => void {
-    if (!this.isRunning) return () => {};
-    const shift = this.#begin(Array.from({ length: writers }, () => () => this.#write(set, 0, wish)));
-    return () => {
-      shift.isOver = true;
-    };
+  /** Adds writers that never rest to a load that runs. They end with the load. */
+  addWriters(set: Dataset, writers: number, wish?: Wish): void {
+    if (this.isRunning) this.#begin(Array.from({ length: writers }, () => () => this.#write(set, 0, wish)));
   }
 
   /** Waits up to `ms` for the writes under way. Says whether the load was running. */
@@ -96,11 +95,13 @@ export class Load {
   async hurry(writes: number, ms: number, sets: readonly Dataset[], wish?: Wish): Promise<void> {
     const { data } = this.client;
     const [wanted, endMs] = [data.acknowledged + writes, performance.now() + ms];
-    const ends: (() => void)[] = [];
+    const shifts: Shift[] = [];
     let [added, lastRound] = [0, 0];
     this.#isHurrying = true;
     for (let writers = HURRY.firstWriters; added + writers <= HURRY.mostWriters; writers = added) {
-      ends.push(...sets.map((set) => this.addWriters(set, writers / sets.length, wish)));
+      const writersOf = (set: Dataset) =>
+        Array.from({ length: writers / sets.length }, () => this.#impatientWriter(set, wish));
+      if (this.isRunning) shifts.push(this.#begin(sets.flatMap(writersOf)));
       added += writers;
       const before = data.acknowledged;
       await this.advance(wanted - before, Math.min(HURRY.roundMs, endMs - performance.now()));
@@ -108,7 +109,7 @@ export class Load {
       lastRound = data.acknowledged - before;
     }
     await this.advance(wanted - data.acknowledged, endMs - performance.now());
-    for (const end of ends) end();
+    for (const shift of shifts) shift.isOver = true;
     this.#isHurrying = false;
   }
 
@@ -139,11 +140,34 @@ export class Load {
   }
 
   async #write(set: Dataset, restMs = 0, wish?: Wish): Promise<number> {
+    return Math.max(restMs, this.#restAfter(await this.#send(set, this.#answerMs, wish)));
+  }
+
+  /**
+   * A client that takes the nodes in turn may hang on an absent one at every third write, and would make few in all.
+   * So this writer soon goes on without an answer. It then waits twice as long, since the store may just be busy.
+   */
+  #impatientWriter(set: Dataset, wish?: Wish): () => Promise<number> {
+    const leastMs = IMPATIENCE.share * this.#answerMs;
+    let ms = this.#answerMs / 4;
+    return async () => {
+      const beganMs = performance.now();
+      const answer = await this.#send(set, ms, wish);
+      const nextMs = answer === 'ok' ? IMPATIENCE.latencies * (performance.now() - beganMs) : 2 * ms;
+      ms = Math.min(Math.max(nextMs, leastMs), this.#answerMs);
+      return this.#restAfter(answer);
+    };
+  }
+
+  async #send(set: Dataset, ms: number, wish?: Wish): Promise<Answer | undefined> {
     this.#writing += 1;
-    const answer = await this.client.write(this.#answerMs, set, wish);
+    const answer = await this.client.write(ms, set, wish);
     this.#writing -= 1;
-    const goesOn = answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed;
-    return Math.max(restMs, goesOn ? 0 : this.#restMs);
+    return answer;
+  }
+
+  #restAfter(answer: Answer | undefined): number {
+    return answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed ? 0 : this.#restMs;
   }
 
   /** The reader rests in proportion to its work, so its share of the machine does not grow with the data. */
