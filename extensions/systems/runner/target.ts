@@ -140,6 +140,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     try {
       const isOver = (): boolean => uncaught.first !== undefined || options.isOver?.() === true;
       first = await Instance.open(open, isOver, { out: options.out });
+      uncaught.isFromFile = first.driver.isFromFile === true;
       return new SystemTarget(open, uncaught, first, options);
     } catch (error) {
       const hasFailed = error instanceof DriverError && !(error instanceof InvalidDriver);

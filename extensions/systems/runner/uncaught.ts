@@ -8,12 +8,16 @@ import { redact } from '../../host/processes/secrets.ts';
  */
 export class UncaughtErrors {
   first: TargetError | undefined;
+  /** Whether the driver is the kit's own, made from a file. Its owner cannot change it. */
+  isFromFile = false;
 
   readonly #listener = (error: unknown): void => {
-    const advice = "catch its promises, and listen to the 'error' events of its clients";
+    const [culprit, advice] = this.isFromFile
+      ? ['the kit', 'please report that as a bug']
+      : ['the driver', "catch its promises, and listen to the 'error' events of its clients"];
     this.first ??= new TargetError(
       'unable',
-      `the driver left an error unhandled: ${redact(messageOf(error))}; ${advice}`,
+      `${culprit} left an error unhandled: ${redact(messageOf(error))}; ${advice}`,
     );
   };
 
