@@ -37,6 +37,8 @@ const TRANSACTING = 4;
 
 /** How often a node is asked whether it receives a full copy, which may take less than a second. */
 const COPY_POLL_MS = 10;
+/** How often it is read meanwhile, in case its copy is over already. */
+const COPY_READ_MS = 1000;
 
 /** What a cluster must know of a fault. */
 export interface EndedFault {
@@ -172,10 +174,13 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const request = { method: 'isReceivingCopy', node, kept: (value: boolean) => ({ value }) };
     const ask = async (): Promise<boolean> => (await driver.isReceivingCopy?.(node)) === true;
     const endMs = performance.now() + run.settleMs;
-    for (let polls = 1; performance.now() < endMs && !run.isFailing; polls += 1) {
+    for (let readMs = performance.now(); performance.now() < endMs && !run.isFailing; ) {
       if (await run.attempt(request, ask, liveness.patienceMs)) return;
       // A read of everything is slow, and must not let the copy pass unseen.
-      if (polls % 100 === 0) this.readNodes([node]).catch((error: unknown) => run.stop(error));
+      if (performance.now() > readMs + COPY_READ_MS) {
+        readMs = performance.now();
+        this.readNodes([node]).catch((error: unknown) => run.stop(error));
+      }
       if (newest === undefined || ids.copy(node).shows(newest) || this.nodes.outages.exited.has(node)) return;
       await run.sleep(COPY_POLL_MS);
     }
