@@ -177,14 +177,22 @@ describe('richer data', { tags: 'long' }, () => {
       { effect: 'loses its oldest writes', role: 'one node', afterMs: 15_000 },
     ],
     [
+      'the leader is cut off for long',
+      { hasLocalRead: false },
+      { effect: 'acknowledges ahead of its replicas', fault: 'partition', role: 'the leader', afterMs: 15_000 },
+    ],
+    [
       'power of all nodes, idle',
       { recoveryMs: 3000 },
       { effect: 'syncs only on the leader', fault: 'power', role: 'all nodes', load: 'idle' },
     ],
-  ])('"%s" shows a flaw although the store is slow, or has shards', async ([scenario, changes, flaw]) => {
-    const open = () => openStore({ design: { ...design, ...changes }, flaw: { ...crash, ...flaw } });
-    expect((await check(open, { scenarios: [scenario], bail: true, shrinkExecutions: 0 })).verdict).toBe('violates');
-  });
+  ])(
+    '"%s" shows a flaw although the store is slow, has shards or shows no copies',
+    async ([scenario, changes, flaw]) => {
+      const open = () => openStore({ design: { ...design, ...changes }, flaw: { ...crash, ...flaw } });
+      expect((await check(open, { scenarios: [scenario], bail: true, shrinkExecutions: 0 })).verdict).toBe('violates');
+    },
+  );
 });
 
 test('a store whose read takes half of settleMs gets its verdict', { tags: 'long' }, async () => {

@@ -64,11 +64,13 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const needsSecond = name !== 'crash' && replicated !== undefined && replicated.fixedLeader === undefined;
   const again = needsSecond && second !== undefined ? [heal, hit(second), ...fewerWrites] : [];
   const one = [oldKeys, hit(first), { do: 'outlast' } as const, write, ...again];
+  // A leader that is cut off may go on alone after a while. What it has then acknowledged is missing once it has crashed.
+  const leader = [hit('leader'), ...fewerWrites, ...(name === 'partition' ? [stop('leader'), write] : [])];
   const most = mostOf(driver);
   const areTooMany = reach === 'all' && most.length > (replicated ? toleratedOutages(driver) : 1);
   return [
     ...(canServe ? [goal(isLeaderless(driver) ? 'a node is' : 'a follower is', ...one)] : []),
-    ...(canServe && replicated?.leader ? [goal('the leader is', hit('leader'), ...fewerWrites)] : []),
+    ...(canServe && replicated?.leader ? [goal('the leader is', ...leader)] : []),
     ...(areTooMany ? [goal('too many nodes are', hit(...most), ...fewerWrites)] : []),
   ];
 }
