@@ -109,11 +109,15 @@ export async function runSetup(stack: Stack, client: Client, commands: readonly 
   const isAnswer = (error: unknown) => error instanceof NoRole || classified(error) instanceof Lasting;
   const answers = (node: string) =>
     client.leads(node).catch((error: unknown) => isAnswer(error) || Promise.reject(error));
+  // A command may need another node, which can be slower to start than its own.
+  async function fail(error: unknown): Promise<never> {
+    const asked = await Promise.allSettled(nodeEndpoints.flatMap(({ name }) => (stack.has(name) ? answers(name) : [])));
+    throw asked.every(({ status }) => status === 'fulfilled') ? new Lasting(messageOf(error)) : error;
+  }
   for (const command of commands) {
     const { service } = command;
     if (nodeEndpoints.some(({ name }) => name === service))
       await patiently(stack, `${service} does not answer`, () => answers(service));
-    const fail = (error: unknown) => Promise.reject(new Lasting(messageOf(error)));
     await patiently(stack, 'setup fails', () => stack.run(command).catch(fail));
   }
 }
