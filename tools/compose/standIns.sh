@@ -96,11 +96,14 @@ if [ ! -d /var/lib/mysql/mysql ]; then
   password=${MARIADB_ROOT_PASSWORD-${MYSQL_ROOT_PASSWORD-}}
   cat >/tmp/init.sql <<SQL
 SET sql_log_bin = 0;
-CREATE DATABASE IF NOT EXISTS ${MARIADB_DATABASE:-${MYSQL_DATABASE:-mysql}};
 ALTER USER root@localhost IDENTIFIED BY '$password';
 CREATE USER root@'%' IDENTIFIED BY '$password';
 GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
+SET sql_log_bin = 1;
 SQL
+  # As in the published image, this goes into the binary log, and so waits for a semi-synchronous replica.
+  database=${MARIADB_DATABASE-${MYSQL_DATABASE-}}
+  [ -z "$database" ] || echo "CREATE DATABASE IF NOT EXISTS $database;" >>/tmp/init.sql
   set -- "$@" --init-file=/tmp/init.sql
 fi
 exec setpriv --reuid=999 --regid=999 --clear-groups "$@"

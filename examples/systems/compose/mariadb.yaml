@@ -7,8 +7,8 @@ x-db: &db
   image: mariadb:10.11
   volumes: [/var/lib/mysql]
   environment:
+    # With MARIADB_DATABASE, the primary's first start would wait for a replica to confirm that database.
     MARIADB_ROOT_PASSWORD: example-password
-    MARIADB_DATABASE: shop
 
 services:
   primary:
@@ -37,7 +37,7 @@ x-tabletproof:
     - service: replica1
       run: &follow |
         export MYSQL_PWD="$$MARIADB_ROOT_PASSWORD"
-        mariadb-dump --host primary --single-transaction --master-data --gtid --databases shop >/tmp/seed.sql
+        mariadb-dump --host primary --single-transaction --master-data --gtid --all-databases --ignore-database=mysql >/tmp/seed.sql
         mariadb </tmp/seed.sql
         mariadb --execute "
           CHANGE MASTER TO MASTER_HOST='primary', MASTER_USER='root', MASTER_PASSWORD='$$MYSQL_PWD',
