@@ -7,6 +7,8 @@ import { administer, administerSync, isRoot, obstacleTo } from '../network/names
 
 const USUAL_BYTES = 4 * 2 ** 30;
 const BLOCK = 4096;
+/** What `fallocate` leaves is taken by so many single blocks in each round. */
+const FILLING = { rounds: 100, blocks: 100 };
 const canary = { synced: 'old', unsynced: 'new' };
 
 // The scripts get the disk's own folder, the node's, and the size. The node sees only `data`, and so no file of the kit.
@@ -72,15 +74,12 @@ export class Disk {
 
   /** Takes all room, and says whether a write then failed for that reason. */
   async fill(): Promise<boolean> {
-    await this.#run('fallocate -l "$3" "$1/root/filler" || sync "$1/root/filler"');
-    try {
-      for (let blocks = 0; blocks < 10_000; blocks += 1)
-        await appendFile(join(this.#home, 'root/filler'), Buffer.alloc(BLOCK));
-      return false;
-    } catch (error) {
-      if (codeOf(error) !== 'ENOSPC') throw error;
-      return true;
+    // A server that ends at the first error may give its files back, so each round takes the free space anew.
+    for (let round = 0; round < FILLING.rounds; round += 1) {
+      await this.#run('fallocate -l "$3" "$1/root/filler" || sync "$1/root/filler"');
+      if (await this.#runsOutOfSpace()) return true;
     }
+    return false;
   }
 
   /** Synced, or the next power loss would bring the filler back. */
@@ -97,6 +96,17 @@ export class Disk {
   /** After a failed power cut, some of the mounts are gone already. */
   async close(): Promise<void> {
     await this.#run('umount --lazy "$2" "$1" || :');
+  }
+
+  async #runsOutOfSpace(): Promise<boolean> {
+    try {
+      for (let blocks = 0; blocks < FILLING.blocks; blocks += 1)
+        await appendFile(join(this.#home, 'root/filler'), Buffer.alloc(BLOCK));
+      return false;
+    } catch (error) {
+      if (codeOf(error) !== 'ENOSPC') throw error;
+      return true;
+    }
   }
 
   #run(script: string): Promise<string> {

@@ -41,9 +41,12 @@ const CUT_POWER = `: >/disks/$1/.tabletproof-unsynced
   [ ! -e /sys/fs/ext4/\${2#/dev/} ] || { echo 'something else still has the disk mounted'; exit 1; }
   mount -t ext4 -o ${OPTIONS} $2 /disks/$1
   rm /disks/$1/.tabletproof-unsynced 2>/dev/null || echo gone`;
+/** A server that ends at the first error may give its files back, so each round takes the free space anew. */
 const FILL = `filler=/disks/$1/.tabletproof-filler
-  fallocate -l $2G $filler 2>/dev/null || sync $filler
-  dd if=/dev/zero of=$filler bs=4k count=10000 oflag=append conv=notrunc 2>&1 || :`;
+  for round in 1 2 3; do
+    fallocate -l $2G $filler 2>/dev/null || sync $filler
+    dd if=/dev/zero of=$filler bs=4k count=10000 oflag=append conv=notrunc 2>&1 || break
+  done`;
 /** Only the folder is synced, or the next power loss would bring the filler back. */
 const FREE = 'rm -f /disks/$1/.tabletproof-filler; sync /disks/$1';
 const EXPECT_MEMORY = `[ $(findmnt --bytes --noheadings --output AVAIL /images) != 0 ] ||
