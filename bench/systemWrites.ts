@@ -15,6 +15,7 @@ import { propertiesOf } from '../extensions/systems/scenarios/kind.ts';
 import type { Store } from '../extensions/systems/stores/driver/store.ts';
 import type { StoreStep } from '../extensions/systems/stores/goals/step.ts';
 import { workloads } from '../extensions/systems/stores/workloads/index.ts';
+import { isObject } from '../model/util/json.ts';
 
 const MEASURED_MS = 5000;
 const isOver = (): boolean => false;
@@ -70,11 +71,17 @@ async function kitRate(system: Instance): Promise<number> {
   return (1000 * acknowledged) / MEASURED_MS;
 }
 
-/** Acknowledged writes a second, each measured on a fresh system. A first round warms the code up, and is left out. */
+/** With large values, the rate would be that of the store's disk. */
+function withSmallValues(driver: unknown): unknown {
+  if (isObject(driver)) Reflect.deleteProperty(driver, 'largestValueBytes');
+  return driver;
+}
+
+/** Acknowledged writes of small values a second, each measured on a fresh system. A first round warms the code up, and is left out. */
 export async function writeRates(driver: string, repeats: number) {
   const open = withNemesis((await loadDriver(driver)).open, 'none');
   const measured = async (rateOf: (system: Instance) => Promise<number>): Promise<number> => {
-    const system = await Instance.open(open, isOver);
+    const system = await Instance.open(async () => withSmallValues(await open()), isOver);
     return Math.round(await rateOf(system).finally(() => system.close()));
   };
   const rounds: { readonly bare: number; readonly kit: number }[] = [];
