@@ -5,7 +5,9 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
@@ -14,7 +16,7 @@ import { persistently } from './engine/attempts.ts';
 import { accepting } from './engine/connection.ts';
 import type { Engine, Lease } from './engine/engine.ts';
 import type { Cluster } from './file/cluster.ts';
-import { type Service, without } from './file/project.ts';
+import { type Service, type Settings, without } from './file/project.ts';
 import { withoutPasswords } from './file/secrets.ts';
 
 /** Tells the user of a step that may take long. */
@@ -62,17 +64,30 @@ export async function toolImage(engine: Engine): Promise<string> {
   return image;
 }
 
+/** An engine without BuildKit knows no `dockerfile_inline`, so that text is put into a file for the time of the work. */
+async function withDockerfile(settings: Settings, work: (settings: Settings) => Promise<void>): Promise<void> {
+  const { dockerfile_inline: text, ...others } = settings;
+  if (typeof text !== 'string') return work(settings);
+  const folder = await mkdtemp(join(tmpdir(), 'tabletproof-'));
+  try {
+    await writeFile(join(folder, 'Dockerfile'), text);
+    await work({ ...others, dockerfile: join(folder, 'Dockerfile') });
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
 /** The user's tags and caches are left alone: the image gets a name of the kit's, and goes when the kit ends. */
 async function build(engine: Engine, { files, project }: Cluster, lease: Lease, name: string, service: Service) {
   const image = `${lease.name}-${name}`.toLowerCase();
   const settings = { ...without(service.build ?? {}, ['tags', 'cache_to']), labels: lease.labels };
-  const file = {
-    services: { built: { image, build: settings, platform: service.platform } },
-    secrets: project.secrets ?? {},
-  };
-  await engine
-    .compose({ name: lease.name, file, folder: files.folder }, 'build')
-    .catch(failing(`the image of ${name} cannot be built`));
+  await withDockerfile(settings, (complete) => {
+    const file = {
+      services: { built: { image, build: complete, platform: service.platform } },
+      secrets: project.secrets ?? {},
+    };
+    return engine.compose({ name: lease.name, file, folder: files.folder }, 'build');
+  }).catch(failing(`the image of ${name} cannot be built`));
   return image;
 }
 

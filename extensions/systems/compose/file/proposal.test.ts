@@ -190,3 +190,11 @@ test.each<[Record<string, Service>, RegExp | undefined]>([
     expect(Object.keys(clusterOf(services, merged).block.procedures ?? {})).toEqual(['switch-over']);
   },
 );
+
+test("the switchover of etcd gets a service with a shell, unless the members' image may have one", () => {
+  const proposedFor = (image: string) => parse(proposalFor(projectOf({ a: { image }, b: { image } })).switchover ?? '');
+  const { services, 'x-tabletproof': block } = proposedFor('quay.io/coreos/etcd:v3.6.4');
+  const [{ service }] = block.procedures['switch-over'].steps;
+  expect(services[service].build.dockerfile_inline).toContain('COPY --from=quay.io/coreos/etcd:v3.6.4 ');
+  expect(proposedFor('bitnami/etcd').services).toBeUndefined();
+});

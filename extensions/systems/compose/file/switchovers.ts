@@ -10,6 +10,10 @@ import type { View } from './view.ts';
 /** The name of the proposed procedure. */
 export const SWITCH_OVER = 'switch-over';
 
+const OPERATOR = `${SWITCH_OVER}-operator`;
+/** The images of etcd's makers, since 3.5.7. */
+const ETCD_WITHOUT_SHELL = /^(quay\.io\/coreos|gcr\.io\/etcd-development|registry\.k8s\.io)\/etcd[\w.:@-]*$/;
+
 /** The services of a cluster, as the proposal has found them. */
 export interface Recognised {
   readonly protocol: Protocol;
@@ -23,6 +27,8 @@ interface Draft {
   /** What the user should check. */
   readonly remark: string;
   readonly steps: readonly WrittenStep[];
+  /** Those that the steps need beside the user's. */
+  readonly services?: Readonly<Record<string, object>>;
 }
 
 const portOption = (port: string | undefined, option: string): string =>
@@ -72,19 +78,31 @@ function ofMongodb({ protocol, nodes }: Recognised): Draft | undefined {
   return { remark: 'The primary steps down once a secondary has caught up.', steps: [{ service: first.name, run }] };
 }
 
-function ofEtcd({ nodes: [first] }: Recognised): Draft | undefined {
+function ofEtcd({ protocol, nodes: [first] }: Recognised, project: Project): Draft | undefined {
+  if (first === undefined) return undefined;
   const run = [
     'members=$$(etcdctl endpoint status --cluster)',
     `leader=$$(echo "$$members" | grep ', true, false,' | cut -d, -f1)`,
     `other=$$(echo "$$members" | grep -m1 ', false, false,' | cut -d, -f2)`,
-    'etcdctl --endpoints $$leader move-leader $$other',
+    'ETCDCTL_ENDPOINTS=$$leader etcdctl move-leader $$other',
   ].join('\n');
-  const remark =
-    'The images of etcd 3.5.7 and later have no shell. With one of those, name a service that has sh and etcdctl.';
-  return first && { remark, steps: [{ service: first.name, run }] };
+  const remark = 'The leader hands over to another member.';
+  const { image = '', networks = {} } = project.services[first.name] ?? {};
+  if (!ETCD_WITHOUT_SHELL.test(image)) return { remark, steps: [{ service: first.name, run }] };
+  const operator = {
+    build: { dockerfile_inline: `FROM debian:bookworm-slim\nCOPY --from=${image} /usr/local/bin/etcdctl /usr/bin/\n` },
+    command: 'sleep infinity',
+    environment: { ETCDCTL_ENDPOINTS: `${first.name}:${protocol.port}` },
+    networks: Object.keys(networks),
+  };
+  return {
+    remark: `${remark} The image of etcd has no shell, so a further service runs the commands.`,
+    steps: [{ service: OPERATOR, run }],
+    services: { [OPERATOR]: operator },
+  };
 }
 
-const drafts: Readonly<Record<string, (cluster: Recognised) => Draft | undefined>> = {
+const drafts: Readonly<Record<string, (cluster: Recognised, project: Project) => Draft | undefined>> = {
   redis: ofRedis,
   postgres: ofPatroni,
   mongodb: ofMongodb,
@@ -94,9 +112,13 @@ const drafts: Readonly<Record<string, (cluster: Recognised) => Draft | undefined
 /** A compose file with the procedure; undefined if the system has no command for a switchover. */
 export function switchoverFor(project: Project, cluster: Recognised): string | undefined {
   const containers = cluster.nodes.flatMap(({ name }) => containersOf(project, name));
-  const draft = containers.length > 1 ? drafts[cluster.protocol.name]?.(cluster) : undefined;
+  const draft = containers.length > 1 ? drafts[cluster.protocol.name]?.(cluster, project) : undefined;
   if (draft === undefined) return undefined;
-  const steps = draft.steps.map((step) => ({ ...step, service: containersOf(project, step.service ?? '')[0] }));
-  const block = { 'x-tabletproof': { procedures: { [SWITCH_OVER]: { steps } } } };
+  const { services } = draft;
+  const steps = draft.steps.map((step) => ({
+    ...step,
+    service: containersOf(project, step.service ?? '')[0],
+  }));
+  const block = { ...(services && { services }), 'x-tabletproof': { procedures: { [SWITCH_OVER]: { steps } } } };
   return `# A guess at your switchover. Put the commands of your own runbook here.\n# ${draft.remark}\n${stringify(block, { lineWidth: 0 })}`;
 }
