@@ -81,10 +81,10 @@ function ofMongodb({ protocol, nodes }: Recognised): Draft | undefined {
 function ofEtcd({ protocol, nodes: [first] }: Recognised, project: Project): Draft | undefined {
   if (first === undefined) return undefined;
   const run = [
-    'members=$$(etcdctl endpoint status --cluster)',
+    `members=$$(etcdctl --endpoints ${first.name}:${protocol.port} endpoint status --cluster)`,
     `leader=$$(echo "$$members" | grep ', true, false,' | cut -d, -f1)`,
     `other=$$(echo "$$members" | grep -m1 ', false, false,' | cut -d, -f2)`,
-    'ETCDCTL_ENDPOINTS=$$leader etcdctl move-leader $$other',
+    'etcdctl --endpoints $$leader move-leader $$other',
   ].join('\n');
   const remark = 'The leader hands over to another member.';
   const { image = '', networks = {} } = project.services[first.name] ?? {};
@@ -92,7 +92,6 @@ function ofEtcd({ protocol, nodes: [first] }: Recognised, project: Project): Dra
   const operator = {
     build: { dockerfile_inline: `FROM debian:bookworm-slim\nCOPY --from=${image} /usr/local/bin/etcdctl /usr/bin/\n` },
     command: 'sleep infinity',
-    environment: { ETCDCTL_ENDPOINTS: `${first.name}:${protocol.port}` },
     networks: Object.keys(networks),
   };
   return {
