@@ -100,7 +100,13 @@ test('copies may outlast the deadline while they make progress', { tags: 'long' 
 });
 
 test('without a failed write, the certificate says that it has seen none', { tags: 'long' }, async () => {
-  const result = await check(changed({ readNode: undefined }), { properties: ['DU-1', 'WQ-6'] });
+  const open = () => {
+    const cluster = new MemoryShards();
+    const { write } = cluster;
+    const neverFailing = async (id: string) => ((await write(id)) === 'ok' ? 'ok' : 'unknown');
+    return Object.assign(cluster, { readNode: undefined, write: neverFailing });
+  };
+  const result = await check(open, { properties: ['DU-1', 'WQ-6'] });
   expect(result.verdict).toBe('conforms');
   expect(result.unproven).toMatchObject([{ missing: ['a write was answered as failed'] }]);
 });

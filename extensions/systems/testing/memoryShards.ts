@@ -95,7 +95,7 @@ export class MemoryShards implements Sharded {
   #isThrottled = false;
   #electedAtMs = 0;
   #ticker = setTimeout(() => this.#tick(), TICK_MS);
-  #givingUp: NodeJS.Timeout | undefined;
+  readonly #givingUp = new Map<string, NodeJS.Timeout>();
 
   constructor(...traits: readonly (ShardFlaw | ShardFreedom)[]) {
     this.#traits = traits;
@@ -203,11 +203,15 @@ export class MemoryShards implements Sharded {
     this.#remove(broken.filter(({ copy }) => copy.full).map(({ target }) => target));
     if (this.#has('leaks slots')) this.#leaked.push(...broken);
     if (this.#has('leaks the slots of moves')) this.#leaked.push(...broken.filter(({ isMove }) => isMove));
-    if (this.#has('gives up by itself')) this.#givingUp = setTimeout(() => this.#remove(this.#on(node)), 3000);
+    if (!this.#has('gives up by itself')) return;
+    // The last replicas of a shard are kept, or two nodes that are down together would lose it.
+    const giveUp = () => this.#remove(this.#on(node).filter(({ shard }) => this.#complete(shard).length > 0));
+    clearTimeout(this.#givingUp.get(node));
+    this.#givingUp.set(node, setTimeout(giveUp, 3000));
   }
 
   async start(node: string) {
-    clearTimeout(this.#givingUp);
+    clearTimeout(this.#givingUp.get(node));
     this.#stopped.delete(node);
     if (this.#has('slow start')) setTimeout(() => this.#join(node), 1000);
     else this.#join(node);
