@@ -11,7 +11,7 @@ import type { View } from './view.ts';
 export const SWITCH_OVER = 'switch-over';
 
 const OPERATOR = `${SWITCH_OVER}-operator`;
-/** The images of etcd's makers, since 3.5.7. */
+/** The images of etcd's makers. They have had no shell since 3.5.7, and a tag may not tell the release. */
 const ETCD_WITHOUT_SHELL = /^(quay\.io\/coreos|gcr\.io\/etcd-development|registry\.k8s\.io)\/etcd[\w.:@-]*$/;
 
 /** The services of a cluster, as the proposal has found them. */
