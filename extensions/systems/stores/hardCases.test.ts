@@ -168,7 +168,7 @@ describe('richer data', { tags: 'long' }, () => {
   test.for<[string, Partial<Design>, Partial<Flaw> & Pick<Flaw, 'effect'>]>([
     [
       'a node is cut off for long',
-      { layout: 'leaderless', callMs: 200 },
+      { layout: 'leaderless', callMs: 200, withoutQuorum: 'hangs' },
       { effect: 'loses its newest writes', fault: 'partition', role: 'one node', afterWrites: 1500 },
     ],
     [
