@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { makeFolders } from '../folders.ts';
 import { type CephStore, cephConfig, cephKeyring } from './cephConfig.ts';
 import { type Daemon, startDaemon, stopDaemons } from './cephDaemons.ts';
 import { reservedPort } from './ports.ts';
@@ -73,7 +74,7 @@ export async function startCeph(options: CephOptions): Promise<RunningCeph> {
   const [s3Port, monitorPort] = [options.s3Port || freeA, options.monitorPort || freeB];
   const store = options.store ?? 'memstore';
   const clusterId = randomUUID();
-  for (const name of ['mon', 'osd', 'gateway']) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ['mon', 'osd', 'gateway']) makeFolders(join(folder, name));
   writeFileSync(join(folder, 'ceph.conf'), cephConfig({ folder, clusterId, store, monitorPort, s3Port }));
   writeFileSync(join(folder, 'keyring'), cephKeyring(), { mode: 0o600 });
   const daemons: Daemon[] = [];

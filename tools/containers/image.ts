@@ -1,9 +1,10 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { makeFolders } from '../../adapters/folders.ts';
 import { openRuntime } from '../../extensions/host/containers/runtime.ts';
 import lock from '../../package-lock.json' with { type: 'json' };
 
@@ -41,7 +42,7 @@ function copyNode(folder: string): void {
   const libraries = librariesOf(process.execPath);
   for (const path of [...libraries, ...resolversBeside(libraries)]) copyFile(path, join(folder, path));
   copyFile(process.execPath, join(folder, 'usr/bin/node'));
-  for (const name of ['etc', 'tmp']) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ['etc', 'tmp']) makeFolders(join(folder, name));
   writeFileSync(join(folder, 'etc/passwd'), 'root:x:0:0:root:/:/usr/bin/node\n');
   writeFileSync(join(folder, 'etc/nsswitch.conf'), 'hosts: files dns\n');
 }
@@ -50,7 +51,7 @@ function copyNode(folder: string): void {
 function copyShell(folder: string): void {
   for (const program of ['bash', 'cp', 'mkdir', 'rm', 'sed', 'touch'].map((name) => `/bin/${name}`))
     for (const path of [program, ...librariesOf(program)]) copyFile(path, join(folder, path));
-  mkdirSync(join(folder, 'opt/starrocks'), { recursive: true });
+  makeFolders(join(folder, 'opt/starrocks'));
 }
 
 /** With the matches and targets that it loads when a rule names them. */
@@ -91,7 +92,7 @@ function installedPackages(): readonly string[] {
 }
 
 function copyFile(from: string, to: string): void {
-  mkdirSync(dirname(to), { recursive: true });
+  makeFolders(dirname(to));
   cpSync(realpathSync(from), to);
 }
 

@@ -1,5 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '../../adapters/folders.ts';
 import type { ClusterDefinition, ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
 import { starrocksFrom } from '../../extensions/cluster/containers/starrocks.ts';
 import { referenceImage } from './image.ts';
@@ -26,7 +27,7 @@ const passingOn = [
 /** Writes a build into the folder, and gives the cluster of `containers:FOLDER` on the image of the reference. */
 export function referenceBuild(output: string): ClusterDefinition {
   for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(output, path)), { recursive: true });
+    makeFolders(dirname(join(output, path)));
     writeFileSync(join(output, path), text, { mode: 0o755 });
   }
   const { frontend, backends, clones: _, ...rest } = starrocksFrom(output);

@@ -1,7 +1,8 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { makeFolders } from '../../adapters/folders.ts';
 import type { ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
 import type { ClusterNetwork } from '../../extensions/cluster/containers/network.ts';
 import type { Engine, EngineContainer } from '../../extensions/host/containers/engine.ts';
@@ -45,7 +46,7 @@ function install({ folder, controlPort }: StandIn): void {
     cn: `[ -z "$(ls ${folder}/cn/storage)" ]`,
   };
   for (const [kind, script] of Object.entries(scripts)) {
-    for (const part of ['bin', 'conf', 'storage']) mkdirSync(join(folder, kind, part), { recursive: true });
+    for (const part of ['bin', 'conf', 'storage']) makeFolders(join(folder, kind, part));
     writeFileSync(join(folder, kind, 'conf', `${kind}.conf`), '');
     writeFileSync(join(folder, kind, 'storage', 'cache'), '');
     writeFileSync(join(folder, kind, 'bin', `start_${kind}.sh`), `#!/bin/sh\n${script}\n`, { mode: 0o755 });

@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
+import { makeFolders } from '../../adapters/folders.ts';
 import type * as mutated from './mutated.ts';
 import { root, type Site } from './sites.ts';
 
@@ -14,7 +15,7 @@ const folder = join(root, 'tools', 'mechanical');
 export async function instrumentedAt(sites: readonly Site[]): Promise<Instrumented> {
   // There the copy finds the packages.
   const cache = join(root, 'node_modules', '.cache');
-  mkdirSync(cache, { recursive: true });
+  makeFolders(cache);
   const dir = mkdtempSync(join(cache, 'mutated-'));
   const transform = (source: string, id: string): string | undefined => {
     const own = [...sites.entries()].filter(([, { file }]) => join(root, 'model', file) === id);

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import mysql from 'mysql2/promise';
+import { makeFolders } from '../../adapters/folders.ts';
 import { createS3Store } from '../../adapters/objects/s3/store.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
 import { type ServedFolder, sharedData, type Told, tablets } from './served.ts';
@@ -47,7 +48,7 @@ async function writeRun(name: string, served: readonly string[], drawn: readonly
   const env = server.s3 === null ? bucketKeys : { ...bucketKeys, TABLETPROOF_S3_ENDPOINT: server.s3.endpoint };
   tabletproof(['certify', '--target', server.url, '--allow-destructive', '--out', out, ...drawn], env);
   await server.end();
-  mkdirSync(join(folder, name), { recursive: true });
+  makeFolders(join(folder, name));
   for (const file of ['report.json', 'recording.jsonl.gz']) copyFileSync(join(out, file), join(folder, name, file));
   const source = `recording:${join(folder, name, 'recording.jsonl.gz')}`;
   const draft = join(folder, name, 'deviations.yaml');
@@ -68,7 +69,7 @@ async function writeServed({ name, args, told, toldAfterLoss, questions }: Serve
   }
   await first.end();
   const journal = 'shared-data.journal';
-  mkdirSync(join(folder, name), { recursive: true });
+  makeFolders(join(folder, name));
   copyFileSync(join(place, journal), join(folder, name, journal));
   const second = await startProgram(program, all);
   const client = await openClient(second);

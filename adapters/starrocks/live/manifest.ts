@@ -1,8 +1,9 @@
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SchemaOf } from '../../../model/util/schema.ts';
 import { TargetError } from '../../adapter.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
+import { makeFolders } from '../../folders.ts';
 import { isRunning } from '../../processes.ts';
 
 /** What a run has changed on a target and has to put back, kept on disk so that a kill does not lose it. */
@@ -65,7 +66,7 @@ function textIn(path: string): string | undefined {
 
 /** A reader finds the old file or the new one, and so does whoever comes after a power failure. */
 function replace(folder: string, path: string, text: string): void {
-  mkdirSync(folder, { recursive: true });
+  makeFolders(folder);
   const written = `${path}.${process.pid}`;
   synced(written, 'w', (file) => writeSync(file, text));
   renameSync(written, path);

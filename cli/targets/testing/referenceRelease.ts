@@ -1,5 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '../../../adapters/folders.ts';
 import { builtProgram } from '../../testing/builtProgram.ts';
 
 const starting = (command: string): string =>
@@ -23,7 +24,7 @@ export function writeReferenceRelease(folder: string, changed: Readonly<Record<s
     ...changed,
   };
   for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    makeFolders(dirname(join(folder, path)));
     writeFileSync(join(folder, path), text);
   }
 }

@@ -5,12 +5,13 @@
 
 import type { ChildProcess, ChildProcessByStdio, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, closeSync, existsSync, lchownSync, mkdirSync, mkdtempSync, openSync, readdirSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, lchownSync, mkdtempSync, openSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { makeFolders } from '../../../adapters/folders.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard, locate } from './guard.ts';
 import type { Launching, Nemesis } from './host.ts';
@@ -85,7 +86,7 @@ export class Processes implements Resource {
   folder(node: string): string {
     if (this.#closed !== undefined) throw new Error('the processes have been closed');
     const folder = this.#pathOf(node);
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    makeFolders(folder, 0o700);
     this.#host?.addFolder(this, node, folder);
     return folder;
   }

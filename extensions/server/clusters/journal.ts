@@ -1,15 +1,7 @@
-import {
-  closeSync,
-  existsSync,
-  fdatasyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, existsSync, fdatasyncSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { validatorOf } from '../../../adapters/documents/schemaCompiler.ts';
+import { makeFolders } from '../../../adapters/folders.ts';
 import { isObject, jsonIn } from '../../../model/util/json.ts';
 import {
   between,
@@ -101,7 +93,7 @@ const validateEntry = validatorOf<JournalEntry>(entryForm, 'entry');
  * @throws JournalError for a file that is no journal, is damaged before its end, or has another origin
  */
 export function openJournal(directory: string, origin: string): Journal {
-  mkdirSync(directory, { recursive: true });
+  makeFolders(directory);
   const path = join(directory, fileName);
   const head = { tabletproof: format, origin };
   const found = existsSync(path) ? parse(path, readFileSync(path, 'utf8'), origin) : undefined;

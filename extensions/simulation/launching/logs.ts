@@ -1,5 +1,6 @@
-import { closeSync, constants, fstatSync, mkdirSync, openSync, readSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { makeFolders } from '../../../adapters/folders.ts';
 import { logsOf } from '../../../reports/logs.ts';
 
 /** So much of the end of a log is searched: a few minutes of a busy frontend. */
@@ -24,7 +25,7 @@ export class Logs {
    */
   constructor(folder: string, isKept: boolean, nth = 1) {
     const [frontend, backends] = logsOf(nth);
-    mkdirSync(folder, { recursive: true });
+    makeFolders(folder);
     this.files = [resolve(join(folder, frontend)), resolve(join(folder, backends))];
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC | constants.O_NOFOLLOW;
     this.#open = [openSync(this.files[0], flags), openSync(this.files[1], flags)];

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { makeFolders } from '../../../adapters/folders.ts';
 
 const sourceFolder = fileURLToPath(new URL('../agent', import.meta.url));
 const JAR = 'agent.jar';
@@ -108,7 +109,7 @@ function runTool(javaHome: string, name: string, words: readonly string[]): void
 function keep(jar: string, cached: string): void {
   const partial = `${cached}.${randomUUID()}`;
   try {
-    mkdirSync(dirname(cached), { recursive: true, mode: 0o700 });
+    makeFolders(dirname(cached), 0o700);
     copyFileSync(jar, partial);
     renameSync(partial, cached);
   } catch {

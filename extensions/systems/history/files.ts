@@ -1,6 +1,7 @@
 /** Stores the histories of a run in its report, as JSON lines, while it goes on. */
-import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeFolders } from '../../../adapters/folders.ts';
 import type { Shard } from '../../../engine/search/index.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { HISTORY_FOLDER } from '../../../reports/cases/histories.ts';
@@ -72,7 +73,7 @@ export class HistoryFiles {
 
   #flush(name: string, file: Stored): void {
     this.#attempt((out) => {
-      mkdirSync(join(out, HISTORY_FOLDER), { recursive: true });
+      makeFolders(join(out, HISTORY_FOLDER));
       appendFileSync(join(out, name), file.buffer);
     });
     [file.bytes, file.buffer] = [file.bytes + file.buffer.length, ''];

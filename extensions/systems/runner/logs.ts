@@ -3,8 +3,9 @@
  * error messages quote them when a system does not start.
  */
 
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeFolders } from '../../../adapters/folders.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { START_LOG } from '../../../reports/logs.ts';
 import { clip } from '../../../reports/text.ts';
@@ -83,10 +84,12 @@ export async function saveStartLogs(scope: Scope, out: string | undefined): Prom
   if (out === undefined || logs.length === 0) return [];
   const path = join(out, START_LOG);
   const text = logs.map(({ name, text }) => `==> ${name} <==\n${text}\n`).join('\n');
-  const saving = mkdir(out, { recursive: true }).then(() => writeFile(path, inert(text)));
-  // What is wrong with the folder is said when the report is written.
-  return saving.then(
-    () => [`the logs are in ${path}`],
-    () => [],
-  );
+  try {
+    makeFolders(out);
+    await writeFile(path, inert(text));
+    return [`the logs are in ${path}`];
+  } catch {
+    // What is wrong with the folder is said when the report is written.
+    return [];
+  }
 }

@@ -1,5 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
 import { unknownName } from '../../../../cli/names.ts';
 import { plainCluster } from '../../../../model/plainCluster.ts';
 import { launchOf } from '../../local/cluster.ts';
@@ -22,7 +23,7 @@ export function openBackends(target: string, logFolder?: string, hasDiskFaults =
   const launch = launchOf(plan);
   if (logFolder === undefined) return new RealBackends(launch, undefined, hasDiskFaults);
   const log = resolve(logFolder, 'backends.log');
-  mkdirSync(logFolder, { recursive: true });
+  makeFolders(logFolder);
   writeFileSync(log, '');
   return new RealBackends(launchOf({ ...plan, logFiles: [log, log] }), log, hasDiskFaults);
 }

@@ -1,13 +1,14 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { makeFolders } from '../../../../adapters/folders.ts';
 
 const sweepWait = { pollMs: 20, mostMs: 60_000 };
 
 /** Waits until a backend begins a sweep, whose first work is to delete expired snapshots (storage/storage_engine.cpp). */
 export async function awaitSweep(disk: string): Promise<void> {
   const expired = join(disk, 'snapshot', '20000101000000.0');
-  mkdirSync(expired, { recursive: true });
+  makeFolders(expired);
   for (let waitedMs = 0; existsSync(expired); waitedMs += sweepWait.pollMs) {
     if (waitedMs > sweepWait.mostMs) throw new Error('a backend does not sweep');
     await sleep(sweepWait.pollMs);

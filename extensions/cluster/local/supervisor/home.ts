@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
 import { Disk } from '../../../host/disks/disk.ts';
 import type { NodeSpec } from './orders.ts';
 import { mountInMemory, run } from './system.ts';
@@ -16,7 +17,7 @@ const META_BYTES = 16 * 2 ** 30;
  */
 export function makeHome(home: string, source: string, { disks }: NodeSpec): void {
   const link = (path: string): void => symlinkSync(join(source, path), join(home, path));
-  for (const part of ['bin', 'conf', 'lib', 'log', 'meta', 'tmp']) mkdirSync(join(home, part), { recursive: true });
+  for (const part of ['bin', 'conf', 'lib', 'log', 'meta', 'tmp']) makeFolders(join(home, part));
   for (const part of ['bin', 'conf', 'lib'])
     for (const name of readdirSync(join(source, part))) if (!written.test(name)) link(join(part, name));
   for (const part of ['webroot', 'www']) if (existsSync(join(source, part))) link(part);

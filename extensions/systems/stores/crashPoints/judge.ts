@@ -9,8 +9,9 @@
  *   must also be in their files after that kill, and not after the power loss.
  */
 
-import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
 import { scratchBeside } from '../../../../fixtures/files.ts';
 import { formOfText } from '../../../../model/util/sampling.ts';
 import { statesFolder } from '../../../../reports/cases/histories.ts';
@@ -247,7 +248,7 @@ export class Judge {
     try {
       await servers.ask('build', tried.choice);
       await servers.ask('keep', join(scratch, 'state'), [crash, rule], tried.acknowledged, tried.built.absent);
-      mkdirSync(dirname(folder), { recursive: true });
+      makeFolders(dirname(folder));
       renameSync(join(scratch, 'state'), folder);
       return folder;
     } finally {

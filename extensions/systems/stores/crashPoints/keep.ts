@@ -4,8 +4,9 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { chmodSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
 import { Folder, type Image, pathsIn } from '../../../host/fileSystem/index.ts';
 import type { Program } from '../../../host/processes/host.ts';
@@ -98,7 +99,7 @@ export function keepState(
 ): void {
   for (const { name, image } of servers) {
     const folder = join(destination, name);
-    mkdirSync(folder, { recursive: true });
+    makeFolders(folder);
     new Folder(folder).write(image);
     hideSecrets(folder, image);
   }

@@ -3,8 +3,9 @@
  * server's folder. The fault `crash-points` builds its crash states from these lists.
  */
 
-import { chownSync, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chownSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
 import {
   bootWords,
   Folder,
@@ -54,7 +55,7 @@ export class Tracer {
   folder(name: string): Folder {
     const folder = this.#folders.get(name) ?? new Folder(this.machine.member(name).folder);
     this.#folders.set(name, folder);
-    mkdirSync(folder.path, { recursive: true, mode: 0o700 });
+    makeFolders(folder.path, 0o700);
     return folder;
   }
 

@@ -16,6 +16,7 @@ import {
   symlinkSync,
 } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { makeFolders } from '../../../../../adapters/folders.ts';
 
 /** Each fresh system needs a copy, and the job's folder may be a whole project. */
 const USUAL_LIMITS: CopyLimits = { entries: 30_000, bytes: 500 * 2 ** 20 };
@@ -39,7 +40,7 @@ export interface Mirror {
 /** Copies a folder to its own path below `scratch`. */
 export function mirror(folder: string, scratch: string, limits = USUAL_LIMITS): Mirror {
   const path = join(scratch, folder);
-  mkdirSync(path, { recursive: true });
+  makeFolders(path);
   for (let inner = folder; inner !== dirname(inner); inner = dirname(inner))
     for (const sibling of pathsIn(dirname(inner))) if (sibling !== inner) symlinkSync(sibling, join(scratch, sibling));
   return { path, leftOut: new FolderCopy(realpathSync(folder), path, limits).make() };

@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { makeFolders } from '../../../../../adapters/folders.ts';
 import type { Fence } from './fence.ts';
 import { command, kernelFolderCommands } from './kernelFolders.ts';
 import { entryAt, type Part, partsOfRoot } from './layout.ts';
@@ -72,7 +73,7 @@ export class Overlay {
     await fence.startInit();
     await fence.administer(`mount --make-rprivate /\n${command('mount', '-t', 'tmpfs', 'overlay', plan.workshop)}`);
     const root = join(plan.workshop, 'root');
-    mkdirSync(join(fence.root, root, OLD_ROOT), { recursive: true, mode: 0o755 });
+    makeFolders(join(fence.root, root, OLD_ROOT), 0o755);
     const mounts = partsOfRoot(plan.hidden).flatMap((part, nth) => prepare(part, nth, fence.root, plan));
     await fence.administer(
       [
@@ -178,7 +179,7 @@ function prepare(part: Part, nth: number, namespace: string, plan: OverlayPlan):
 
 function overlayCommand({ path }: Part, layers: string, namespace: string, plan: OverlayPlan): string {
   const upper = join(namespace, layers, 'upper');
-  mkdirSync(join(namespace, layers, 'work'), { recursive: true });
+  makeFolders(join(namespace, layers, 'work'));
   // A user namespace cannot copy up a folder of another user, so the folders on the way to writable ones are made now.
   for (const writable of [path, ...plan.writable, ...USUALLY_WRITABLE].filter((each) => isWithin(each, path)))
     for (const folder of foldersDownTo(writable).filter((each) => isWithin(each, path))) {

@@ -4,9 +4,10 @@
  * otherwise the user gets a warning.
  */
 
-import { chmodSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';
+import { makeFolders } from '../../../../../adapters/folders.ts';
 import { listen } from '../../../../../adapters/loopback.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
@@ -87,7 +88,7 @@ export class Workplace {
   /** A folder that the kit and the job both see, created if need be. */
   folder(name: string): string {
     const folder = join(this.#shared, name);
-    mkdirSync(folder, { recursive: true });
+    makeFolders(folder);
     return folder;
   }
 

@@ -6,6 +6,7 @@
 import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { quote } from 'shell-quote';
+import { makeFolders } from '../../../../../adapters/folders.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import { within } from '../../../history/run.ts';
 import type { Change, DataSort } from '../../data.ts';
@@ -125,7 +126,7 @@ export class FileSource implements JobSource {
       this.#isAttached = false;
       return overlay.detach(this.#shownPath, fault === 'empty' ? 'empty' : 'nothing');
     }
-    mkdirSync(this.#versions.isFile ? dirname(this.#path) : this.#path, { recursive: true });
+    makeFolders(this.#versions.isFile ? dirname(this.#path) : this.#path);
     const gone = fault === 'missing' ? [''] : readdirSync(this.#path);
     for (const name of gone) rmSync(join(this.#path, name), { recursive: true, force: true });
   }

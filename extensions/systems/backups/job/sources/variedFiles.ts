@@ -4,8 +4,9 @@
  */
 
 import { createHash } from 'node:crypto';
-import { chmodSync, lutimesSync, mkdirSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, lutimesSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { makeFolders } from '../../../../../adapters/folders.ts';
 import { type Change, type DataSort, LARGE_BYTES } from '../../data.ts';
 import { entryAt } from '../fence/layout.ts';
 import { isWithin, pathsIn } from '../fence/mirror.ts';
@@ -35,7 +36,7 @@ export function isFree(tree: Tree, path: string): boolean {
 export function writeInPlace(path: string, content: Buffer, now: Date, mode = USUAL_MODE): void {
   const entry = entryAt(path);
   if (entry?.isFile() && (entry.mode & 0o777) === mode && filesIn(path).get('')?.equals(content)) return;
-  mkdirSync(dirname(path), { recursive: true });
+  makeFolders(dirname(path));
   if (entry?.isFile()) chmodSync(path, USUAL_MODE);
   else rmSync(path, { recursive: true, force: true });
   writeFileSync(path, content);
@@ -77,7 +78,7 @@ export class VariedFiles {
         this.#known.add(name);
         writeInPlace(path, entry.content, now, entry.mode);
       } else if (entryAt(path) === undefined) {
-        mkdirSync(entry.is === 'folder' ? path : dirname(path), { recursive: true });
+        makeFolders(entry.is === 'folder' ? path : dirname(path));
         if (entry.is === 'link') symlinkSync(entry.target, path);
         lutimesSync(path, now, now);
       }
