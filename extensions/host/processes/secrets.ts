@@ -2,6 +2,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { LEAST_SECRET, redactor, secretsIn } from '../../../reports/redactor.ts';
 import type { Redact } from '../../../reports/text.ts';
+import { passwordsInCommand } from './passwords.ts';
 import { shared } from './shared.ts';
 
 /** A long search opens thousands of systems, each with a new password. Those that were used last are kept. */
@@ -63,6 +64,14 @@ export function noteSecrets(env: NodeJS.ProcessEnv = process.env, args: readonly
     const withoutUser = value.slice(value.indexOf(':') + 1);
     [value, withoutUser].forEach(secret);
   }
+}
+
+/** Notes the passwords in the commands and variables of a user's file, before anything can quote them. */
+export function noteSecretsOfCommands(commands: readonly (string | undefined)[], env: object = {}): void {
+  const variables = Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)]));
+  const texts = [...commands.flatMap((command) => command ?? []), ...Object.values(variables)];
+  noteSecrets(variables, texts);
+  texts.flatMap(passwordsInCommand).forEach(secret);
 }
 
 /** Removes the known secrets, and the password of any URL. */

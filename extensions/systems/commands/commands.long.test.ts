@@ -41,6 +41,12 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     expect([...checks.keys()]).toEqual(expect.arrayContaining(['DU-1', 'DK-1', 'DK-2']));
   });
 
+  test('has no password of its commands in a message', async () => {
+    const read = 'client() { echo "$*"; }; client redis-cli -a Pw-of-a-command';
+    const said = await play({ ...sound, read }, write).then(JSON.stringify, String);
+    expect(said).toContain('redis-cli -a ***');
+  });
+
   test('is caught if it ignores a deletion', async () => {
     const store = { ...sound, write: eachLine(`if [ "$value" ]; then ${SAVE}; fi`), valueBytes: 20, overwrites: true };
     expect((await play({ ...store, settleSeconds: 1 })).violations).toMatchObject([{ property: 'DU-1' }]);

@@ -10,6 +10,7 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { readAs } from '../../../fixtures/fileForm.ts';
 import { endOf, lastLines } from '../../host/processes/output.ts';
 import { Processes } from '../../host/processes/processes.ts';
+import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError, type Running } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -157,6 +158,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
   // A setup may build a program in the folder, which all open systems share.
   const setups = new Turns();
   return async () => {
+    noteSecretsOfCommands([file.write, file.read, setup, compact], file.env);
     const processes = new Processes({ nemesis: 'crash-points' });
     const node = new CommandNode(file, folder, processes);
     if (setup !== undefined) await setups.alone(() => node.setUp(setup));

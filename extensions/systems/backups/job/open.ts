@@ -7,6 +7,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
 import { Processes } from '../../../host/processes/processes.ts';
+import { noteSecretsOfCommands } from '../../../host/processes/secrets.ts';
 import type { OpenSystem } from '../../scenarios/driver.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { type Backups, faultNames, type RetentionPromise } from '../driver.ts';
@@ -52,6 +53,7 @@ export function backupJob(path: string): OpenSystem<Backups> {
 
 async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise<Backups> {
   const { job } = loaded;
+  noteSecretsOfCommands([job.setup, job.backup, job.list, job.restore, job.unlock, job.leftovers, job.writer], job.env);
   const processes = new Processes();
   const whyUnmoved = await clockProblem(job, processes);
   const { horizonDays, isTiered } = new Retention(retentionOf(job));

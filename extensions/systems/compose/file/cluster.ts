@@ -123,9 +123,11 @@ function portOf({ client, port }: Block, project: Project, node: string): number
 }
 
 function noteBlockSecrets(block: Block, { password = '' }: Login): void {
-  const { setup = [], repair = [] } = block;
+  const { setup = [], repair = [], procedures = {} } = block;
+  const ofProcedures = Object.values(procedures).flatMap(({ steps, recover = [] }) => [...steps, ...recover]);
   [password, ...passwordsOf(block)].forEach(notePassword);
-  for (const { run } of [...setup, ...repair]) notePasswordsIn([run].flat().join(' '));
+  for (const { run } of [...setup, ...repair]) notePasswordsIn(run);
+  for (const { run, until } of ofProcedures) notePasswordsIn(run ?? until ?? '');
   for (const key of ['write', 'read']) notePasswordsIn(String(Reflect.get(block, key) ?? ''));
 }
 

@@ -6,6 +6,7 @@ import { clusterOf, projectOf } from '../testing/projects.ts';
 import { isComposeFile, overrideOf } from './names.ts';
 import type { Service } from './project.ts';
 import { readComposeFiles } from './read.ts';
+import { runbooksOf } from './runbooks.ts';
 import { noteSecretsOf, withoutPasswords } from './secrets.ts';
 
 test.each([
@@ -140,6 +141,25 @@ test('passwords in mounted folders, health checks and hooks are hidden, and word
   ).toBe('*** *** *** *** *** *** string');
 });
 
+test('no step of a procedure shows a password, even if only a later step marks it as one', async () => {
+  const commands = [
+    'login-with Pw-of-a-step',
+    'valkey-cli --user ops --pass Pw-of-a-step bgsave',
+    ['mongosh', '-p', 'Pw with spaces'],
+    'etcdctl --user root:Pw7 member list',
+    'psql "password=$PGPASSWORD"',
+  ];
+  const steps = commands.map((run) => ({ service: 'a', run }));
+  const { procedures } = await runbooksOf(clusterOf({}, { procedures: { work: { steps } } }));
+  expect(procedures.get('work')?.steps.map(({ step }) => step.text)).toEqual([
+    'run in a: login-with ***',
+    'run in a: valkey-cli --user ops --pass *** bgsave',
+    'run in a: mongosh -p ***',
+    'run in a: etcdctl --user root:*** member list',
+    'run in a: psql "password=$PGPASSWORD"',
+  ]);
+});
+
 test('a password from an image is hidden where a log names it as one', () => {
   const log = "statement: ALTER ROLE app PASSWORD 'in-an-image'; Access denied (using password: YES)";
   expect(withoutPasswords(log)).toBe(log.replace('in-an-image', '***'));
@@ -159,7 +179,7 @@ describe('a small file that stands for much', () => {
 
   test('a program and a password that are far apart in one line do not belong together', () => {
     // Without that bound, the search takes quadratic time on a dump that often names the program.
-    noteSecretsOf(projectOf({ a: { command: [`mysql ${'x'.repeat(2000)} -pfar-apart`] } }));
+    noteSecretsOf(projectOf({}, { configs: { dump: { content: `mysql ${'x'.repeat(2000)} -pfar-apart` } } }));
     expect(withoutPasswords('far-apart')).toBe('far-apart');
   });
 });

@@ -11,7 +11,7 @@ import { ComposeFailure, type ComposeOutput, runCompose } from '../engine/progra
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project } from './project.ts';
-import { noteSecretsOf } from './secrets.ts';
+import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
 /** `limits.ts` sees neither included files nor variables, which can also stand for any amount. */
 const READ_SECONDS = 20;
@@ -94,8 +94,10 @@ export async function readMerged(paths: readonly string[]): Promise<ComposeFiles
     const found = `Compose has printed what the kit cannot read, at ${checked.flaws[0]?.pointer || 'its top'}`;
     throw new DataError(first, { pointer: '', found, expected: 'services, and Compose 2.24 or newer' });
   }
+  const folder = dirname(resolve(first));
+  noteSecretsOfVariables(folder);
   noteSecretsOf(checked.value);
-  return { paths, folder: dirname(resolve(first)), project: checked.value, notes: unsetVariables(warnings) };
+  return { paths, folder, project: checked.value, notes: unsetVariables(warnings) };
 }
 
 /** Whether the text of a file has something at this pointer, or at least at its first two steps, or at its procedure. */

@@ -11,7 +11,7 @@ import type { Command } from './block.ts';
 import type { Cluster } from './cluster.ts';
 import { pointerTo, procedureFlaws, type WrittenStep } from './procedures.ts';
 import { errorOf, placeOf } from './read.ts';
-import { notePasswordsIn, withoutPasswords } from './secrets.ts';
+import { withoutPasswords } from './secrets.ts';
 
 /** Containers that are replaced at one time. */
 export interface Change {
@@ -45,7 +45,6 @@ function expectAmong(first: Cluster, pointer: string, name: string, known: reado
 function commandStep({ service = '', run, until }: WrittenStep): RunbookStep {
   const command = run ?? until ?? '';
   const words = [command].flat().join(' ');
-  notePasswordsIn(words);
   const shown = clip(withoutPasswords(words).replace(/\s+/g, ' ').trim(), 120);
   const text = `${run === undefined ? 'wait in' : 'run in'} ${service}${run === undefined ? ' until' : ''}: ${shown}`;
   return { step: { text, ...(run === undefined && { isCondition: true }) }, action: { service, run: command } };

@@ -1,13 +1,13 @@
 /** Finds the passwords of a compose file and of the files that it mounts, and keeps them out of what the kit quotes. */
+import { join } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
 import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
+import { isPassword, passwordsInCommand } from '../../../host/processes/passwords.ts';
 import { noteSecrets, redact, secret } from '../../../host/processes/secrets.ts';
 import { buildTexts, contentOf, mountedText, settingsAt } from './mounted.ts';
 import { commandsIn, mapValues, type Project, type Service, wordsOf } from './project.ts';
 
 const VARIABLE = /(PASS(WORD|WD)?|PWD|SECRET(_KEY)?|_AUTH)$/i;
-/** MySQL logs "(using password: YES)". */
-const NO_PASSWORD = /^(|yes|no|true|false|0|1)\)?$/i;
 /**
  * As in `--requirepass x`, `password = x`, `auth-pass main x`, `IDENTIFIED BY 'x'` and `-px`. The password ends each
  * match. What lies between a program and its option is bounded, or a dump that repeats "mysql" would take minutes.
@@ -26,8 +26,6 @@ const most = { perFile: 50, inAll: 1000 };
  */
 const ofContainers = new Set<string>();
 
-const isPassword = (word: string): boolean => !NO_PASSWORD.test(word) && !word.startsWith('$');
-
 function passwordsIn(text: string): readonly string[] {
   const found = IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)].map(([, password = '']) => password));
   return [...new Set(found)].filter(isPassword);
@@ -41,8 +39,16 @@ export function notePassword(password: string): void {
 }
 
 /** Notes the passwords in a command or a variable. */
-export function notePasswordsIn(text: string): void {
-  passwordsIn(text).forEach(notePassword);
+export function notePasswordsIn(command: string | readonly string[]): void {
+  [...passwordsIn([command].flat().join(' ')), ...passwordsInCommand(command)].forEach(notePassword);
+}
+
+/** Compose puts the variables of its environment and of the file `.env` into commands, where no name marks them. */
+export function noteSecretsOfVariables(folder: string): void {
+  const lines = settingsAt(join(folder, '.env')).join('\n');
+  const settings = [...lines.matchAll(/^(?:export +)?(\w+) *= *(?:"(.*)"|'(.*)'|(\S*))/gm)];
+  const ofFile = Object.fromEntries(settings.map(([, name, ...forms]) => [name, forms.join('')]));
+  noteSecrets({ ...ofFile, ...process.env });
 }
 
 function notePasswordsOfFile(text: string): void {
@@ -59,7 +65,7 @@ function noteSecretsOfService(project: Project, service: Service): void {
     if (!VARIABLE.test(meant) || !isSecretName(meant)) notePasswordsIn(value);
     else notePassword(meant === name ? value : (mountedText(project, service, value)?.trim() ?? ''));
   }
-  notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
+  notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])]);
   [service.healthcheck, service.post_start, service.pre_stop].flatMap(commandsIn).forEach(notePasswordsIn);
   for (const text of buildTexts(service).values()) notePasswordsOfFile(text);
 }

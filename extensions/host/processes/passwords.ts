@@ -1,0 +1,159 @@
+/** Finds the passwords in a command by the usual options, variables, headers and URLs. */
+
+import { basename } from 'node:path';
+import { unescape as decoded } from 'node:querystring';
+import { isSecretName } from '../../../reports/redactor.ts';
+
+/** A word of a shell command. */
+interface Word {
+  /** Without quotes and escapes. */
+  readonly text: string;
+  /** As the command has it. */
+  readonly written: string;
+}
+
+const WORD = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|()<>`\\])+|[;&|\n]/gs;
+const QUOTING = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
+const END_OF_COMMAND = /^[;&|\n]$/;
+/** Scripts stand within the words of other scripts, as after `sh -c` or `ssh HOST`. */
+const DEEPEST_SCRIPT = 4;
+
+/** How the name of an option, a variable or a header ends if its value is a password. */
+const NAME =
+  /(?:pass(?:word|wd|phrase)?|[\w-]pwd|secret|token|auth|(?:secret|api|access|account|encryption|master)[-_]?key)$/i;
+/** Values that say whether or how a password is asked for. MySQL logs "(using password: YES)". */
+const NO_PASSWORD = /^(|yes|no|true|false|on|off|0|1|none|trust|peer|md5|scram-sha-256)\)?$/i;
+
+/** Options whose names do not tell that they take a password, by the programs that have them. */
+const OPTIONS: readonly (readonly [program: RegExp, option: string])[] = [
+  [/^(redis|valkey|keydb)-(cli|benchmark)$/, '-a'],
+  [/^(mongo\w*|cqlsh|cypher-shell|sshpass|rabbitmqadmin|couchbase-cli|cbbackupmgr|login)$/, '-p'],
+  [/^(sqlcmd|bcp|mosquitto_\w+|zip|unzip)$/, '-P'],
+  [/^nodetool$/, '-pw'],
+  [/^ldap\w+$/, '-w'],
+  [/^openssl$/, '-k'],
+  [/^influx$/, '-t'],
+];
+/** These programs take a password only directly after `-p`. A word of its own is a database or a file. */
+const WITH_JOINED_PASSWORD = /^(mysql|mariadb|mariabackup|xtrabackup|7z)[\w-]*$/;
+/** Options that take `USER:PASSWORD`. */
+const LOGIN_OPTION = /^(-[a-zA-Z]*u|--(proxy-)?user)$/;
+
+/** The first group of each is a password. They are tried on single words. */
+const IN_WORD = [
+  /:\/\/[^\s:/@]*:([^\s/]+)@/g,
+  /\b(?:nats|tls):\/\/([^\s:/@]+)@/g,
+  /(?:^|=)(?:proxy-)?authorization: *(?:\w+ +)?(.+)/gi,
+  /(?:^|=)cookie: *(.+)/gi,
+  /^pass:(.+)/g,
+  /\bauth\( *["'][^"']*["'] *, *["']([^"']+)/g,
+  /\$\{\w*(?:PASS|PASSWORD|SECRET|TOKEN):?[-=]([^}]+)\}/g,
+];
+/** A name with its value: a header, a parameter of a URL, or a member of a JSON object. */
+const SETTINGS = [
+  /(?:^|=)(\w+-[\w-]{1,60}): *(.+)/g,
+  /[?&;]([\w.-]{1,60})=([^\s&;]+)/g,
+  /"([\w.-]{1,60})" *: *"([^"]+)"/g,
+];
+/** The first group of each is a password. They are tried on a command's words, each of which is a line. */
+const IN_WORDS = [
+  /^(?:redis|valkey|keydb)-cli\n(?:.*\n){0,20}?auth\n(?:.+\n)?(.+)$/gim,
+  /^(?:requirepass|masterauth|primaryauth|auth-pass\n.+)\n(.+)/gim,
+  /^(?:add_user|change_password|authenticate_user)\n.+\n(.+)/gm,
+  /^alias\nset\n.+\n.+\n.+\n(.+)/gm,
+];
+
+/** Whether a word that stands in the place of a password is one, and not a variable or a switch. */
+export function isPassword(word: string): boolean {
+  return !NO_PASSWORD.test(word) && !/^\$([A-Za-z_]\w*$|\d$|[{(]|$)/.test(word);
+}
+
+const namesPassword = (name: string): boolean => NAME.test(name) && isSecretName(name) && !/^--no-|^OLDPWD$/.test(name);
+
+function unquoted(written: string): string {
+  return written.replace(QUOTING, (_, single?: string, double?: string, escaped?: string) => {
+    return single ?? double?.replace(/\\(["\\$`])/g, '$1') ?? escaped ?? '';
+  });
+}
+
+function commandsOf(script: string): readonly (readonly Word[])[] {
+  const commands: Word[][] = [[]];
+  for (const [written] of script.replaceAll('\\\n', ' ').matchAll(WORD)) {
+    if (END_OF_COMMAND.test(written)) commands.push([]);
+    else commands.at(-1)?.push({ text: unquoted(written), written });
+  }
+  return commands;
+}
+
+function firstGroups(patterns: readonly RegExp[], text: string): readonly string[] {
+  return patterns.flatMap((pattern) => [...text.matchAll(pattern)].map(([, group = '']) => group));
+}
+
+/** The password in `USER:PASSWORD`. A pair of numbers is a user with a group. */
+function passwordOfLogin(login: string): readonly string[] {
+  return /^(?!\d+:\d+$)[^:/]*:(?!\/\/)(.+)$/s.exec(login)?.slice(1) ?? [];
+}
+
+/** @param programs the earlier words of the command, any of which may be the program, as after `sudo` or `timeout 5`. */
+function passwordsOfOption(option: string, value: string, programs: ReadonlySet<string>): readonly string[] {
+  if (LOGIN_OPTION.test(option)) return passwordOfLogin(value);
+  const isKnown = OPTIONS.some(([program, name]) => name === option && isAmong(programs, program));
+  if (isKnown) return [value];
+  return namesPassword(option) ? [value, ...passwordOfLogin(value)] : [];
+}
+
+const isAmong = (programs: ReadonlySet<string>, program: RegExp): boolean =>
+  [...programs].some((each) => program.test(each));
+
+function passwordsOfWord(text: string, before: string, programs: ReadonlySet<string>): readonly string[] {
+  const [, name = '', assigned = ''] = /^([\w.-]+)(?:=|: +)(.*)$/s.exec(text) ?? [];
+  const [, letter = '', joined = ''] = /^(-[a-zA-Z])(.+)$/s.exec(text) ?? [];
+  const settings = SETTINGS.flatMap((pattern) => [...text.matchAll(pattern)]);
+  const within = [
+    ...firstGroups(IN_WORD, text),
+    ...settings.flatMap(([, key = '', value = '']) => (namesPassword(key) ? value : [])),
+  ];
+  const isOwnOption = OPTIONS.some(([, option]) => option === text) || namesPassword(name || text);
+  return [
+    ...(before.startsWith('-') && !text.startsWith('--') ? passwordsOfOption(before, text, programs) : []),
+    ...passwordsOfOption(name, assigned, programs),
+    ...(isOwnOption ? [] : passwordsOfOption(letter, joined, programs)),
+    ...(letter === '-p' && isAmong(programs, WITH_JOINED_PASSWORD) ? [joined] : []),
+    ...within.flatMap((each) => [each, decoded(each)]),
+  ];
+}
+
+/** Reports quote a command as it is written, where quotes and escapes may stand within a password. */
+function withWrittenForm(passwords: readonly string[], { written }: Word): readonly string[] {
+  return passwords.some((each) => isPassword(each) && !written.includes(each)) ? [...passwords, written] : passwords;
+}
+
+function passwordsOfCommand(words: readonly Word[], depth: number): readonly string[] {
+  const programs = new Set<string>();
+  const ofWords = words.flatMap((word, nth) => {
+    const found = passwordsOfWord(word.text, words[nth - 1]?.text ?? '', programs);
+    programs.add(basename(word.text));
+    const isScript = depth < DEEPEST_SCRIPT && /\s/.test(word.text);
+    return withWrittenForm([...found, ...(isScript ? passwordsOfScript(word.text, depth + 1) : [])], word);
+  });
+  const lines = words.map(({ text }) => text).join('\n');
+  // A rule of a Redis user that begins with this sign gives the user a password.
+  const ofUsers = /^setuser$/im.test(lines) ? firstGroups([/^>(.+)/gm], lines) : [];
+  return [...ofWords, ...firstGroups(IN_WORDS, lines), ...ofUsers];
+}
+
+function passwordsOfScript(script: string, depth: number): readonly string[] {
+  return commandsOf(script).flatMap((words) => passwordsOfCommand(words, depth));
+}
+
+/** @param command a script for a shell, or a program with its arguments. */
+export function passwordsInCommand(command: string | readonly string[]): readonly string[] {
+  const found =
+    typeof command === 'string'
+      ? passwordsOfScript(command, 0)
+      : passwordsOfCommand(
+          command.map((text) => ({ text, written: text })),
+          0,
+        );
+  return [...new Set(found)].filter(isPassword);
+}
