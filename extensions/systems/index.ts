@@ -15,5 +15,6 @@ export { checkHistory, checkSystem, type SystemOptions, type SystemResult } from
 export type { OpenSystem, SystemDriver } from './scenarios/driver.ts';
 export type { Allowance, Budget } from './stores/driver/budget.ts';
 export { type Procedure, procedures, type StepFunction } from './stores/driver/procedures.ts';
+export type { Restarts } from './stores/driver/restarts.ts';
 export type { Copy, Replica, Sharded } from './stores/driver/sharded.ts';
 export type { Answer, MachineFaults, Replicated, Store } from './stores/driver/store.ts';

@@ -20,6 +20,7 @@ import { faultsOn } from './faults.ts';
 import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
+import { restartsOf } from './file/restartPolicy.ts';
 import { runbooksOf } from './file/runbooks.ts';
 import { imagesOf, toolImage } from './images.ts';
 import { ComposeOperator } from './operator.ts';
@@ -161,6 +162,7 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
   const voting = votingOf(cluster);
   return {
     ...declarationsOf(cluster),
+    restarts: restartsOf(blueprint.runbooks.whole),
     ...operations,
     ...catchUp,
     ...faults,

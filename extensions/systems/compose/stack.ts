@@ -13,16 +13,7 @@ import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
 import { GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
-import {
-  FILES,
-  heldServices,
-  holderOf,
-  isRestarted,
-  nameInEngine,
-  namesOf,
-  type Rewritten,
-  rewrite,
-} from './copy/rewrite.ts';
+import { FILES, heldServices, holderOf, nameInEngine, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
 import type { Storage } from './copy/storage.ts';
 import { Disks } from './disks.ts';
 import { persistently } from './engine/attempts.ts';
@@ -35,6 +26,7 @@ import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { without } from './file/project.ts';
+import { isRestarted } from './file/restartPolicy.ts';
 import type { Change, Runbooks } from './file/runbooks.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import { Firewall } from './firewall.ts';

@@ -6,6 +6,7 @@ import type { MemberTypes } from '../scenarios/kind.ts';
 import { budgetSchema, MACHINE_LOSS } from './driver/budget.ts';
 import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
 import { changedBy, proceduresSchema } from './driver/procedures.ts';
+import { restartsSchema } from './driver/restarts.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
@@ -18,6 +19,7 @@ export const storeMembers: MemberTypes<Store> = {
   read: 'function',
   stop: 'function',
   start: 'function',
+  restarts: 'object?',
   readValue: 'function?',
   valueBytes: 'count?',
   largestValueBytes: 'count?',
@@ -135,6 +137,14 @@ function budgetProblems({ budget }: Store): readonly string[] {
   return 'value' in checked ? [] : [checked.malformed];
 }
 
+const asRestarts = validatorOf(restartsSchema, 'restarts');
+
+function restartProblems({ restarts }: Store): readonly string[] {
+  if (restarts === undefined) return [];
+  const checked = asRestarts(restarts);
+  return 'value' in checked ? [] : [checked.malformed];
+}
+
 const asProcedures = validatorOf(proceduresSchema, 'procedures');
 
 function procedureProblems({ procedures, runStep, nodes }: Store): readonly string[] {
@@ -156,7 +166,7 @@ export function problemsOf(driver: Store): readonly string[] {
   const tooMany = Object.entries({ quorum: quorumOf(driver), replicas: sharded?.replicas ?? 1 }).flatMap(
     ([name, count]) => (count > length ? `${name} is ${count}, but there are only ${length} nodes` : []),
   );
-  const common = [...tooMany, ...budgetProblems(driver), ...procedureProblems(driver)];
+  const common = [...tooMany, ...budgetProblems(driver), ...restartProblems(driver), ...procedureProblems(driver)];
   if (sharded) return [...common, ...limitProblems(sharded)];
   return [...common, ...(replicated ? leaderProblems(replicated) : plainProblems(driver))];
 }

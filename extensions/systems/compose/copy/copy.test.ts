@@ -6,11 +6,12 @@ import { expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import type { Cluster } from '../file/cluster.ts';
 import type { Mount, Service } from '../file/project.ts';
+import { isRestarted } from '../file/restartPolicy.ts';
 import { clusterOf } from '../testing/projects.ts';
 import { unmountedDataOf } from './dataFolders.ts';
 import { GATE } from './gate.ts';
 import { missingFiles, notesOn } from './notes.ts';
-import { fixedNetworks, holderOf, isRestarted, rewrite } from './rewrite.ts';
+import { fixedNetworks, holderOf, rewrite } from './rewrite.ts';
 import { storageFor } from './storage.ts';
 
 const bind = (source: string, target: string, read_only = false): Mount => ({

@@ -16,6 +16,7 @@ import {
   type Subnet,
   without,
 } from '../file/project.ts';
+import { isRestarted, mostRestarts } from '../file/restartPolicy.ts';
 import { ipv4Subnets, networksOf, withAllAddresses } from './addresses.ts';
 import { GATE, gate, namesByNetwork } from './gate.ts';
 import type { Access, Storage } from './storage.ts';
@@ -59,19 +60,6 @@ export const nameInEngine = (copy: string, name: string): string => `${copy}-${n
 /** The services that can be cut off: the nodes, and those on a node's side. */
 export function heldServices({ nodes, block }: Cluster): readonly string[] {
   return [...nodes, ...Object.keys(block.sides ?? {})];
-}
-
-/** After how many restarts the file has its engine give up on a service, if it ever does. */
-function mostRestarts({ restart = '', deploy }: Service): number | undefined {
-  return deploy?.restart_policy?.max_attempts || Number(restart.split(':')[1]) || undefined;
-}
-
-/** Whether the file has its engine start a service again that has ended with this exit code, after so many restarts. */
-export function isRestarted(service: Service, exitCode: number, restarts = 0): boolean {
-  const { restart, deploy } = service;
-  const policy = deploy?.restart_policy ? (deploy.restart_policy.condition ?? 'any') : (restart ?? 'no');
-  if (!policy.startsWith('on-failure')) return !['no', 'none'].includes(policy);
-  return exitCode !== 0 && restarts < (mostRestarts(service) ?? Number.POSITIVE_INFINITY);
 }
 
 /** All names by which other services may reach a service. */

@@ -6,6 +6,7 @@ import { clusterOf, projectOf } from '../testing/projects.ts';
 import { isComposeFile, overrideOf } from './names.ts';
 import type { Service } from './project.ts';
 import { readComposeFiles } from './read.ts';
+import { restartsOf } from './restartPolicy.ts';
 import { runbooksOf } from './runbooks.ts';
 import { noteSecretsOf, withoutPasswords } from './secrets.ts';
 
@@ -73,6 +74,20 @@ describe('the block', () => {
     expect(asRoot.notes).toEqual(['The client takes MYSQL_ROOT_PASSWORD from a.']);
     expect(clusterOf({ a: { environment } }, { user: 'app' }).login.password).toBe('of-the-app');
   });
+});
+
+test.each<[Service, string]>([
+  [{}, ''],
+  [{ restart: 'no' }, ''],
+  [{ restart: 'on-failure:3' }, 'afterCrash'],
+  [{ restart: 'always' }, 'afterCrash afterExit afterPowerLoss'],
+  [{ restart: 'unless-stopped' }, 'afterCrash afterExit afterPowerLoss'],
+  [{ deploy: { restart_policy: { condition: 'any' } } }, 'afterCrash afterExit afterPowerLoss'],
+  [{ restart: 'always', deploy: { restart_policy: { condition: 'on-failure' } } }, 'afterCrash'],
+  [{ restart: 'always', deploy: { restart_policy: { condition: 'none' } } }, ''],
+])('a node with %j is restarted: %s', (a, expected) => {
+  const cases = Object.entries(restartsOf(clusterOf({ a }))).filter(([, nodes]) => nodes.length > 0);
+  expect(cases).toEqual((expected.match(/\w+/g) ?? []).map((name) => [name, ['a']]));
 });
 
 describe('what cannot be confined', () => {

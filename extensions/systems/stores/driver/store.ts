@@ -8,6 +8,7 @@ import type { SystemDriver } from '../../scenarios/driver.ts';
 import type { Budget } from './budget.ts';
 import type { CallCrashPoints } from './crashPoints.ts';
 import type { Operator } from './procedures.ts';
+import type { Restarts } from './restarts.ts';
 
 /** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
 export type Answer = 'ok' | 'failed' | 'unknown';
@@ -56,6 +57,8 @@ export interface Store extends SystemDriver, MachineFaults, Operator {
   stop(node: string): Promise<unknown>;
   /** Launches a stopped node on its old data. It need not have joined. */
   start(node: string): Promise<unknown>;
+  /** Which nodes are started again without an operator where the store is deployed. That is unknown when absent. */
+  readonly restarts?: Restarts;
   /** The copy of this very node, however stale. Rejects if it cannot be read. */
   readNode?(node: string): Promise<readonly string[]>;
   /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */
