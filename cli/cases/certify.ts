@@ -41,6 +41,7 @@ interface Search extends Omit<Options, 'time'> {
   readonly timeLimitMs: number | undefined;
   readonly afterViolationMs: number | undefined;
   readonly isBrief: boolean | undefined;
+  readonly isTimeUsual: boolean | undefined;
 }
 
 const searchOptions = 'target baseline seed runs shrink time shard bail list config history'.split(' ');
@@ -103,6 +104,7 @@ function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven
     time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
     afterViolationMs: isBrief && time === undefined ? target.usualAfterViolationMs : undefined,
     isBrief,
+    isTimeUsual: target.isUsuallyBrief && time === undefined,
   };
 }
 
@@ -129,6 +131,7 @@ async function search(given: Search, session: Session, context: Context): Promis
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     isBrief: given.isBrief,
+    isTimeUsual: given.isTimeUsual,
     afterViolationMs: given.afterViolationMs,
     onCase: follower.begin,
     onMeasured: follower.measured,

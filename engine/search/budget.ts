@@ -20,8 +20,12 @@ export interface Limits {
   readonly endMs: EndMs;
   /** The first violation ends the search. */
   readonly bail?: boolean | undefined;
-  /** Everything must also be over so long after the first violation. */
+  /** When everything should be over where the user has set no limit. */
+  readonly usualEndMs?: EndMs;
+  /** Everything should also be over so long after the first violation. */
   readonly afterViolationMs?: number | undefined;
+  /** Whether cases are left that are counted and not timed. The two limits above wait for them. */
+  readonly hasCountedCases?: () => boolean;
   /** Ends the search as interrupted. */
   readonly signal?: AbortSignal | undefined;
   /** Whether cases are left without which there is no verdict. Neither the time nor `bail` keeps them from running. */
@@ -49,6 +53,7 @@ export class Budget {
   readonly #end: EarlyEnd;
   #bailedAtMs = never;
   #violatedAtMs = never;
+  #countedAtMs = Number.NEGATIVE_INFINITY;
   #error: unknown;
 
   /** @param end where an early end is recorded */
@@ -60,8 +65,25 @@ export class Budget {
 
   /** When everything must be over. */
   get endMs(): EndMs {
-    const { signal, endMs, afterViolationMs = never, isMeasuring } = this.#limits;
-    return signal?.aborted ? 0 : Math.min(endMs, isMeasuring?.() ? never : this.#violatedAtMs + afterViolationMs);
+    const { signal, endMs, hasCountedCases, isMeasuring } = this.#limits;
+    if (signal?.aborted) return 0;
+    if (isMeasuring?.() || hasCountedCases?.()) return endMs;
+    // On a slow machine the counted cases outlast the usual limit, and their findings must still be shrunk.
+    return Math.min(endMs, Math.max(this.#usualEndMs, this.#countedAtMs + this.#reservedMs));
+  }
+
+  /** Until when a case may begin that runs only if there is time. */
+  get extraEndMs(): EndMs {
+    return Math.min(this.searchEndMs, this.#usualEndMs - this.#reservedMs);
+  }
+
+  get #usualEndMs(): EndMs {
+    const { usualEndMs = never, afterViolationMs = never } = this.#limits;
+    return Math.min(usualEndMs, this.#violatedAtMs + afterViolationMs);
+  }
+
+  get #reservedMs(): number {
+    return this.#reserves.shrinkingMs() + this.#reserves.closingMs();
   }
 
   /** When repeating and shrinking must end. */
@@ -113,6 +135,11 @@ export class Budget {
   noteViolation(): void {
     this.#violatedAtMs = Math.min(this.#violatedAtMs, performance.now());
     if (this.#limits.bail === true) this.#end.bailed = true;
+  }
+
+  /** Notes that a case has ended, which may have been the last of those that are counted. */
+  noteCase(): void {
+    if (this.#limits.hasCountedCases?.()) this.#countedAtMs = performance.now();
   }
 
   /** Lets the search go on, because a later run has refuted all that had ended it. */

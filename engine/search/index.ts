@@ -17,6 +17,7 @@ export {
   goalResult,
   isSameKind,
   mergeResults,
+  missedGoal,
   NOT_BROUGHT_ABOUT,
   OUT_OF_TIME,
   pendingGoal,
@@ -35,7 +36,7 @@ export type {
   RunOptions,
   StrayRun,
 } from './cases/target.ts';
-export { type CaseProperty, type CaseVerdict, caseVerdict } from './cases/verdict.ts';
+export { type CaseProperty, type CaseVerdict, caseVerdict, isAwaited, uncheckedIn } from './cases/verdict.ts';
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';
 export { isFirstShard, type Shard } from './jobs.ts';

@@ -100,7 +100,7 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly usualRuns?: number;
   /** The default of `--shrink`. */
   readonly usualShrink?: number;
-  /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. */
+  /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. Its usual time limit then drops only extra cases. */
   readonly isUsuallyBrief?: boolean;
   /** The time limit where the user gives neither `--time` nor `--runs`. */
   readonly usualTimeMs?: number;

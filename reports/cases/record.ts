@@ -100,7 +100,7 @@ const entry = open<TimelineEntry>({
 });
 
 const finding = open<CaseFinding<DescribedCase>>({
-  failure: open<Omit<CaseFailure, 'isNote' | 'precedence'>>({
+  failure: open<Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse'>>({
     mustRecur: optional(flag),
     property: words,
     kind: words,
@@ -162,9 +162,11 @@ export const caseRecordSchema = open<CaseRecord>({
         proof: optional(texts),
         isOptional: optional(flag),
         isPending: optional(exactly(true)),
+        isNotInjected: optional(exactly(true)),
         evidence: optional(evidenceSchema),
       }),
     ),
+    notChecked: optional(mapOf(words)),
     evidence: optional(listOf(evidenceSchema)),
     summaries: optional(listOf(summarySchema)),
     totals: optional(totalsSchema),

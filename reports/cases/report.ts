@@ -8,8 +8,10 @@ import {
   type FindingStatus,
   failedFirst,
   findingStatuses,
+  isAwaited,
   NOT_BROUGHT_ABOUT,
   type Totals,
+  uncheckedIn,
 } from '../../engine/search/index.ts';
 import { sumOf } from '../../model/util/lists.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
@@ -79,7 +81,7 @@ const notEnded = { fault: 'unable', message: 'the run has not ended' };
 
 /** Gives the verdict on a record, and puts its findings into words. */
 export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: CaseSetting): CaseReport {
-  const record = { ...given, result: { ...given.result, findings: byHarm(given.result.findings) } };
+  const record = { ...withUnchecked(given), result: { ...given.result, findings: byHarm(given.result.findings) } };
   const { result, baseline } = record;
   const { stepNoun = 'step' } = kind;
   const interrupted = result.interrupted ?? (complete ? undefined : notEnded);
@@ -118,6 +120,20 @@ export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: 
   };
 }
 
+/** Lists the promises that only the run has shown to be beyond its checks with those that the plan has left out. */
+function withUnchecked(record: CaseRecord): CaseRecord {
+  const reasons = uncheckedIn(caseVerdict(record.properties, record.result), record.result);
+  const unchecked = record.properties.flatMap((property) => {
+    const reason = reasons.get(property.id);
+    return reason === undefined ? [] : { ...property, reason, isPromised: true as const };
+  });
+  return {
+    ...record,
+    properties: record.properties.filter(({ id }) => !reasons.has(id)),
+    notChecked: [...record.notChecked, ...unchecked],
+  };
+}
+
 /** Lost writes come first, and a missed deadline last. Findings with a cause are in the order of their harm already. */
 function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<DescribedCase>[] {
   const rank = ({ scenario, failure }: CaseFinding<DescribedCase>): number =>
@@ -145,10 +161,7 @@ function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord[
   const { interrupted, findings, goals } = result;
   if (interrupted !== undefined) return interrupted.message;
   const open = properties.filter(isOpen);
-  const missed = goals.filter(
-    ({ obstacle, isOptional, isPending, decides }) =>
-      obstacle && (!isOptional || isPending) && open.some(({ id }) => decides.includes(id)),
-  );
+  const missed = goals.filter((goal) => isAwaited(goal) && open.some(({ id }) => goal.decides.includes(id)));
   const untried = findings.find(({ status }) => status === 'untried')?.failure;
   if (untried)
     return `${untried.property} failed, and was not run again to decide whether that counts: ${untried.message}`;
@@ -162,7 +175,8 @@ function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord[
   const cause = missed.find(({ obstacle }) => obstacle !== NOT_BROUGHT_ABOUT)?.obstacle;
   const ids = new Set(missed.flatMap(({ obstacle, decides }) => (obstacle === cause ? decides : [])));
   if (cause !== undefined) return `${cause}; no verdict on ${[...ids].join(', ')}`;
-  return open[0] ? `${open[0].id}: ${open[0].reason}` : 'too little was checked';
+  const [unchecked] = Object.values(result.notChecked ?? {});
+  return open[0] ? `${open[0].id}: ${open[0].reason}` : (unchecked ?? 'too little was checked');
 }
 
 function verdictLine(

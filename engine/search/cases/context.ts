@@ -23,7 +23,9 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly shrinkExecutions: number;
   /** For the whole search, shrinking included. */
   readonly timeLimitMs?: number | undefined;
-  /** A further time limit, which begins at the first violation. */
+  /** The limit is a default. It then drops only extra cases, so that a slow machine takes longer and gives the same verdict. */
+  readonly isTimeUsual?: boolean | undefined;
+  /** A further time limit, which begins at the first violation. It drops no fixed case that is required. */
   readonly afterViolationMs?: number | undefined;
   /** The first violation ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;

@@ -31,6 +31,7 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   check({ cases, run: first, source, onChecked }: CaseTrial<Case>, runs: readonly Run[]): void {
     const { target, result, budget } = this.#context;
     const wasCutShort = budget.isSearchOver && target.batch === undefined;
+    budget.noteCase();
     for (const [nth, run] of runs.entries()) {
       const value = cases[nth];
       if (value === undefined) throw new RangeError('the target gave more runs than it got cases');

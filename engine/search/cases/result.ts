@@ -37,6 +37,8 @@ export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | '
   readonly evidence?: Evidence;
   /** None of its cases has run to its end yet. */
   readonly isPending?: true;
+  /** Its fault did not strike. That leaves its properties without a verdict, even if the goal is optional. */
+  readonly isNotInjected?: true;
 }
 
 /** A goal without its cases, as results keep it. */
@@ -56,6 +58,25 @@ export function reachedGoal(goal: Goal<unknown>, checked: Checked<unknown>): Cas
   if (!checked.situations?.includes(goal.situation)) return undefined;
   const evidence = checked.evidence?.find(({ situation }) => situation === goal.situation);
   return { ...goalResult(goal), ...(evidence && { evidence }) };
+}
+
+/**
+ * The result of a goal after a run of one of its cases that has not shown its situation.
+ * @param before its result after the earlier runs.
+ */
+export function missedGoal(
+  goal: Goal<unknown>,
+  checked: Checked<CaseFailure>,
+  before?: CaseGoalResult,
+): CaseGoalResult {
+  const [failure] = checked.failures;
+  if (failure) return { ...goalResult(goal), obstacle: failedFirst(failure.property) };
+  return {
+    ...goalResult(goal),
+    obstacle: checked.obstacle ?? before?.obstacle ?? NOT_BROUGHT_ABOUT,
+    ...(checked.isNotInjected && { isNotInjected: true }),
+    ...(checked.isImpossible && { isOptional: true }),
+  };
 }
 
 /** The obstacle of an extra goal whose cases have not run. */
@@ -82,6 +103,8 @@ export interface CaseResult<Case = unknown, F extends CaseFailure = CaseFailure>
   readonly counts: Record<string, number>;
   readonly goals: CaseGoalResult[];
   readonly findings: CaseFinding<Case, F>[];
+  /** The properties that a run has found it cannot check, each with the reason and the option that would check it. */
+  notChecked?: Readonly<Record<string, string>>;
   /** The first for each situation. This and the following are absent if the target records no histories. */
   evidence?: readonly Evidence[];
   summaries?: readonly RunSummary[];
@@ -136,6 +159,7 @@ export function addChecked(sum: CaseResult, part: Omit<Checked<never>, 'failures
   sum.steps += part.steps ?? 0;
   addCounts(sum.exercised, part.exercised);
   addCounts(sum.counts, part.counts);
+  if (part.notChecked) sum.notChecked = { ...part.notChecked, ...sum.notChecked };
   if (part.evidence) sum.evidence = distinctBy([...(sum.evidence ?? []), ...part.evidence], (each) => each.situation);
 }
 

@@ -193,6 +193,47 @@ test('the other cases of a goal do not run once its property has failed', async 
   expect(names).toEqual(['70']);
 });
 
+describe('an optional goal', () => {
+  const properties = [...sound.properties, { id: 'P-2', title: 'order is kept' }];
+  const goalOf = (scenario: number[], ...decides: string[]) => ({
+    situation: 'zero was stored',
+    decides,
+    isOptional: true,
+    cases: [{ name: `${scenario}`, scenario }],
+  });
+  const hindered = { failures: [], exercised: { 'P-1': 1, 'P-2': 1 }, obstacle: 'no cut' };
+
+  test.each([
+    ['is dropped once all its properties have failed', ['P-1'], {}, ['70']],
+    ['still runs for another property', ['P-1', 'P-2'], {}, ['70', '0']],
+    ['still runs for a worse harm', ['P-1'], { mayHideWorse: true }, ['70', '0']],
+  ])('%s', async (_, decides, more, expected) => {
+    const goals = [goalOf([70], 'P-1'), goalOf([0], ...decides)];
+    const names: string[] = [];
+    const onCase = ({ name }: CasePlace) => names.push(name);
+    await searched({ ...failingIf(hasLarge, more), properties, goals }, { runs: 0, onCase });
+    expect(names).toEqual(expected);
+  });
+
+  test('is tried again if its fault did not strike, and then forbids a certificate', async () => {
+    const check = vi.fn(() => ({ ...hindered, isNotInjected: true }));
+    const result = await searched({ ...sound, check, attempts: 3, goals: [goalOf([1], 'P-1')] }, { runs: 0 });
+    expect(result).toMatchObject({ verdict: 'unknown', properties: [{ reason: expect.stringContaining('no cut') }] });
+    expect(check).toHaveBeenCalledTimes(3);
+  });
+
+  test('is what a required one becomes where the target allows no check, and its promise is then not kept', async () => {
+    const check = () => ({ ...hindered, isImpossible: true, notChecked: { 'P-2': 'no cut' } });
+    const goals = [{ ...goalOf([1], 'P-1', 'P-2'), isOptional: false }];
+    expect(await searched({ ...sound, properties, check, goals }, { runs: 0 })).toMatchObject({
+      verdict: 'conforms',
+      properties: [{ verdict: 'pass' }, { verdict: 'unknown', reason: 'no cut' }],
+    });
+    const alone = { ...sound, properties: properties.slice(1), check, goals };
+    expect((await searched(alone, { runs: 0 })).verdict).toBe('unknown');
+  });
+});
+
 test('a known bug excuses only the goals whose cases it has ended', async () => {
   const withCase = async (scenario: number[]) => {
     const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases: [{ name: 'one', scenario }] }];
@@ -305,6 +346,34 @@ describe('where each run takes ten seconds', () => {
     const result = await searched({ ...target, goals }, { timeLimitMs: 100_000, runs: 2 });
     expect(result).toMatchObject({ verdict: 'conforms', runs: 2 });
     expect(result.goals.at(-1)?.obstacle).toBe(EXTRA_NOT_RUN);
+  });
+
+  test('the usual time limit drops only extra cases, and leaves time to shrink what the others find', async () => {
+    const target = failingIf((numbers) => numbers.includes(99));
+    const goal = (number: number, more = {}) => ({
+      situation: 'zero was stored',
+      decides: ['P-1'],
+      cases: [{ name: `${number}`, scenario: [0, number, 1] }],
+      ...more,
+    });
+    const limits = { timeLimitMs: 100_000, isTimeUsual: true, runs: 0 };
+    const first = Array.from({ length: 20 }, (_, nth) => goal(nth));
+    const extra = goal(50, { isOptional: true, isExtra: true });
+    const kept = await searched({ ...slow(sound).target, goals: [...first, extra] }, { ...limits, runs: 3 });
+    expect(kept).toMatchObject({ verdict: 'conforms', runs: 3 });
+    expect(kept.goals.at(-1)?.obstacle).toBe(EXTRA_NOT_RUN);
+    vi.restoreAllMocks();
+    const { findings } = await searched({ ...slow(target).target, goals: [...first, goal(99)] }, limits);
+    expect(findings[0]?.shrinkExecutions).toBeGreaterThan(1);
+  });
+
+  test('the time after a violation drops no required case', async () => {
+    const { target } = slow(failingIf(hasLarge, { mayHideWorse: true }));
+    const cases = [99, 1, 2, 3, 4, 5].map((number) => ({ name: `${number}`, scenario: [0, number] }));
+    const goals = cases.map((each) => ({ situation: 'zero was stored', decides: ['P-1'], cases: [each] }));
+    const names: string[] = [];
+    await searched({ ...target, goals }, { runs: 0, afterViolationMs: 15_000, onCase: ({ name }) => names.push(name) });
+    expect(names).toEqual(cases.map(({ name }) => name));
   });
 
   test('bail leaves half a minute for shrinking', async () => {

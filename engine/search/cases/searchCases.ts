@@ -1,6 +1,6 @@
 import { Budget, interruption } from '../budget.ts';
 import { isFirstShard } from '../jobs.ts';
-import { type EndMs, endAfter } from '../pacing/timeLimit.ts';
+import { type EndMs, endAfter, never } from '../pacing/timeLimit.ts';
 import { search } from '../search.ts';
 import type { CaseOptions } from './context.ts';
 import { CaseDriver } from './driver.ts';
@@ -9,7 +9,7 @@ import { CaseOracle } from './oracle.ts';
 import { reservesFor } from './reserves.ts';
 import { type CaseResult, emptyResult, OUT_OF_TIME, pendingGoal } from './result.ts';
 import type { CaseFailure, CaseTarget } from './target.ts';
-import { caseWorkload } from './workload.ts';
+import { caseWorkload, hasCountedCases } from './workload.ts';
 
 /** Searches a target that has its own kind of case. `caseVerdict` says what the result means. The target stays open. */
 export async function searchCases<Case, Run, F extends CaseFailure>(
@@ -35,7 +35,12 @@ async function searchOnce<Case, Run, F extends CaseFailure>(
   const result: CaseResult<Case, F> = { ...emptyResult(), goals };
   const measures = isFirstShard(options.shard) && !options.skipsGoals && !options.bail;
   const measurements = new Measurements(measures ? (target.goals ?? []) : []);
-  const limits = { ...options, endMs, isMeasuring: () => !measurements.isComplete };
+  const limits = {
+    ...options,
+    ...(options.isTimeUsual ? { endMs: never, usualEndMs: endMs } : { endMs }),
+    hasCountedCases: () => hasCountedCases(options, result),
+    isMeasuring: () => !measurements.isComplete,
+  };
   const budget = new Budget(limits, reservesFor(target, options, result), result);
   const context = { target, options, budget, result, measurements };
   const oracle = new CaseOracle(context);

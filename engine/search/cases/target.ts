@@ -23,6 +23,8 @@ export interface CaseFailure extends Failure {
   readonly isNote?: boolean | undefined;
   /** Of two failures of one kind, the one with the lower number is reported, whatever the sizes of their cases. */
   readonly precedence?: number | undefined;
+  /** Its property can be broken with a worse harm, so no case is left out for its sake. */
+  readonly mayHideWorse?: boolean | undefined;
   /** Failures with one cause are of one kind, whatever their properties. */
   readonly cause?: FailureCause | undefined;
 }
@@ -42,6 +44,12 @@ export interface Checked<F> {
   readonly summaries?: readonly RunSummary[];
   /** Why it has shown no more of them. */
   readonly obstacle?: string | undefined;
+  /** The obstacle is that a fault did not strike although the machine allows it. */
+  readonly isNotInjected?: boolean;
+  /** The obstacle lies in the target or in the options, so that no further attempt would help. */
+  readonly isImpossible?: boolean;
+  /** The properties that cannot be checked for such an obstacle, each with the reason and the option that would check it. */
+  readonly notChecked?: Readonly<Record<string, string>>;
   /** Further figures, which the search adds up. */
   readonly counts?: Readonly<Record<string, number>>;
 }

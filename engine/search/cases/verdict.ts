@@ -1,3 +1,14 @@
+/*
+ * The one rule by which a promise counts as kept, for every target that has its own kind of case.
+ *
+ * - The required part of a run is its goals, apart from the extra ones. It is counted in cases: only a time limit of
+ *   the user ends it early, and the verdict is then unknown.
+ * - A promise is kept only if that part ran, each of its goals that is not optional showed its situation, and a check
+ *   of the promise followed.
+ * - If a fault did not strike although the machine allows it, the verdict is unknown.
+ * - If the target or the options allow no check, the promise is listed as not checked, with the option that would check it.
+ */
+
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { type Claim, factsOf, type UnprovenClaim, unseenIn } from './facts.ts';
 import {
@@ -20,7 +31,7 @@ export interface CaseProperty {
   readonly verdict: Verdict;
   /** Why the verdict is not `pass`. */
   readonly reason?: string;
-  /** It fails only by known bugs, or by those that the baseline has too. Or one of the latter has kept it from being checked. */
+  /** It fails only by known bugs, or by those that the baseline has too. Or one of the latter has kept it from being checked, or it cannot be checked. */
   readonly tolerated?: true;
 }
 
@@ -45,9 +56,20 @@ export function caseVerdict(listed: CaseTarget<never, never>['properties'], resu
   const claims = factsOf(result);
   const has = (status: FindingStatus): boolean => result.findings.some((each) => each.status === status);
   const isClean = properties.every(({ verdict, tolerated }) => verdict === 'pass' || tolerated);
-  const conforms = properties.length > 0 && isClean && !has('untried') && !result.bailed;
+  const conforms =
+    properties.some(({ id }) => result.notChecked?.[id] === undefined) && isClean && !has('untried') && !result.bailed;
   const verdict = has('violation') ? 'violates' : conforms ? 'conforms' : 'unknown';
   return { verdict, properties, caught: claims.map(({ bug }) => bug), claims, unproven: unseenIn(result, passed) };
+}
+
+/** Whether a goal that was not reached leaves its properties without a verdict. */
+export function isAwaited({ obstacle, isOptional, isPending, isNotInjected }: CaseGoalResult): boolean {
+  return obstacle !== undefined && (!isOptional || isPending === true || isNotInjected === true);
+}
+
+/** The properties that a search has found it cannot check, and that nothing else has decided, each with its reason. */
+export function uncheckedIn({ properties }: CaseVerdict, { notChecked = {} }: CaseResult): ReadonlyMap<string, string> {
+  return new Map(properties.flatMap(({ id, reason }) => (reason && reason === notChecked[id] ? [[id, reason]] : [])));
 }
 
 function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict' | 'reason' | 'tolerated'> {
@@ -56,11 +78,8 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
       .message;
   const [violation, untried, excused] = [messageOf('violation'), messageOf('untried'), messageOf('known', 'old')];
   // A tolerated failure excuses only the goals whose cases it has ended.
-  const isExcused = (obstacle: string): boolean => excused !== undefined && obstacle === failedFirst(id);
-  const unreached = result.goals.filter(
-    ({ decides, obstacle, isOptional, isPending }) =>
-      (!isOptional || isPending) && decides.includes(id) && obstacle !== undefined && !isExcused(obstacle),
-  );
+  const isExcused = ({ obstacle }: CaseGoalResult): boolean => excused !== undefined && obstacle === failedFirst(id);
+  const unreached = result.goals.filter((goal) => isAwaited(goal) && goal.decides.includes(id) && !isExcused(goal));
   const missed = unreached.find((goal) => !isBlockedByOldBug(goal, result));
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
@@ -76,6 +95,8 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
     return { verdict: 'unknown', reason };
   }
   if (unreached[0] !== undefined) return { ...notShown(unreached[0]), tolerated: true };
+  const unchecked = result.notChecked?.[id];
+  if (unchecked !== undefined) return { verdict: 'unknown', reason: unchecked, tolerated: true };
   if (result.exercised[id]) return { verdict: 'pass' };
   return { verdict: 'vacuous', reason: `no case exercised it; ${adviceOn(id, result)}` };
 }

@@ -4,13 +4,15 @@ import { chanceFor } from '../../scenarios/seeded.ts';
 import type { Workload } from '../interfaces.ts';
 import { isFirstShard } from '../jobs.ts';
 import { withoutContext } from '../shrink.ts';
-import type { CaseContext, CasePlace } from './context.ts';
+import type { CaseContext, CaseOptions, CasePlace } from './context.ts';
 import {
   type CaseGoalResult,
+  type CaseResult,
   type FindingStatus,
   failedFirst,
   goalResult,
   isSameKind,
+  missedGoal,
   NOT_BROUGHT_ABOUT,
   reachedGoal,
 } from './result.ts';
@@ -52,10 +54,28 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
     fixedParts: () => new FixedCases(context, placeOf).parts(),
     jobs: { count: Math.ceil(runs / size), shard, lanes },
     job(job) {
-      if (options.isBrief && context.result.findings.some(({ status }) => status === 'violation')) return [];
+      if (hasSeenEnough(options, context.result)) return [];
       return [[{ cases: generate(job), run: job * size + 1, place: placeOf(`random scenario ${job + 1}`) }]];
     },
   };
+}
+
+type Extent = Pick<CaseOptions<never, never>, 'runs' | 'shard' | 'isBrief' | 'isTimeUsual' | 'skipsGoals'>;
+
+function hasSeenEnough({ isBrief }: Extent, { findings }: CaseResult): boolean {
+  return isBrief === true && findings.some(({ status }) => status === 'violation');
+}
+
+function generatedCount({ runs, shard = { index: 1, count: 1 } }: Extent): number {
+  return Math.ceil((runs - shard.index + 1) / shard.count);
+}
+
+/** Whether cases are left that only a time limit of the user may drop: the required ones, and a set number of generated ones. */
+export function hasCountedCases(options: Extent, result: CaseResult): boolean {
+  if (result.bailed || options.skipsGoals) return false;
+  if (isFirstShard(options.shard) && result.goals.some(({ isPending }) => isPending)) return true;
+  const isCounted = options.isTimeUsual === true && Number.isFinite(options.runs);
+  return isCounted && result.runs < generatedCount(options) && !hasSeenEnough(options, result);
 }
 
 /** @param planned the case in whose place this one runs; absent for a generated one. */
@@ -63,10 +83,10 @@ type Numbering = (name: string, planned?: string) => CasePlace;
 
 /** Numbers the cases of this shard in the order in which they begin. */
 function numbering<Case, Run, F extends CaseFailure>({ target, options }: CaseContext<Case, Run, F>): Numbering {
-  const { runs, stored = [], shard = { index: 1, count: 1 }, skipsGoals } = options;
+  const { stored = [], shard, skipsGoals } = options;
   const goals = (target.goals ?? []).filter(({ obstacle }) => obstacle === undefined && !skipsGoals);
   const fixed = isFirstShard(shard) ? stored.length + new Set(goals.map(({ cases }) => cases[0]?.name)).size : 0;
-  const total = fixed + Math.ceil((runs - shard.index + 1) / shard.count);
+  const total = fixed + generatedCount(options);
   const begun = new Set<string>();
   let generated = 0;
   return (name, planned) => {
@@ -159,6 +179,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     for (const goal of group) {
       if (goal.isExtra && !this.#hasTimeForExtra()) continue;
       const outcome = yield* this.#pursue(goal);
+      budget.noteCase();
       if (outcome.obstacle === undefined || !budget.isSearchOver) result.goals[all.indexOf(goal)] = outcome;
     }
   }
@@ -169,8 +190,9 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     if (needless !== undefined) return { ...goalResult(goal), obstacle: needless };
     const first = this.#proven.get(family) ?? 0;
     const ordered = [...cases.slice(first), ...cases.slice(0, first)];
-    let obstacle = NOT_BROUGHT_ABOUT;
-    for (let attempt = 0; attempt < (goal.isOptional ? 1 : this.#attempts); attempt += 1)
+    let missed: CaseGoalResult = { ...goalResult(goal), obstacle: NOT_BROUGHT_ABOUT };
+    const isWorthRepeating = (): boolean => !missed.isOptional || missed.isNotInjected === true;
+    for (let attempt = 0; attempt === 0 || (attempt < this.#attempts && isWorthRepeating()); attempt += 1)
       for (const each of ordered) {
         const checked = yield* this.#run(this.#placeOf(each.name, cases[0]?.name), each.scenario, attempt);
         const reached = checked && reachedGoal(goal, checked);
@@ -179,12 +201,11 @@ class FixedCases<Case, Run, F extends CaseFailure> {
           return reached;
         }
         const [failure] = checked?.failures ?? [];
-        obstacle = failure ? failedFirst(failure.property) : (checked?.obstacle ?? obstacle);
+        if (checked) missed = missedGoal(goal, checked, missed);
         // The other cases could only show a situation for a property that has failed.
-        if (failure && goal.decides.includes(failure.property) && this.#hasStatus(failure, 'violation'))
-          return { ...goalResult(goal), obstacle };
+        if (failure && goal.decides.includes(failure.property) && this.#hasStatus(failure, 'violation')) return missed;
       }
-    return { ...goalResult(goal), obstacle };
+    return missed;
   }
 
   /** Extra cases leave the generated ones the time that those are likely to need, but at most half of all. */
@@ -192,22 +213,22 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     const { budget, options } = this.#context;
     const meanMs = (performance.now() - this.#beganMs) / Math.max(1, this.#runs.size);
     const generatedMs = Math.min(options.runs * (meanMs + 1), (options.timeLimitMs ?? 0) / 2);
-    return performance.now() + meanMs + generatedMs < budget.searchEndMs;
+    return performance.now() + meanMs + generatedMs < budget.extraEndMs;
   }
 
   /**
-   * Each failure costs a fresh target, so a property that has failed gets no optional cases, and none like the one that failed.
-   * That does not hold where the target tells causes apart, since those cases may show another cause.
+   * Each failure costs a fresh target, so properties that have all failed get no optional cases, and none like the one
+   * that failed. That does not hold where those cases may show another cause or a worse harm.
    */
   #reasonToSkip({ decides, isOptional, situation, cases }: Goal<Case>): string | undefined {
     if (cases.every(({ name }) => this.#runs.has(name))) return undefined;
     const { findings, goals } = this.#context.result;
     const violated = findings.flatMap(({ status, failure }) =>
-      status === 'violation' && !failure.cause ? failure.property : [],
+      status === 'violation' && !failure.cause && !failure.mayHideWorse ? failure.property : [],
     );
     const obstacles = decides.filter((id) => violated.includes(id)).map(failedFirst);
-    if (isOptional) return obstacles[0];
     if (obstacles.length < decides.length) return undefined;
+    if (isOptional) return obstacles[0];
     return obstacles.find((obstacle) =>
       goals.some((each) => each.situation === situation && each.obstacle === obstacle),
     );

@@ -65,10 +65,21 @@ export interface CheckContext {
   suspect(...violations: readonly Violation[]): void;
   /** Counts one check of a property. */
   checked(property: string): void;
-  /** These events, and the current one, show the situation of a goal. */
+  /** These events, and the current one, show the situation of a goal: its fault has struck, and something has followed that could break a promise. */
   saw(situation: string, ...lines: readonly number[]): void;
   /** Says why a situation was not seen. It is told if the scenario ends without showing its own. */
   doubts(reason: string): void;
+  /**
+   * Says that a fault did not strike although the machine allows it. The scenario then shows no situation. A fixed one is
+   * played again, and leaves the verdict unknown if that does not help, even if its goal is optional.
+   */
+  failedToInject(reason: string): void;
+  /**
+   * Says that this system or these options do not allow what the scenario is for. The verdict does not wait for its goal,
+   * which is listed as not seen. These properties are listed as not checked, unless they fail.
+   * @param reason ends with the option that would allow it.
+   */
+  cannotCheck(reason: string, ...properties: readonly string[]): void;
   /** Puts a fact into the certificate, if this is a fixed scenario and it passes. Say only what these events show. */
   state(fact: string, ...lines: readonly number[]): void;
   /** Says how often a fault has hit a target on this system so far. It counts if the scenario passes. */

@@ -24,6 +24,12 @@ export interface Observations {
   readonly situations: Map<string, readonly number[]>;
   /** Why a situation was not seen. */
   doubt?: string;
+  /** Why a fault did not strike. */
+  notInjected?: string;
+  /** Why the system or the options do not allow what the scenario is for. */
+  impossible?: string;
+  /** The properties that cannot be checked, each with the reason. */
+  notChecked?: Readonly<Record<string, string>>;
   /** How often each property was checked. */
   readonly checks: Map<string, number>;
   readonly cells: Map<string, GridCell>;
@@ -152,6 +158,16 @@ export class Checking implements CheckContext {
   doubts(reason: string): void {
     this.#seen.doubt = reason;
     this.state(reason);
+  }
+
+  failedToInject(reason: string): void {
+    this.#seen.notInjected ??= reason;
+    this.note('check', reason);
+  }
+
+  cannotCheck(reason: string, ...properties: readonly string[]): void {
+    this.#seen.impossible ??= reason;
+    for (const id of properties) this.#seen.notChecked = { [id]: reason, ...this.#seen.notChecked };
   }
 
   state(fact: string, ...lines: readonly number[]): void {

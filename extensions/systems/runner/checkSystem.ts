@@ -4,7 +4,13 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { type CaseResult, type CaseVerdict, caseVerdict, searchCases } from '../../../engine/search/index.ts';
+import {
+  type CaseResult,
+  type CaseVerdict,
+  caseVerdict,
+  searchCases,
+  uncheckedIn,
+} from '../../../engine/search/index.ts';
 import { notTriedIn } from '../../../reports/cases/figures.ts';
 import { historiesAt } from '../../../reports/cases/histories.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
@@ -60,7 +66,12 @@ export async function searchSystem(
   const isBrief = options.runs === undefined && options.shrinkExecutions === undefined;
   const afterViolationMs = isBrief && options.timeLimitMs === undefined ? target.usualAfterViolationMs : undefined;
   const limits = { runs, shrinkExecutions, isBrief, afterViolationMs, timeLimitMs: options.timeLimitMs ?? usualTimeMs };
-  const searching = searchCases(target, { ...options, seed, ...limits });
+  const searching = searchCases(target, {
+    ...options,
+    seed,
+    ...limits,
+    isTimeUsual: options.timeLimitMs === undefined,
+  });
   return { target, seed, result: await searching.finally(() => target.close?.()) };
 }
 
@@ -70,8 +81,21 @@ export async function searchSystem(
  */
 export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
   const { target, result } = await searchSystem(open, { ...options, out: undefined });
-  const omitted = target instanceof SystemTarget ? target.plan.omitted : [];
-  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
+  return systemResult(target, result, target instanceof SystemTarget ? target.plan.omitted : []);
+}
+
+function systemResult(
+  target: Pick<SearchedSystem, 'properties' | 'notTried' | 'faults'>,
+  result: CaseResult<SystemScenario, SystemFailure>,
+  omitted: readonly Omission[],
+): SystemResult {
+  const verdict = caseVerdict(target.properties, result);
+  const reasons = uncheckedIn(verdict, result);
+  const unchecked = target.properties.flatMap(({ id, title, subjects = [] }): readonly Omission[] => {
+    const reason = reasons.get(id);
+    return reason === undefined ? [] : [{ id, title, subjects, status: 'not checked', reason }];
+  });
+  return { ...result, ...verdict, omitted: [...omitted, ...unchecked], notTried: notTriedIn(target, result) };
 }
 
 /**
@@ -84,5 +108,5 @@ export async function checkHistory(source: string | URL): Promise<SystemResult> 
   const { target, result, omitted } = await recheck(
     historiesAt(source instanceof URL ? fileURLToPath(source) : source),
   );
-  return { ...result, ...caseVerdict(target.properties, result), omitted, notTried: notTriedIn(target, result) };
+  return systemResult(target, result, omitted);
 }

@@ -54,6 +54,7 @@ export function checkedRun({ goals, offered }: Plan, { name }: SystemScenario, r
       ...violation,
       message: violation.steps ? message : withCauses(message, violation.lost, isLate),
       mustRecur: isLate,
+      mayHideWorse: violation.lost === undefined,
     },
     ...{
       events,
@@ -66,14 +67,19 @@ export function checkedRun({ goals, offered }: Plan, { name }: SystemScenario, r
   // Of several alternatives, a sound system may be unable to show the situation in one.
   const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.name === name));
   const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation));
-  const obstacle =
-    run.obstacle ?? (isInVain ? (run.doubt ?? `"${name}" ended without showing its situation`) : undefined);
+  const { notInjected, impossible, notChecked } = run;
+  const inVain = isInVain ? (run.doubt ?? `"${name}" ended without showing its situation`) : undefined;
+  const obstacle = run.obstacle ?? notInjected ?? impossible ?? inVain;
   const hasPassed = account !== undefined && run.obstacle === undefined && failures.length === 0;
-  const evidence = hasPassed
-    ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))
-    : [];
+  const evidence =
+    hasPassed && notInjected === undefined
+      ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))
+      : [];
   return {
     ...{ failures, exercised: Object.fromEntries(run.checks), steps, obstacle, evidence },
+    isNotInjected: notInjected !== undefined,
+    isImpossible: hasPassed && notInjected === undefined && impossible !== undefined,
+    ...(notChecked && { notChecked }),
     situations: evidence.map(({ situation }) => situation),
     summaries: account ? [...before, account.summary] : before,
   };

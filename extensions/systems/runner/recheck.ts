@@ -14,6 +14,7 @@ import {
   findingKey,
   goalResult,
   mergeResults,
+  missedGoal,
   NOT_BROUGHT_ABOUT,
   pendingGoal,
   reachedGoal,
@@ -97,7 +98,9 @@ class Recheck {
     const hasEnded = checked.summaries?.at(-1)?.outcome !== 'cut short';
     for (const [nth, goal] of this.plan.goals.entries()) {
       if (this.#result.goals[nth]?.obstacle === undefined || !goal.cases.some((each) => each.name === name)) continue;
-      const unreached = hasEnded ? { ...goalResult(goal), obstacle: NOT_BROUGHT_ABOUT } : undefined;
+      const isExplained = checked.isNotInjected || checked.isImpossible;
+      const missed = isExplained ? missedGoal(goal, checked) : { ...goalResult(goal), obstacle: NOT_BROUGHT_ABOUT };
+      const unreached = hasEnded ? missed : undefined;
       this.#result.goals[nth] = reachedGoal(goal, checked) ?? unreached ?? this.#result.goals[nth];
     }
   }

@@ -25,7 +25,7 @@ import { expectPlayable, sizeToOpen } from './playable.ts';
 import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
 import { UncaughtErrors } from './uncaught.ts';
 
-/** The time limit unless the user sets one. A sound system ends long before it. */
+/** The time limit unless the user sets one. It drops only extra scenarios. */
 export const USUAL_TIME_MS = 900_000;
 
 /** The first `open` of a driver has thrown or hung. */
