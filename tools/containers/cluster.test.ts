@@ -8,7 +8,7 @@ import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
 import { type ContainerCluster, startCluster } from '../../extensions/cluster/containers/cluster.ts';
 import { readClusterDefinition } from '../../extensions/cluster/containers/file.ts';
-import { openRuntime } from '../../extensions/host/containers/runtime.ts';
+import { openRuntime } from '../../extensions/host/containers/connection.ts';
 import { certified } from '../certified.ts';
 import { buildReferenceImage, hasPacketFilter, referenceImage } from './image.ts';
 import { referenceBuild } from './referenceBuild.ts';

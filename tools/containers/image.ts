@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeFolders } from '../../adapters/folders.ts';
-import { openRuntime } from '../../extensions/host/containers/runtime.ts';
+import { openRuntime } from '../../extensions/host/containers/connection.ts';
 import lock from '../../package-lock.json' with { type: 'json' };
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { makeFolders } from '../../adapters/folders.ts';
 import type { ContainerDefinition } from '../../extensions/cluster/containers/definition.ts';
+import type { EngineCalls, EngineContainer } from '../../extensions/cluster/containers/engineCalls.ts';
 import type { ClusterNetwork } from '../../extensions/cluster/containers/network.ts';
-import type { Engine, EngineContainer } from '../../extensions/host/containers/engine.ts';
 
 const HOME = '/opt/starrocks';
 
@@ -27,7 +27,7 @@ export interface StandIn {
  * tar. The scripts that those commands end with are its own: that of the FE starts or restores the reference server.
  * @returns it, and what it was asked to do, in order
  */
-export function standInEngine(standIn: StandIn): { readonly engine: Engine; readonly done: readonly string[] } {
+export function standInEngine(standIn: StandIn): { readonly engine: EngineCalls; readonly done: readonly string[] } {
   install(standIn);
   const done: string[] = [];
   const containers = new Map((['fe', 'cn1'] as const).map((name) => [String(name), containerOf(standIn, name, done)]));

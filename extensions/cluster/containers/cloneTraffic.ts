@@ -1,10 +1,10 @@
 import { type ContainerRuntimeClient, ImageName } from 'testcontainers';
 import { TargetError } from '../../../adapters/adapter.ts';
-import { lastWords } from '../../host/containers/runtime.ts';
 import { archiveOf } from './archive.ts';
 import type { CloneTrafficDefinition } from './definition.ts';
 import type { CloneFault, FilterClones } from './faults.ts';
 import type { Member } from './member.ts';
+import { lastWords } from './running.ts';
 
 /** The cluster whose traffic is filtered. */
 export interface Filtered {

@@ -9,13 +9,13 @@ import {
   type Joining,
   joinNodes,
 } from '../../../adapters/starrocks/nodes/registration.ts';
-import { guardLabelled } from '../../host/containers/guard.ts';
-import { expectRunning, lastWords, openRuntime, removeLabelled } from '../../host/containers/runtime.ts';
+import { Engine } from '../../host/containers/engine.ts';
 import { cloneFilter } from './cloneTraffic.ts';
 import { type ClusterDefinition, filledIn, memoryGiBOf, type NodesDefinition } from './definition.ts';
 import { containerFaults } from './faults.ts';
 import { type Member, startMember, startPublished } from './member.ts';
 import { type ClusterNetwork, createNetwork } from './network.ts';
+import { expectRunning, lastWords } from './running.ts';
 import { createBucket } from './store.ts';
 
 /** A cluster in containers, with all its backends alive. */
@@ -63,14 +63,12 @@ export async function startCluster(
 ): Promise<ContainerCluster> {
   const keys = { accessKey: randomBytes(10).toString('hex'), secretKey: randomBytes(20).toString('hex') };
   const definition = filledIn(given, keys);
-  const client = await openRuntime();
+  const engine = await Engine.open();
+  const { client } = engine;
+  const lease = engine.lease();
   const name = `tabletproof-${randomBytes(4).toString('hex')}`;
-  const labels = { [LABEL]: name };
-  const guard = guardLabelled(`${LABEL}=${name}`);
-  const close = async (): Promise<void> => {
-    await removeLabelled(client, `${LABEL}=${name}`);
-    guard.dismiss();
-  };
+  const labels = { ...lease.labels, [LABEL]: name };
+  const close = lease.release;
   tell(`starting ${name}: ${imagesOf(definition)}; images that are not here are pulled first`);
   const [wantedGiB, presentGiB] = [memoryGiBOf(definition), client.info.containerRuntime.memory / 2 ** 30];
   if (wantedGiB > presentGiB)

@@ -4,11 +4,11 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import type { FaultInjector } from '../../../adapters/starrocks/live/faultInjector.ts';
 import { type Machines, NodeFaults, type Outage } from '../../../adapters/starrocks/nodes/faults.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
-import type { Engine } from '../../host/containers/engine.ts';
-import { expectRunning } from '../../host/containers/runtime.ts';
 import { archiveOf } from './archive.ts';
+import type { EngineCalls } from './engineCalls.ts';
 import { endpointOf, type Member } from './member.ts';
 import type { ClusterNetwork } from './network.ts';
+import { expectRunning } from './running.ts';
 
 /** A node that can be taken away, and how. */
 interface Mortal {
@@ -49,7 +49,7 @@ export interface FaultyCluster {
 }
 
 /** The faults of a cluster in containers: those of any backends that the kit starts, and with shared data those of its frontend. */
-export function containerFaults(client: Engine, cluster: FaultyCluster): FaultInjector {
+export function containerFaults(client: EngineCalls, cluster: FaultyCluster): FaultInjector {
   const { network, members, backends, sharedData, outages = ['kill'] } = cluster;
   const away = new Set<Member>();
   const crash = async (mortal: Mortal): Promise<void> => {
@@ -164,7 +164,7 @@ function known<T>(found: T | undefined, whom: string): T {
 
 /** Works on a container that has ended as well. */
 async function putFile(
-  { container: { dockerode } }: Engine,
+  { container: { dockerode } }: EngineCalls,
   { name, containerId }: Member,
   path: string,
   content: Uint8Array,
@@ -183,7 +183,7 @@ async function putFile(
 }
 
 async function takeAway(
-  { container: { dockerode } }: Engine,
+  { container: { dockerode } }: EngineCalls,
   network: ClusterNetwork,
   { member: { containerId }, outage }: Mortal,
 ): Promise<void> {
@@ -202,7 +202,7 @@ async function takeAway(
 
 /** Ends whatever keeps a container from working. */
 async function bringBack(
-  { container: { dockerode } }: Engine,
+  { container: { dockerode } }: EngineCalls,
   network: ClusterNetwork,
   { member }: Mortal,
 ): Promise<void> {

@@ -61,7 +61,7 @@ function containerOf(definition: ContainerDefinition, start: MemberStart, addres
     .withEnvironment({ ...environment })
     .withBindMounts(Object.entries(mounts).map(([target, source]) => ({ source, target, mode: 'ro' })))
     .withResourcesQuota(memoryGiB === undefined ? {} : { memory: memoryGiB })
-    // The library's own cleaner gets the socket of the engine and a port on all interfaces. `guardLabelled` does without both.
+    // The library's own cleaner gets the socket of the engine and a port on all interfaces. The kit's guard does without both.
     .withAutoCleanup(false)
     .withWaitStrategy(noWait);
   return command === undefined ? container : container.withCommand([...command]);

@@ -1,28 +1,24 @@
+/** Starts `guardProcess.ts`, which ends Compose and removes the kit's containers if the kit ends without doing so. */
+
 import { spawn } from 'node:child_process';
-import { extname } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { Socket } from 'node:net';
+import { nodeArguments } from '../processes/guard.ts';
 
-/** Watches over what must not outlive this process. */
-export interface Guard {
-  /** Nothing is left to be removed. */
-  dismiss(): void;
-}
+/** Puts a copy of a cluster or a process group under the guard, and gives what to call when that is gone. */
+export type Guarding = (name: string | number) => () => void;
 
-/**
- * Removes the containers and networks with a label as soon as this process is gone, however it ended: a process of its own
- * notices that its input was closed, which the kernel does also after a kill -9.
- */
-export function guardLabelled(label: string): Guard {
-  // From the sources the process needs the same loader as this one.
-  const extension = extname(fileURLToPath(import.meta.url));
-  const loader = extension === '.ts' ? ['--import', 'tsx'] : [];
-  const program = fileURLToPath(new URL(`./guardProcess${extension}`, import.meta.url));
-  // Detached, since an interrupt from the keyboard goes to all processes of the terminal's group.
-  const child = spawn(process.execPath, [...loader, program, label], {
+/** @param label of what may be left in the engine. Without it, the guard only ends process groups. */
+export function startGuard(label = ''): Guarding {
+  // Detached, since Ctrl-C goes to all processes of the terminal's group.
+  const guard = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), label], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
-  child.on('error', () => undefined);
-  child.unref();
-  return { dismiss: () => void child.kill() };
+  guard.on('error', () => undefined).unref();
+  if (guard.stdin instanceof Socket) guard.stdin.unref();
+  guard.stdin.on('error', () => undefined);
+  return (name) => {
+    guard.stdin.write(`+${name}\n`);
+    return () => void guard.stdin.write(`-${name}\n`);
+  };
 }

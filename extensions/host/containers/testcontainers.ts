@@ -1,33 +1,32 @@
-import { randomUUID } from 'node:crypto';
-import { type ContainerRuntimeClient, GenericContainer } from 'testcontainers';
-import type { ContainerEngine, NodeContainer } from './containerEngine.ts';
-import { guardLabelled } from './guard.ts';
-import { launch, noWait } from './launch.ts';
-import { openRuntime, outputText, removeLabelled } from './runtime.ts';
+/** Gives `Containers` its containers, which testcontainers pulls and starts on the network of the host. */
 
-const LABEL = 'tabletproof.system';
+import { GenericContainer } from 'testcontainers';
+import type { Container } from './connection.ts';
+import type { ContainerEngine, NodeContainer } from './containerEngine.ts';
+import { Engine } from './engine.ts';
+import { outputText } from './exec.ts';
+import { launch, noWait } from './launch.ts';
 
 /** The engine that testcontainers finds. Its containers are removed when this process ends. */
 export async function openEngine(): Promise<ContainerEngine> {
-  const [client, name] = [await openRuntime(), randomUUID()];
-  const guard = guardLabelled(`${LABEL}=${name}`);
+  const engine = await Engine.open();
+  const lease = engine.lease();
   return {
     async create(image, args, { env = {} }) {
       const container = new GenericContainer(image)
         .withNetworkMode('host')
-        .withLabels({ [LABEL]: name })
+        .withLabels(lease.labels)
         .withEnvironment(env)
         .withAutoCleanup(false)
         .withWaitStrategy(noWait);
       const started = await launch(args.length > 0 ? container.withCommand([...args]) : container, image);
-      return nodeContainer(client, started.getId());
+      return nodeContainer(engine.docker.getContainer(started.getId()));
     },
-    close: () => removeLabelled(client, `${LABEL}=${name}`).then(guard.dismiss),
+    close: lease.release,
   };
 }
 
-function nodeContainer(client: ContainerRuntimeClient, id: string): NodeContainer {
-  const container = client.container.dockerode.getContainer(id);
+function nodeContainer(container: Container): NodeContainer {
   return {
     state: async () => (await container.inspect()).State,
     log: async (tail) =>

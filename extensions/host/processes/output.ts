@@ -1,7 +1,16 @@
 /** What programs have printed, and how they have ended. */
 import type { ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import type { Readable, Writable } from 'node:stream';
 import { redact } from './secrets.ts';
+
+/** A command that has been started. */
+export interface Running {
+  readonly input: Writable;
+  readonly output: Readable;
+  /** Resolves once all output has come: with how the command has failed, or with nothing after an exit code of 0. */
+  readonly ended: Promise<string | undefined>;
+}
 
 /** More than reports show, so that they never have a secret that the cut has halved. */
 export const LONGEST_TAIL = 100_000;

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { GenericContainer } from 'testcontainers';
+import { openRuntime } from '../../host/containers/connection.ts';
 import { launch, noWait } from '../../host/containers/launch.ts';
-import { openRuntime } from '../../host/containers/runtime.ts';
 import { type Launch, type Launched, type SupervisorFiles, supervisorProgram } from './launch.ts';
 
 /** The folder of the kit's package, seen from its built files. */

@@ -5,9 +5,10 @@
 
 import { between, described, flag, optional, text } from '../../../model/util/schema.ts';
 import { clip } from '../../../reports/text.ts';
+import type { Running } from '../../host/processes/output.ts';
 import { seconds, within } from '../history/run.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
-import { CommandError, LineWriter, quotedLine, type Running } from './lineWriter.ts';
+import { CommandError, LineWriter, quotedLine } from './lineWriter.ts';
 
 /** The commands, as a user's file gives them. */
 export interface Commands {

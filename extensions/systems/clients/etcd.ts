@@ -5,6 +5,7 @@
 
 import type { Etcd3, IOptions, IRangeRequest } from 'etcd3';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { optionalLibrary } from '../../host/library.ts';
 import { firstOf, retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
@@ -12,7 +13,6 @@ import { answerTo, Refusal, refusingIf } from './answers.ts';
 import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { etcdCatchUp } from './etcdCatchUp.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
-import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import type { Launch, Protocol, Site } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';

@@ -4,18 +4,10 @@
  */
 
 import { createInterface } from 'node:readline';
-import type { Readable, Writable } from 'node:stream';
 import { clip } from '../../../reports/text.ts';
+import type { Running } from '../../host/processes/output.ts';
 import { redact } from '../../host/processes/secrets.ts';
 import { DriverError, seconds } from '../history/run.ts';
-
-/** A command that has been started. */
-export interface Running {
-  readonly input: Writable;
-  readonly output: Readable;
-  /** Resolves once all output has come: with how the command has failed, or with nothing after an exit code of 0. */
-  readonly ended: Promise<string | undefined>;
-}
 
 /** A command does not keep to the protocol, which is no finding about the store. */
 export class CommandError extends DriverError {

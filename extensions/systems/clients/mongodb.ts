@@ -5,6 +5,7 @@
 
 import type { Collection, Db, Document, Filter, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
 import { between, either, exactly, flag, type Members, oneOf, optional } from '../../../model/util/schema.ts';
+import { optionalLibrary } from '../../host/library.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
@@ -19,7 +20,6 @@ import {
 } from './client.ts';
 import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
-import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import { mongodbCatchUp } from './mongodbCatchUp.ts';
 import type { Protocol } from './protocol.ts';

@@ -4,11 +4,11 @@
  */
 
 import type { Client as Connection, QueryResult } from 'pg';
+import { optionalLibrary } from '../../host/library.ts';
 import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
-import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import { postgresCatchUp } from './postgresCatchUp.ts';
 import type { Protocol } from './protocol.ts';

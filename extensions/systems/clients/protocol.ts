@@ -5,9 +5,9 @@
 
 import type { Flaw } from '../../../model/util/flaw.ts';
 import type { AnyMembers } from '../../../model/util/schema.ts';
+import type { Library } from '../../host/library.ts';
+import type { Running } from '../../host/processes/output.ts';
 import type { Client, ClientOptions } from './client.ts';
-import type { Library } from './library.ts';
-import type { Running } from './lineWriter.ts';
 import type { Recognition } from './recognition.ts';
 
 /** The options for a client, with the keys of the block that are its own. */

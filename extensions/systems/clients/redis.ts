@@ -6,6 +6,7 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { between, listOf, type Members, optional, text } from '../../../model/util/schema.ts';
+import { optionalLibrary } from '../../host/library.ts';
 import { firstOf, retry } from '../../host/processes/attempts.ts';
 import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
@@ -14,7 +15,6 @@ import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
 import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
-import { optionalLibrary } from './library.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { ServiceView } from './recognition.ts';

@@ -4,12 +4,12 @@
  */
 
 import { messageOf } from '../../../fixtures/errors.ts';
+import { persistently } from '../../host/containers/attempts.ts';
+import type { Container } from '../../host/containers/connection.ts';
+import type { Engine, Lease } from '../../host/containers/engine.ts';
+import { Shell } from '../../host/containers/shell.ts';
 import { nameInEngine } from './copy/rewrite.ts';
 import { Disks } from './disks.ts';
-import { persistently } from './engine/attempts.ts';
-import type { Container } from './engine/connection.ts';
-import type { Engine, Lease } from './engine/engine.ts';
-import { Shell } from './engine/shell.ts';
 import { dropFrom } from './firewall.ts';
 
 /** For each means that the engine refuses, a phrase with the cause. */

@@ -3,8 +3,8 @@
  * the fault `corruption` for containers, and it chooses the place as `host/disks/damage.ts` does for local processes.
  */
 
+import type { Shell } from '../../host/containers/shell.ts';
 import { type Contents, describeDamage, NO_DATA, placeOf, RECORD } from '../../host/disks/damage.ts';
-import type { Shell } from './engine/shell.ts';
 
 /** For each file on its input, prints a line with the name, the size and the two lists of `Contents`. */
 const SURVEY = String.raw`

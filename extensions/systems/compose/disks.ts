@@ -3,14 +3,15 @@
  * a volume. One container of the kit's makes them and keeps them mounted too, so that it can fill them and cut their
  * power. Where the engine allows no loop devices, they are ordinary volumes, which can only be damaged and emptied.
  */
+
+import { persistently } from '../../host/containers/attempts.ts';
+import type { Docker } from '../../host/containers/connection.ts';
+import type { Lease } from '../../host/containers/engine.ts';
+import { DISKS_LABEL } from '../../host/containers/removal.ts';
+import { Shell } from '../../host/containers/shell.ts';
 import { accessScript, nameInEngine } from './copy/rewrite.ts';
 import type { Disk } from './copy/storage.ts';
 import { damageIn } from './damage.ts';
-import { persistently } from './engine/attempts.ts';
-import type { Docker } from './engine/connection.ts';
-import type { Lease } from './engine/engine.ts';
-import { DISKS_LABEL } from './engine/removal.ts';
-import { Shell } from './engine/shell.ts';
 
 /** With its default options, ext4 saves much that nobody has synced. */
 const OPTIONS = 'noinit_itable,noauto_da_alloc,commit=3600';

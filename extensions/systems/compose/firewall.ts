@@ -5,8 +5,8 @@
  */
 
 import { counted } from '../../../reports/text.ts';
+import type { Shell } from '../../host/containers/shell.ts';
 import type { Link } from '../history/events.ts';
-import type { Shell } from './engine/shell.ts';
 
 const TABLE = 'inet tabletproof';
 

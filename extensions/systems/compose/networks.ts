@@ -4,10 +4,10 @@
  */
 
 import { messageOf } from '../../../fixtures/errors.ts';
+import { persistently } from '../../host/containers/attempts.ts';
+import type { Docker } from '../../host/containers/connection.ts';
+import type { Lease } from '../../host/containers/engine.ts';
 import { CLOSED_BRIDGE, fixedNetworks, nameInEngine } from './copy/rewrite.ts';
-import { persistently } from './engine/attempts.ts';
-import type { Docker } from './engine/connection.ts';
-import type { Lease } from './engine/engine.ts';
 import type { Cluster } from './file/cluster.ts';
 
 /**

@@ -5,6 +5,8 @@
 
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { expectLocalEngine } from '../../host/containers/connection.ts';
+import { Engine } from '../../host/containers/engine.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -15,7 +17,6 @@ import { openClient, type Roles } from './clients.ts';
 import { notesOn } from './copy/notes.ts';
 import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
-import { Engine } from './engine/engine.ts';
 import { faultsOn } from './faults.ts';
 import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
@@ -40,6 +41,7 @@ async function blueprintOf(target: string): Promise<Blueprint> {
   const runbooks = await runbooksOf(cluster);
   [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
+  await expectLocalEngine();
   const engine = await Engine.open();
   async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
     const images = await imagesOf(engine, stage, before?.images);

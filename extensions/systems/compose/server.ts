@@ -5,8 +5,8 @@
  */
 
 import { isObject } from '../../../model/util/json.ts';
-import { persistently } from './engine/attempts.ts';
-import { accepting, type Container } from './engine/connection.ts';
+import { accepting, persistently } from '../../host/containers/attempts.ts';
+import type { Container } from '../../host/containers/connection.ts';
 
 const RESTART_PAUSE_MS = 1000;
 const KILLED = 137;

@@ -6,8 +6,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import { accepting, persistently } from '../../host/containers/attempts.ts';
+import type { Container } from '../../host/containers/connection.ts';
+import type { Engine, Lease } from '../../host/containers/engine.ts';
+import { execute, executeUntil, launchIn, outputText } from '../../host/containers/exec.ts';
+import { failedHealthCheckOf } from '../../host/containers/health.ts';
+import { COPY_LABEL } from '../../host/containers/removal.ts';
+import { Shell } from '../../host/containers/shell.ts';
+import type { Running } from '../../host/processes/output.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
-import type { Running } from '../clients/lineWriter.ts';
 import type { Launch } from '../clients/protocol.ts';
 import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
@@ -16,13 +23,6 @@ import { missingFiles } from './copy/notes.ts';
 import { FILES, heldServices, holderOf, nameInEngine, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
 import type { Storage } from './copy/storage.ts';
 import { Disks } from './disks.ts';
-import { persistently } from './engine/attempts.ts';
-import { accepting, type Container } from './engine/connection.ts';
-import type { Engine, Lease } from './engine/engine.ts';
-import { execute, executeUntil, launchIn, textOf } from './engine/exec.ts';
-import { failedHealthCheckOf } from './engine/health.ts';
-import { COPY_LABEL } from './engine/removal.ts';
-import { Shell } from './engine/shell.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { without } from './file/project.ts';
@@ -212,7 +212,7 @@ export class Stack implements Resource {
       const frames = await persistently(() =>
         container.logs({ stdout: true, stderr: true, follow: false, tail: TAIL_LINES }),
       );
-      return { name: service, text: withoutPasswords((await textOf(frames)) + (await failedHealthCheckOf(container))) };
+      return { name: service, text: withoutPasswords(outputText(frames) + (await failedHealthCheckOf(container))) };
     });
     return (await Promise.all(logs)).sort((one, other) => one.name.localeCompare(other.name));
   }

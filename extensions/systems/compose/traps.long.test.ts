@@ -8,10 +8,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { builtProgram } from '../../../cli/testing/builtProgram.ts';
+import { Engine } from '../../host/containers/engine.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
-import { Engine } from './engine/engine.ts';
 import { composeSystem } from './index.ts';
 
 const IMAGE = 'valkey/valkey:9';

@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { type Duplex, PassThrough } from 'node:stream';
-import { shellWord } from '../../../../reports/shellWord.ts';
+import { shellWord } from '../../../reports/shellWord.ts';
 import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 

@@ -2,7 +2,7 @@
  * Imports an optional npm package, such as `pg` or `ioredis`, and tells the user how to install it if it is missing.
  */
 
-import { codeOf } from '../../../fixtures/errors.ts';
+import { codeOf } from '../../fixtures/errors.ts';
 
 /** An optional peer dependency. */
 export interface Library<Exports> {

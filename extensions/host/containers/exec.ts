@@ -4,9 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
-import { messageOf } from '../../../../fixtures/errors.ts';
-import { LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
-import type { Running } from '../../clients/lineWriter.ts';
+import { messageOf } from '../../../fixtures/errors.ts';
+import { LONGEST_TAIL, lastLines, type Running } from '../processes/output.ts';
 import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
@@ -18,10 +17,15 @@ export interface Execution {
   readonly environment?: Readonly<Record<string, string | null>>;
 }
 
-/** The text of what the engine has framed by streams. */
-export async function textOf(frames: Buffer): Promise<string> {
-  const { outputText } = await import('../../../host/containers/runtime.ts');
-  return outputText(frames);
+/** The engine puts eight bytes before each piece: which stream it is of, and its length. */
+export function outputText(output: Buffer): string {
+  const pieces: Buffer[] = [];
+  for (let at = 0; at + 8 <= output.length; ) {
+    const end = at + 8 + output.readUInt32BE(at + 4);
+    pieces.push(output.subarray(at + 8, end));
+    at = end;
+  }
+  return Buffer.concat(pieces).toString('utf8');
 }
 
 function optionsOf({ command, user = '', working_dir = '', environment = {} }: Execution) {
@@ -35,7 +39,7 @@ export async function execute(
   execution: Execution,
 ): Promise<{ readonly exitCode: number | null; readonly output: string }> {
   const exec = await persistently(() => container.exec(optionsOf(execution)));
-  const output = await textOf(await buffer(await exec.start({})));
+  const output = outputText(await buffer(await exec.start({})));
   return { exitCode: (await persistently(() => exec.inspect())).ExitCode, output };
 }
 

@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { persistently } from './attempts.ts';
-import { accepting, type Docker } from './connection.ts';
+import { accepting, persistently } from './attempts.ts';
+import type { Docker } from './connection.ts';
 
 /** Its value names one process of the kit. */
 export const RUN_LABEL = 'tabletproof.run';

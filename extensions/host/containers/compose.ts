@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
-import { TargetError } from '../../../../adapters/adapter.ts';
+import { TargetError } from '../../../adapters/adapter.ts';
 
 /** Compose has ended with an error. The message has its last lines. */
 export class ComposeFailure extends Error {}
