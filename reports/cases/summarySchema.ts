@@ -1,5 +1,6 @@
 /** The forms in which shards and `report.json` store what histories show. */
 import {
+  type Bounds,
   type CallSeries,
   type Cost,
   type Counted,
@@ -64,10 +65,22 @@ export const evidenceSchema = open<Evidence>({
   events: optional(listOf(record({ line: count, atMs: number, text: words }))),
 });
 
+const bounds = open<Bounds>({ atLeast: number, atMost: optional(number) });
+
 const incident = open<Incident>({
   happened: words,
   times: count,
-  costs: listOf(open<Cost>({ column: words, text: words, harm: number, evidence: evidenceSchema })),
+  scenario: optional(words),
+  costs: listOf(
+    open<Cost>({
+      column: words,
+      text: words,
+      harm: number,
+      ms: optional(bounds),
+      writes: optional(bounds),
+      evidence: evidenceSchema,
+    }),
+  ),
 });
 
 /** See {@link Totals}. */

@@ -46,6 +46,13 @@ export interface Hit {
   readonly times: number;
 }
 
+/** What is known of a figure. */
+export interface Bounds {
+  readonly atLeast: number;
+  /** Absent if only the lower bound is known. */
+  readonly atMost?: number;
+}
+
 /** One cost of an incident, such as the writes that were lost. It is a cell of the table with which a report begins. */
 export interface Cost<Proof = Evidence> {
   /** The head of its column. */
@@ -53,6 +60,10 @@ export interface Cost<Proof = Evidence> {
   readonly text: string;
   /** Of several costs in one cell the greatest is shown. 0 is no harm, and less says that it was not measured. */
   readonly harm: number;
+  /** The time that the cell states. For lost writes it is the span in which they were made. Absent if it is unknown. */
+  readonly ms?: Bounds;
+  /** The number of writes that the cell states. */
+  readonly writes?: Bounds;
   /** The events that show it. */
   readonly evidence: Proof;
 }
@@ -61,6 +72,8 @@ export interface Cost<Proof = Evidence> {
 export interface Incident<Proof = Evidence> {
   readonly happened: string;
   readonly times: number;
+  /** The fixed scenario that has shown its gravest cost, and with which it can be repeated. */
+  readonly scenario?: string;
   /** The gravest column comes first. */
   readonly costs: readonly Cost<Proof>[];
 }
@@ -172,7 +185,9 @@ export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly
       ({ column }) => column,
     );
     const costs = [...columns.values()].map((own) => own.reduce((one, other) => (isWorse(other, one) ? other : one)));
-    return { happened, times: sumOf(same.map(({ times }) => times)), costs };
+    const showing = costs.flatMap((cost) => same.filter((each) => each.costs.includes(cost)));
+    const scenario = showing.find((each) => each.scenario !== undefined)?.scenario;
+    return { happened, times: sumOf(same.map(({ times }) => times)), ...(scenario && { scenario }), costs };
   });
 }
 

@@ -71,6 +71,8 @@ export class Checking implements CheckContext {
   #seen = noObservations();
   readonly #suspected: Violation[] = [];
   #only: readonly string[] | undefined;
+  /** The name of the scenario, if it is a fixed one. */
+  #scenario: string | undefined;
   #nowMs = 0;
   #beganMs = 0;
   readonly #views: View[] = [];
@@ -193,7 +195,7 @@ export class Checking implements CheckContext {
   }
 
   incident(happened: string, costs: readonly Cost<CostProof>[]): void {
-    this.#seen.incidents.push({ happened, times: 1, costs });
+    this.#seen.incidents.push({ happened, times: 1, ...(this.#scenario && { scenario: this.#scenario }), costs });
   }
 
   cell(cell: GridCell): void {
@@ -211,6 +213,7 @@ export class Checking implements CheckContext {
     else if (event.type === 'exited') this.note(event.node, event.text);
     else if (event.type === 'scenario') {
       [this.step, this.#only, this.#beganMs] = [0, event.only, event.atMs];
+      this.#scenario = event.name;
       // A violation by an answer that came between two scenarios is kept.
       this.#seen = { ...noObservations(), violations: this.#seen.violations };
     }

@@ -6,6 +6,7 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
+import { durations } from '../../host/durations.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import { validated } from '../drivers/validate.ts';
 import { aliasesFor, withAliases, withoutMethods } from '../drivers/wrappers.ts';
@@ -17,12 +18,6 @@ import type { SystemDriver } from '../scenarios/driver.ts';
 import type { AnyKind, Session, SystemScenario } from '../scenarios/kind.ts';
 import { checkingFor, headerOf } from './header.ts';
 import { logTails, saveStartLogs, startupHints } from './logs.ts';
-
-const OPEN_MS = 300_000;
-const CLOSE_MS = 8000;
-const POLL_MS = 50;
-/** A new system gives the cleaner history, so one that starts faster than this is replaced after any failure. */
-const SLOW_START_MS = 5000;
 
 /** What one scenario has shown. */
 export interface Played extends Observations {
@@ -64,17 +59,17 @@ interface Attached {
 /** The engine says that time is over only when asked. The simulated clock of tests has `setTimeout`, but no `setInterval`. */
 async function watching<T>(isOver: () => boolean, end: () => void, work: () => Promise<T>): Promise<T> {
   const poll = (): void => {
-    timer = setTimeout(poll, POLL_MS);
+    timer = setTimeout(poll, durations.runner.pollMs);
     if (isOver()) end();
   };
-  let timer = setTimeout(poll, POLL_MS);
+  let timer = setTimeout(poll, durations.runner.pollMs);
   return await work().finally(() => clearTimeout(timer));
 }
 
 /** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
-async function closeDriver(driver: unknown, scope: Scope, ms = CLOSE_MS): Promise<string | undefined> {
+async function closeDriver(driver: unknown, scope: Scope, ms = durations.runner.closeMs): Promise<string | undefined> {
   const close: unknown = typeof driver === 'object' && driver !== null && Reflect.get(driver, 'close');
-  const timer = setTimeout(() => scope.close(), Math.min(ms, CLOSE_MS) / 4);
+  const timer = setTimeout(() => scope.close(), Math.min(ms, durations.runner.closeMs) / 4);
   const outcome = await within(ms, () => typeof close === 'function' && close.call(driver));
   clearTimeout(timer);
   await scope.close();
@@ -109,7 +104,7 @@ export class Instance {
     const over = new AbortController();
     const beganMs = performance.now();
     const opening = scope.run(async () => await open());
-    const wait = () => within(OPEN_MS, () => opening, over.signal);
+    const wait = () => within(durations.runner.openMs, () => opening, over.signal);
     const outcome = await watching(isOver, () => over.abort(), wait);
     try {
       if (outcome.is !== 'answered') {
@@ -157,7 +152,7 @@ export class Instance {
       if (error === undefined || error instanceof Stopped) return { ...played, obstacle: problem };
       throw error;
     }
-    const mayGoOn = options.outlastsLoss && this.startMs > SLOW_START_MS && this.#closing === undefined;
+    const mayGoOn = options.outlastsLoss && this.startMs > durations.runner.slowStartMs && this.#closing === undefined;
     this.#isHealthy = Boolean(mayGoOn && session.goOnAfter?.(seen.violations));
     const obstacle = `${violation.property} failed before the scenario had ended`;
     return { ...played, obstacle, logs: await logTails(this.scope) };
@@ -169,7 +164,7 @@ export class Instance {
     this.afterwards ??= this.#attached?.run.close();
     const { settleMs } = this.driver;
     // A system that is slow to start, such as one in many containers, is also slow to remove.
-    const limitMs = Math.max(1000, Math.min(CLOSE_MS, 2 * settleMs), settleMs, 2 * this.startMs);
+    const limitMs = Math.max(1000, Math.min(durations.runner.closeMs, 2 * settleMs), settleMs, 2 * this.startMs);
     this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
     return this.#closing;
   }
