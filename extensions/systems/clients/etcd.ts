@@ -12,6 +12,7 @@ import { authorityOf } from './addresses.ts';
 import { answerTo, Refusal, refusingIf } from './answers.ts';
 import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { etcdCatchUp } from './etcdCatchUp.ts';
+import { etcdSwitchover } from './etcdSwitchover.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import type { Launch, Protocol, Site } from './protocol.ts';
@@ -214,6 +215,7 @@ export const etcd: Protocol<Isolation> = {
   leadership: 'elected',
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, LEVELS),
+  switchover: etcdSwitchover,
   recognition: {
     servers: /etcd/,
     dataFrom: ['--data-dir', '-data-dir', 'ETCD_DATA_DIR', /^data-dir:[ \t]*["']?([^\s"']+)/m],

@@ -22,6 +22,7 @@ import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import { mongodbCatchUp } from './mongodbCatchUp.ts';
+import { mongodbSwitchover } from './mongodbSwitchover.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
@@ -300,6 +301,7 @@ export const mongodb: Protocol<Concerns & Isolation> = {
     journal: optional("For mongodb: the `j` of the application's writes.", flag),
     readConcern: optional("For mongodb: the level of the application's reads.", oneOf(readConcerns)),
   } satisfies Members<Concerns & Isolation>,
+  switchover: mongodbSwitchover,
   recognition: {
     servers: /mongo/,
     starts: /\bmongod\b(?!:)/,

@@ -11,6 +11,7 @@ import { CONNECT_MS, Connections, type Connector } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import { postgresCatchUp } from './postgresCatchUp.ts';
+import { postgresSwitchover } from './postgresSwitchover.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
@@ -146,6 +147,7 @@ export const postgres: Protocol<Isolation> = {
   leadership: 'primary',
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
+  switchover: postgresSwitchover,
   recognition: {
     servers: /postgres|patroni|spilo|timescale|postgis|pgvector/,
     starts: /(^|exec |gosu \w+ |-c ["']?|[;&|\n][ \t]*|bin\/)postgres\b|pg_ctl|pg_autoctl|patroni\b|pg_basebackup/,

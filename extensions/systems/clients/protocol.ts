@@ -8,7 +8,7 @@ import type { AnyMembers } from '../../../model/util/schema.ts';
 import type { Library } from '../../host/library.ts';
 import type { Running } from '../../host/processes/output.ts';
 import type { Client, ClientOptions } from './client.ts';
-import type { Recognition } from './recognition.ts';
+import type { Recognition, ServiceView } from './recognition.ts';
 
 /** The options for a client, with the keys of the block that are its own. */
 export type Opening<Settings> = ClientOptions & { readonly database?: string | undefined } & Settings;
@@ -64,5 +64,25 @@ export interface Protocol<Settings extends object = object> {
   quorum?(settings: Settings, nodes: number): number | undefined;
   /** A word that the files of a node have once it holds the test's data; `tabletproof` when absent. */
   mark?(settings: Settings): string | undefined;
+  /** What `init compose` proposes as a planned switchover, if the servers have a command for one. */
+  switchover?(cluster: Recognised): Switchover | undefined;
   open(options: Opening<Settings>, site: Site): Promise<OpenClient>;
+}
+
+/** The services of a cluster, as the proposal has found them. */
+export interface Recognised {
+  readonly protocol: Protocol;
+  readonly nodes: readonly ServiceView[];
+  readonly voters: readonly ServiceView[];
+  /** The node that looks like the primary, if one does. */
+  readonly leader: ServiceView | undefined;
+}
+
+/** A guess at the commands of a switchover. They are text for a compose file, so each dollar sign is doubled. */
+export interface Switchover {
+  /** What the user should check. */
+  readonly remark: string;
+  readonly steps: readonly { readonly service: string; readonly run?: string; readonly until?: string }[];
+  /** The images that have no shell for the steps, and the path of the program that a further service takes from them. */
+  readonly withoutShell?: { readonly images: RegExp; readonly program: string };
 }

@@ -24,7 +24,7 @@ export interface ServiceView {
   readonly variables: Readonly<Record<string, string | null>>;
   /** Its commands, and the scripts and settings that it mounts or is built with. */
   readonly texts: readonly string[];
-  setting(sources: Sources): Found | undefined;
+  setting(sources?: Sources): Found | undefined;
   /** Whether its program, its image or its own name matches. */
   isLabelled(pattern: RegExp): boolean;
   /** Whether its image, one of its words or the name of one of its variables matches. */
@@ -68,4 +68,9 @@ export interface Recognition {
   refusal?(node: ServiceView): Pick<Flaw, 'found' | 'expected'> | undefined;
   /** What `init compose` proposes beside, or in place of, its general guesses. */
   guess?(nodes: readonly ServiceView[], others: readonly ServiceView[]): Guesses;
+}
+
+/** An option with its value, to be appended to a command. It is empty without a value. */
+export function optionWith(value: string | undefined, option: string): string {
+  return value === undefined ? '' : ` ${option} ${value}`;
 }

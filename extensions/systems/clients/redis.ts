@@ -19,6 +19,7 @@ import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { ServiceView } from './recognition.ts';
 import { redisCatchUp } from './redisCatchUp.ts';
+import { redisSwitchover } from './redisSwitchover.ts';
 import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
 import { awaitDiscovery } from './sentinelDiscovery.ts';
@@ -268,6 +269,7 @@ export const redis: Protocol<Settings> = {
     sentinelPassword: optional('For redis: the password of the Sentinels.', text(500)),
   } satisfies Members<Settings>,
   locators: { key: 'sentinels', port: 26_379, portFrom: ['--port', 'REDIS_SENTINEL_PORT_NUMBER', directive('port')] },
+  switchover: redisSwitchover,
   recognition: {
     servers: /redis|valkey|keydb/,
     starts: /(redis|redis-stack|valkey|keydb)-server/,
