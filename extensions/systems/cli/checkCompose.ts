@@ -32,5 +32,8 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
 export async function checkComposeFiles(target: string): Promise<CheckedFile> {
   const cluster = clusterIn(await readComposeFiles(target));
   for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
-  return { kind: 'compose file', warnings: placed(cluster.files, missingFiles(cluster)) };
+  return {
+    kind: 'compose file',
+    warnings: placed(cluster.files, [...missingFiles(cluster), ...(cluster.files.warnings ?? [])]),
+  };
 }

@@ -43,7 +43,14 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
     return container;
   }
   async function tryDisk(): Promise<void> {
-    const disk = { volume: 'trial', node: 'trial', folder: '/data', access: undefined, sharers: [] };
+    const disk = {
+      volume: 'trial',
+      node: 'trial',
+      folder: '/data',
+      backing: 'named' as const,
+      access: undefined,
+      sharers: [],
+    };
     const disks = await Disks.create({ docker, lease, toolImage, onLoopDevices: true, gigabytes: 1 }, [disk]);
     const user = await start({ Binds: [`${nameInEngine(lease.name, disk.volume)}:${disk.folder}`] });
     await user.remove({ force: true });

@@ -165,8 +165,9 @@ export class Disks {
     for (const { volume } of this.#of([node])) await this.shell.run(FREE, volume);
   }
 
-  async wipe(node: string): Promise<void> {
-    for (const disk of this.#of([node]))
+  /** Empties the disks of a node: all, or only these. */
+  async wipe(node: string, disks = this.#of([node])): Promise<void> {
+    for (const disk of disks)
       await this.shell.run(`find "$1" -mindepth 1 -delete; ${accessScript(pathOf(disk), disk.access)}`, pathOf(disk));
   }
 

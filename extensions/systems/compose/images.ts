@@ -27,6 +27,8 @@ function announce(text: string): void {
 export interface Images {
   readonly names: ReadonlyMap<string, string>;
   readonly volumes: ImageVolumes;
+  /** Those of `volumes` that the images declare, so that Docker makes an anonymous volume for each. */
+  readonly declaredVolumes: ImageVolumes;
   /** Those that were built: by the `image` of a service, which others may use too, or else by its `build`. */
   readonly built: ReadonlyMap<string, string>;
 }
@@ -126,6 +128,7 @@ export async function imagesOf(engine: Engine, cluster: Cluster, before?: Images
     built.set(keyOf(service), await build(engine, cluster, lease, name, service));
   }
   const volumes = new Map<string, readonly string[]>();
+  const declaredVolumes = new Map<string, readonly string[]>();
   for (const [name, service] of services) {
     const image = built.get(keyOf(service)) ?? service.image ?? '';
     if (!(await inspect(engine, image))) {
@@ -136,7 +139,8 @@ export async function imagesOf(engine: Engine, cluster: Cluster, before?: Images
     const { Volumes, WorkingDir = '' } = (await inspect(engine, image))?.Config ?? {};
     const declared = Object.keys(Volumes ?? {}).map(normalized);
     const unmounted = cluster.nodes.includes(name) ? unmountedDataOf(cluster, name, WorkingDir) : [];
+    declaredVolumes.set(name, declared);
     volumes.set(name, [...declared, ...unmounted.filter((path) => !declared.some((each) => isWithin(path, each)))]);
   }
-  return { names, volumes, built };
+  return { names, volumes, declaredVolumes, built };
 }

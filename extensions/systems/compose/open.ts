@@ -45,7 +45,7 @@ async function blueprintOf(target: string): Promise<Blueprint> {
   const engine = await Engine.open();
   async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
     const images = await imagesOf(engine, stage, before?.images);
-    return { images, storage: storageFor(stage, images.volumes, before?.storage) };
+    return { images, storage: storageFor(stage, images.volumes, before?.storage, images.declaredVolumes) };
   }
   const materials = await materialsOf(runbooks.whole);
   const stages = new Map<Cluster, Materials>();

@@ -3,14 +3,17 @@
 import type { Client } from '../clients/client.ts';
 import { type FindLeader, remembering, selfDeclaredLeader } from '../clients/routing.ts';
 import { type Operator, type Procedure, procedures, type StepFunction } from '../stores/driver/procedures.ts';
+import type { Disk } from './copy/storage.ts';
 import type { Change, RunbookStep } from './file/runbooks.ts';
 import type { Stack } from './stack.ts';
 
 /** Compose gives no other sign of what it has done than its success. */
-function proofOf({ to, stopped, started }: Change): string {
+function proofOf({ to, stopped, started }: Change, lost: readonly Disk[]): string {
   const told = started.map((service) => {
     const { image } = to.project.services[service] ?? {};
-    return `${service} was ${stopped.includes(service) ? 'recreated' : 'added'}${image ? ` from ${image}` : ''}`;
+    const folders = lost.flatMap(({ node, folder }) => (node === service ? folder : [])).join(' and ');
+    const loss = folders && ` and lost ${folders}, which no named volume held`;
+    return `${service} was ${stopped.includes(service) ? 'recreated' : 'added'}${image ? ` from ${image}` : ''}${loss}`;
   });
   return [...told, ...stopped.flatMap((each) => (started.includes(each) ? [] : `${each} was removed`))].join(', ');
 }
@@ -59,7 +62,7 @@ export class ComposeOperator {
       ...step,
       run: (signal) => {
         this.hasBegun = true;
-        return 'run' in action ? stack.run(action, signal) : stack.apply(action).then(() => proofOf(action));
+        return 'run' in action ? stack.run(action, signal) : stack.apply(action).then((lost) => proofOf(action, lost));
       },
     };
   };

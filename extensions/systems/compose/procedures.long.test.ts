@@ -3,11 +3,14 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import { checkComposeFiles } from '../cli/checkCompose.ts';
 import type { Store } from '../stores/driver/store.ts';
+import { clusterIn } from './file/cluster.ts';
+import { readComposeFiles } from './file/read.ts';
+import { runbooksOf } from './file/runbooks.ts';
 import { composeSystem } from './index.ts';
 
 const soon = { timeout: 120_000, interval: 200 };
@@ -25,9 +28,9 @@ x-tabletproof:
       steps:`;
 
 /** The path of a compose file whose procedure has these steps, from line 12 on. It may apply `next.yaml`. */
-function withSteps(steps: readonly string[], next = ''): string {
+function withSteps(steps: readonly string[], next = '', file = pair): string {
   const folder = tempFolder();
-  writeFileSync(join(folder, 'compose.yaml'), [pair, ...steps].join('\n        - '));
+  writeFileSync(join(folder, 'compose.yaml'), [file, ...steps].join('\n        - '));
   writeFileSync(join(folder, 'next.yaml'), next);
   return join(folder, 'compose.yaml');
 }
@@ -48,8 +51,45 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('a procedure', () =>
     ['apply: next.yaml', 'services: { one: { privileged: true } }', /next.yaml:1:\d+: one: privileged/],
     ['apply: next.yaml', 'services: { job: { image: x, volumes: ["/proc:/host"] } }', "belongs to the host's system"],
     ['apply: next.yaml', 'services: { one: { hostname: other } }', 'one changes its hostname'],
+    [
+      `{ service: one, until: 'r=$(id); test "$r" != master' }`,
+      '',
+      /compose.yaml:12:\d+: Compose empties \$r .*\$\$r/s,
+    ],
+    ['{ service: one, run: [chmod, 0755, /data] }', '', /compose.yaml:12:\d+: YAML reads .* number/],
   ])('is refused for %s %s', async (step, next, message) => {
     await expect(checkComposeFiles(withSteps([step], next))).rejects.toThrow(message);
+  });
+
+  test('keeps the first containers of a service that it scales', async () => {
+    const path = withSteps(
+      ['apply: next.yaml'],
+      'services: { two: { scale: 1 } }',
+      pair.replace('two: {', '$& scale: 2,'),
+    );
+    const more = withSteps(['apply: next.yaml'], 'services: { two: { scale: 2 } }');
+    const stepsOf = async (file: string) => {
+      const { procedures } = await runbooksOf(clusterIn(await readComposeFiles(file)));
+      return procedures.get('work')?.steps.map(({ step }) => step.text);
+    };
+    expect(await stepsOf(path)).toEqual(['apply next.yaml: remove two-2']);
+    expect(await stepsOf(more)).toEqual(['apply next.yaml: add two-2']);
+  });
+
+  test('keeps in a recreated node what Compose keeps, and no more', async () => {
+    const file = pair.replace('volumes: [/data]', 'volumes: [/kept]').replace('  client:', '  data: /data\n$&');
+    const next = 'services: { one: { environment: { NEW: 1 } }, two: { environment: { NEW: 1 } } }';
+    const own = new Scope();
+    onTestFinished(() => own.close());
+    const driver = await own.run(composeSystem<Store>(withSteps(['apply: next.yaml'], next, file)));
+    const inNode = (node: string, script: string) => docker('exec', '-u', '0', containerOf(node), 'sh', '-c', script);
+    inNode('one', ': >/data/mark; : >/kept/mark');
+    inNode('two', ': >/data/mark');
+
+    expect(await driver.runStep?.('work', 0)).toContain('lost /data, which no named volume held');
+    await driver.runStep?.('work', 1);
+    const marksOf = (node: string) => inNode(node, 'ls /*/mark 2>/dev/null || :');
+    expect([marksOf('one'), marksOf('two')]).toEqual(['/kept/mark', '/data/mark']);
   });
 
   test('adds, recreates and removes nodes, moves the leader, and has its command killed', async () => {

@@ -21,7 +21,7 @@ import type { Obstacles } from './abilities.ts';
 import { GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
 import { FILES, heldServices, holderOf, nameInEngine, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
-import type { Storage } from './copy/storage.ts';
+import type { Disk, Storage } from './copy/storage.ts';
 import { Disks } from './disks.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
@@ -61,6 +61,8 @@ export interface Blueprint extends Materials {
   readonly obstacles: Obstacles;
 }
 
+const disksOf = (service: string, { disks }: Storage): readonly Disk[] => disks.filter(({ node }) => node === service);
+
 const exitOf = (node: string, code: number): Exit => ({ node, text: `${node} ended with exit code ${code}` });
 
 export class Stack implements Resource {
@@ -76,6 +78,8 @@ export class Stack implements Resource {
   #filesFolder = '';
   /** The services that a procedure has removed, or has yet to add. */
   readonly #absent = new Set<string>();
+  /** The disks of each node that a procedure has given a new container. */
+  readonly #disksOfNewer = new Map<string, readonly Disk[]>();
   readonly #servers = new Map<string, Server>();
   /** The node of each address and name in the networks. */
   readonly #nodesByHost = new Map<string, string>();
@@ -152,12 +156,18 @@ export class Stack implements Resource {
     await this.#takeOver(node);
   }
 
-  /** Shuts services down, and starts services by the settings of an applied file. All disks keep their data. */
-  async apply({ to, stopped, started }: Change): Promise<void> {
-    const next = this.#rewritten(to, this.blueprint.stages.get(to) ?? this.blueprint);
+  /**
+   * Shuts services down, and starts services by the settings of an applied file, as `docker compose up` would.
+   * Gives the disks that it has emptied, since the file would have lost their data with the old containers.
+   */
+  async apply({ to, stopped, started }: Change): Promise<readonly Disk[]> {
+    const materials = this.blueprint.stages.get(to) ?? this.blueprint;
+    const next = this.#rewritten(to, materials);
     const { services, volumes } = this.#file;
     for (const service of stopped) if (!started.includes(service)) this.#absent.add(service);
     await Promise.all(stopped.map((service) => this.#retire(service)));
+    const lost = await Promise.all(stopped.map((service) => this.#loseData(service, materials.storage)));
+    for (const service of started) this.#disksOfNewer.set(service, disksOf(service, materials.storage));
     const recreated = started.map((name) => {
       const { networks } = services[name] ?? {};
       return [name, { ...next.services[name], ...(networks && { networks }), depends_on: {} }];
@@ -168,9 +178,10 @@ export class Stack implements Resource {
       services: { ...services, ...Object.fromEntries(recreated) },
       volumes: { ...Object(volumes), ...Object(next.volumes) },
     };
-    if (started.length > 0) await this.#up(this.#file, '--no-deps', ...started);
+    if (started.length > 0) await this.#up(this.#file, '--no-deps', '--force-recreate', ...started);
     await Promise.all(started.flatMap((name) => (to.nodes.includes(name) ? this.#takeOver(name, to) : [])));
     for (const service of started) this.#absent.delete(service);
+    return lost.flat();
   }
 
   /** Kills the running containers of these services while some work is done, and then starts them again. */
@@ -246,12 +257,24 @@ export class Stack implements Resource {
     return rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });
   }
 
-  /** Stops a service as `docker compose stop` would, and removes its container. */
+  /** Stops a service as `docker compose stop` would. A container that is to be recreated stays, to hand on its anonymous volumes. */
   async #retire(service: string): Promise<void> {
     const [server, container] = [this.#servers.get(service), await this.#containerOf(service)];
     await (server?.shutDown() ?? persistently(() => container.stop()).catch(accepting(304)));
     if (server) server.exitCode = undefined;
-    await persistently(() => container.remove({ v: true })).catch(accepting(404));
+    if (!this.has(service)) await persistently(() => container.remove({ v: true })).catch(accepting(404));
+  }
+
+  /** Empties the disks of a retired service whose files Compose would not hand to its next container. */
+  async #loseData(service: string, next: Storage): Promise<readonly Disk[]> {
+    const isHandedOn = ({ volume }: Disk) =>
+      disksOf(service, next).some((disk) => disk.volume === volume && disk.backing === 'anonymous');
+    const own = this.#disksOfNewer.get(service) ?? disksOf(service, this.blueprint.storage);
+    const lost = own.filter(
+      (disk) => disk.backing === 'container' || (disk.backing === 'anonymous' && !isHandedOn(disk)),
+    );
+    await this.disks.wipe(service, lost);
+    return lost;
   }
 
   #make<Made>(work: () => Promise<Made>): Promise<Made> {

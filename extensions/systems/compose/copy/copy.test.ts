@@ -131,7 +131,12 @@ test("a volume that stands for the host's memory is refused", () => {
 test('data that lies beside the volume gets a disk, and the verdict says that no volume holds it', () => {
   const a = { command: ['etcd', '--name', 'm1'], volumes: [volume('own', '/store')] };
   const cluster = clusterOf({ a }, { client: 'etcd', nodes: ['a'] });
-  const storage = storageFor(cluster, new Map([['a', unmountedDataOf(cluster, 'a', '/var/lib/etcd')]]));
+  const storage = storageFor(
+    cluster,
+    new Map([['a', unmountedDataOf(cluster, 'a', '/var/lib/etcd')]]),
+    undefined,
+    new Map(),
+  );
   expect(notesOn(cluster, storage).join(' ')).toContain('mounts no volume at /var/lib/etcd/m1.etcd of a');
   expect(unmountedDataOf(cluster, 'a', '/store')).toEqual([]);
 });

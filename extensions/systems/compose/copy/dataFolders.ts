@@ -109,3 +109,25 @@ export function dataFoldersOf(cluster: Cluster, node: string, images: ImageVolum
   const covered = [...targetsOf(mounts), ...inMemory];
   return [...mounted, ...(images.get(node) ?? []).filter((path) => isData(path) && !covered.includes(path))];
 }
+
+/** The innermost mount of a node that holds a folder. */
+export function mountAround({ project }: Cluster, node: string, folder: string): Mount | undefined {
+  const around = project.services[node]?.volumes?.filter(({ target }) => isWithin(folder, normalized(target)));
+  return around?.toSorted((one, other) => other.target.length - one.target.length)[0];
+}
+
+/**
+ * Where Docker would keep the files of a folder. Those of a `container` end when it is recreated. Compose hands an
+ * `anonymous` volume to the next container of its service, and a `named` volume or a folder of the host always stays.
+ */
+export type Backing = 'container' | 'anonymous' | 'named';
+
+/** @param declared the folders that the node's image declares by `VOLUME`. */
+export function backingOf(cluster: Cluster, node: string, folder: string, declared: readonly string[]): Backing {
+  const mount = mountAround(cluster, node, folder);
+  const ofImage = declared.filter((path) => isWithin(folder, path));
+  if (mount === undefined) return ofImage.length > 0 ? 'anonymous' : 'container';
+  // A volume of the image hides what a mount of an outer folder has in its place.
+  const isHidden = ofImage.some((path) => path.length > normalized(mount.target).length);
+  return mount.source === undefined || isHidden ? 'anonymous' : 'named';
+}

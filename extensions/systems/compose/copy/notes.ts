@@ -4,7 +4,6 @@ import { relative } from 'node:path';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import type { Cluster } from '../file/cluster.ts';
 import { statOf } from '../file/hostPaths.ts';
-import { isWithin, normalized } from './dataFolders.ts';
 import type { Disk, Storage } from './storage.ts';
 import { foreignStorage } from './volumes.ts';
 
@@ -37,9 +36,8 @@ export function missingFiles({ project, files }: Cluster): readonly Flaw[] {
 export function notesOn(cluster: Cluster, { disks, volumes }: Storage): readonly string[] {
   const { project, files } = cluster;
   const mountsOf = (node: string) => project.services[node]?.volumes ?? [];
-  const bare = disks.filter(
-    ({ node, folder }) => !mountsOf(node).some(({ target }) => isWithin(folder, normalized(target))),
-  );
+  const bare = disks.filter(({ backing }) => backing === 'container');
+  const anonymous = disks.filter(({ backing }) => backing === 'anonymous');
   const copied = volumes.flatMap(({ replaces }) =>
     replaces?.isCopied ? relative(files.folder, replaces.path) || '.' : [],
   );
@@ -50,7 +48,9 @@ export function notesOn(cluster: Cluster, { disks, volumes }: Storage): readonly
   return [
     disks.length > 0 && `New, empty disks held ${placesOf(disks)}.`,
     bare.length > 0 &&
-      `The file mounts no volume at ${placesOf(bare)}, so \`docker compose down\` would lose that data.`,
+      `The file mounts no volume at ${placesOf(bare)}, so each upgrade or change of a setting would erase that data.`,
+    anonymous.length > 0 &&
+      `The file names no volume at ${placesOf(anonymous)}, so \`docker compose down\` would lose that data.`,
     copied.length > 0 && `The containers got copies of the folders ${copied.join(', ')}.`,
     ...new Set(foreign),
     ...missingFiles(cluster).map(({ found }) => `${found}.`),

@@ -19,10 +19,13 @@ import type { Mount, Service } from '../file/project.ts';
 import { errorOf } from '../file/read.ts';
 import { refusal } from '../file/safety.ts';
 import {
+  type Backing,
+  backingOf,
   dataFoldersOf,
   type ImageVolumes,
   isForData,
   isWithin,
+  mountAround,
   normalized,
   serverFolderOf,
   sourceKey,
@@ -40,6 +43,8 @@ export interface Disk {
   readonly volume: string;
   readonly node: string;
   readonly folder: string;
+  /** What the file has in its place. The disk must not outlast that. */
+  readonly backing: Backing;
   /** Those of the host's folder that it replaces. */
   readonly access: Access | undefined;
   /** The other services that mount it. */
@@ -93,6 +98,7 @@ export class Storage {
   constructor(
     private readonly cluster: Cluster,
     private readonly images: ImageVolumes,
+    private readonly declared: ImageVolumes,
     readonly places: Places = { disks: new Map(), volumes: new Map(), files: [] },
   ) {
     this.files = places.files;
@@ -121,15 +127,23 @@ export class Storage {
       if (bound !== undefined && /^\/(dev\/shm|run)(\/|$)/.test(bound))
         throw new UnsafePath(`lies in the host's memory, at ${bound}`);
       const access = mount?.type === 'bind' ? statOf(mount.source ?? '') : undefined;
-      const [{ disks }, key] = [this.places, mount && this.#keyOf(mount)];
-      // A named volume stays the same disk if an upgrade mounts it elsewhere.
-      const identity = `${node} ${key ?? folder}`;
-      const known = disks.get(identity) ?? { volume: `disk${disks.size + 1}`, node, folder, access, sharers: [] };
-      const disk = { ...known, folder };
+      const { disks } = this.places;
+      const key = mount && this.#keyOf(mount);
+      const backing = backingOf(this.cluster, node, folder, this.declared.get(node) ?? []);
+      const identity = `${node} ${backing === 'named' ? this.#placeInMount(node, folder) : folder}`;
+      const volume = `disk${disks.size + 1}`;
+      const known = disks.get(identity) ?? { volume, node, folder, backing, access, sharers: [] };
+      const disk = { ...known, folder, backing };
       disks.set(identity, known);
       this.disks.push(disk);
       if (key !== undefined) this.#disksBySource.set(key, [...(this.#disksBySource.get(key) ?? []), disk]);
     }
+  }
+
+  /** A named volume stays the same disk if an upgrade mounts it elsewhere, and another volume is another disk. */
+  #placeInMount(node: string, folder: string): string {
+    const mount = mountAround(this.cluster, node, folder);
+    return mount === undefined ? folder : `${this.#keyOf(mount)}:${posix.relative(mount.target, folder)}`;
   }
 
   /** Nodes with one volume get a disk each only if each has a folder of its own in it. Else they overwrite each other. */
@@ -261,10 +275,11 @@ export function expectOrdinaryMounts({ files, project }: Cluster): void {
 
 /**
  * @param before that of the same cluster before a file was applied.
+ * @param declared those of `images` that the images declare by `VOLUME`.
  * @throws DataError with each mount that cannot be made safe.
  */
-export function storageFor(cluster: Cluster, images: ImageVolumes, before?: Storage): Storage {
-  const storage = new Storage(cluster, images, before?.places);
+export function storageFor(cluster: Cluster, images: ImageVolumes, before?: Storage, declared = images): Storage {
+  const storage = new Storage(cluster, images, declared, before?.places);
   if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
   return storage;
 }

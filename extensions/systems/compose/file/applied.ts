@@ -40,8 +40,9 @@ function looksLikeNode(project: Project, name: string, before: Cluster): boolean
 /** The block of the cluster before, with the nodes that the file adds and without those that it removes. */
 function blockAfter(before: Cluster, merged: Block, project: Project): Block {
   const { block } = before;
+  const started = Object.keys(without(project.services, block.skip ?? []));
   const isStarted = (name: string) =>
-    name in project.services && !block.skip?.includes(name) && containersOf(project, name).length > 0;
+    started.some((service) => containersOf(project, service).some((container) => [service, container].includes(name)));
   const isNew = (name: string) => containersOf(project, name).every((each) => !(each in before.project.services));
   const alike = Object.keys(project.services).filter((name) => isNew(name) && looksLikeNode(project, name, before));
   const nodes = [...new Set([...block.nodes, ...merged.nodes, ...alike])].filter(isStarted);
@@ -56,6 +57,15 @@ function nodeKeysOf({ 'x-tabletproof': block }: Project, { client }: Block): obj
   return { client, nodes: Array.isArray(nodes) ? [...new Set(nodes)] : nodes, sides, data, port };
 }
 
+function firstContainersOf(project: Project): Readonly<Record<string, string>> {
+  const firsts = Object.keys(project.services).flatMap((service) =>
+    containersOf(project, service)
+      .slice(0, 1)
+      .map((container) => [service, container]),
+  );
+  return { ...project.firstContainers, ...Object.fromEntries(firsts) };
+}
+
 /**
  * The cluster after a file was applied to it.
  * @param file relative to the folder of the first compose file, as all paths in Compose are.
@@ -63,7 +73,8 @@ function nodeKeysOf({ 'x-tabletproof': block }: Project, { client }: Block): obj
  */
 export async function applied(before: Cluster, file: string): Promise<Cluster> {
   const { paths } = before.files;
-  const files = await readMerged([...paths, isAbsolute(file) ? file : join(dirname(paths[0] ?? ''), file)]);
+  const read = await readMerged([...paths, isAbsolute(file) ? file : join(dirname(paths[0] ?? ''), file)]);
+  const files = { ...read, project: { ...read.project, firstContainers: firstContainersOf(before.files.project) } };
   expectFewContainers(files);
   const merged = checkBlockForm(JSON.parse(JSON.stringify(nodeKeysOf(files.project, before.block))));
   if ('flaws' in merged) throw errorOf(files, merged.flaws);

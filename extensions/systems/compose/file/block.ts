@@ -27,8 +27,9 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { protocolNamed, protocols } from '../../clients/protocols.ts';
 import type { Budget } from '../../stores/driver/budget.ts';
 import { storeBudgetSchema } from '../../stores/members.ts';
+import { withIntendedTypes } from './intendedTypes.ts';
 import { commandSchema, type WrittenProcedures, writtenProceduresSchema } from './procedures.ts';
-import { mapValues, type Project, replicasOf } from './project.ts';
+import { type Project, replicasOf } from './project.ts';
 
 /** The value of `leader` for a cluster in which every node takes writes. */
 export const ANY_NODE = 'any';
@@ -130,7 +131,6 @@ const commonKeys: Members<Block> = {
 };
 
 const clientKeys: AnyMembers = Object.fromEntries(protocols.flatMap(({ keys = {} }) => Object.entries(keys)));
-const allKeys: AnyMembers = { ...commonKeys, ...clientKeys };
 
 export const blockSchema = closed<Block>({ ...commonKeys, ...clientKeys });
 
@@ -139,28 +139,6 @@ const checkForm = checkOfWritten<Block>(blockSchema.json);
 const REPLICATION_KEYS = ['quorum', 'leader', 'failover', 'outsideVoters', 'dynamicQuorum', 'lazyRepair'] as const;
 
 const PASSWORD_KEY = /password/i;
-
-/** The JSON types that the schema allows for a key. */
-function typesOf(key: string): readonly unknown[] {
-  const member = Object.hasOwn(allKeys, key) ? allKeys[key] : undefined;
-  const json = member && ('ifPresent' in member ? member.ifPresent : member).json;
-  const cases: unknown = json && Reflect.get(json, 'anyOf');
-  return (Array.isArray(cases) ? cases : [json]).map((each: unknown) => (isObject(each) ? each.type : undefined));
-}
-
-function withNumbers(value: unknown): unknown {
-  if (isObject(value)) return mapValues(value, withNumbers);
-  return typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;
-}
-
-/** The value of a variable is always a text, and a password of digits is a number to YAML. */
-function withIntendedType(value: unknown, key: string): unknown {
-  if (key === 'budget') return withNumbers(value);
-  const types = typesOf(key);
-  if (types.includes('integer') && typeof value === 'string') return withNumbers(value);
-  if (types.includes('boolean') && (value === 'true' || value === 'false')) return value === 'true';
-  return (key === 'user' || PASSWORD_KEY.test(key)) && typeof value === 'number' ? String(value) : value;
-}
 
 /** The services that the application asks for the leader, as `SERVICE` or `SERVICE:PORT`. */
 export function locatorsIn(block: Block): readonly string[] {
@@ -190,10 +168,14 @@ export function serviceIn(address: string): string {
   return address.replace(/:\d+$/, '');
 }
 
-/** The names that the containers of a service have in the block: `db`, or with replicas `db-1`, `db-2` and so on. */
-export function containersOf({ services }: Project, service: string): readonly string[] {
+/**
+ * The names that the containers of a service have in the block: `db`, or with replicas `db-1`, `db-2` and so on.
+ * Compose keeps the first containers when a service is scaled, so they keep their names.
+ */
+export function containersOf({ services, firstContainers = {} }: Project, service: string): readonly string[] {
   const replicas = replicasOf(services[service] ?? {});
-  return replicas === 1 ? [service] : Array.from({ length: replicas }, (_, nth) => `${service}-${nth + 1}`);
+  const first = firstContainers[service] ?? (replicas === 1 ? service : `${service}-1`);
+  return Array.from({ length: replicas }, (_, nth) => (nth === 0 ? first : `${service}-${nth + 1}`));
 }
 
 function unknownNames(pointer: string, given: readonly string[], known: readonly string[], what: string): Flaw[] {
@@ -280,7 +262,7 @@ const inBlock = (flaw: Flaw): Flaw => ({ ...flaw, pointer: `/x-tabletproof${flaw
 
 /** Checks a block against its schema. Flaws point into the compose file. */
 export function checkBlockForm(given: unknown): Checked<Block> {
-  const checked = checkForm(isObject(given) ? mapValues(given, withIntendedType) : given);
+  const checked = checkForm(withIntendedTypes(given, blockSchema.json));
   return 'value' in checked ? checked : { flaws: checked.flaws.map(inBlock) };
 }
 
@@ -291,7 +273,7 @@ const checkProcedures = checkOfWritten<Pick<Block, 'procedures'>>(
 /** The same for the block of a further file, which may have nothing but procedures. */
 export function checkFurtherBlock(given: unknown): Checked<Partial<Block>> {
   if (!isObject(given) || Object.keys(given).join() !== 'procedures') return checkBlockForm(given);
-  const checked = checkProcedures(given);
+  const checked = checkProcedures(withIntendedTypes(given, blockSchema.json));
   return 'value' in checked ? checked : { flaws: checked.flaws.map(inBlock) };
 }
 

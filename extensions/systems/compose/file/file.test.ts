@@ -61,6 +61,34 @@ describe('the block', () => {
     expect(block).toMatchObject({ quorum: 2, staleReads: true, password: '4711', budget: { crash: { lostMs: 20 } } });
   });
 
+  test('a variable may stand for any number or flag, and a word of a command may be a number', () => {
+    const steps = [
+      { service: 'a', run: ['failover', 'timeout', 5000, true], timeoutMs: '20000' },
+      { apply: 'next.yaml', together: 'true' },
+    ];
+    const given = {
+      port: { a: '3307' },
+      setup: [{ service: 'a', run: ['sleep', 0.5] }],
+      procedures: { work: { steps } },
+    };
+    expect(clusterOf({}, given).block).toMatchObject({
+      port: { a: 3307 },
+      setup: [{ run: ['sleep', '0.5'] }],
+      procedures: {
+        work: { steps: [{ run: ['failover', 'timeout', '5000', 'true'], timeoutMs: 20_000 }, { together: true }] },
+      },
+    });
+  });
+
+  test('too many applied files are refused before Compose reads one', async () => {
+    const steps = Array.from({ length: 34 }, () => ({ apply: 'next.yaml' }));
+    const cluster = clusterOf(
+      {},
+      { procedures: { one: { steps }, two: { steps: [...steps] }, three: { steps: [...steps] } } },
+    );
+    await expect(runbooksOf(cluster)).rejects.toThrow(/102 steps apply a file.*at most 100/s);
+  });
+
   test('each replica is a node, and what depends on them waits for all', () => {
     const { nodes, project } = clusterOf({ b: { deploy: { replicas: 2 } }, app: { depends_on: { b: {} } } });
     expect(nodes).toEqual(['a', 'b-1', 'b-2']);

@@ -20,6 +20,9 @@ export type WrittenProcedures = Readonly<Record<string, Procedure<WrittenStep>>>
 /** A script for `sh -c`, or a program with its arguments. */
 export const commandSchema = either(text(20_000, 1), listOf(text(), 200, 1));
 
+/** Compose reads all files anew for each, which takes a tenth of a second or more. */
+const MOST_APPLIED = 100;
+
 const step = closed<WrittenStep>({
   service: optional('In whose container `run` or `until` is executed.', text(200, 1)),
   run: optional('A command, which must succeed.', commandSchema),
@@ -62,6 +65,11 @@ function stepFlaw(given: WrittenStep, isRecovery: boolean): Omit<Flaw, 'pointer'
 
 /** What the schema cannot say against the procedures. Their services are known only once the applied files are read. */
 export function procedureFlaws(all: WrittenProcedures): readonly Flaw[] {
+  const applied = Object.values(all).flatMap(({ steps }) => steps.filter(({ apply }) => apply !== undefined));
+  if (applied.length > MOST_APPLIED) {
+    const found = `${applied.length} steps apply a file`;
+    return [{ pointer: '/x-tabletproof/procedures', found, expected: `at most ${MOST_APPLIED} in all procedures` }];
+  }
   return Object.entries(all).flatMap(([name, procedure]): readonly Flaw[] => {
     if (!/^\w[\w .-]{0,59}$/.test(name)) {
       const expected = 'a name of up to 60 letters, digits, spaces, dots and dashes';

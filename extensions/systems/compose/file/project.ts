@@ -120,6 +120,8 @@ export interface Project {
   readonly configs?: Readonly<Record<string, GrantedFile>>;
   readonly secrets?: Readonly<Record<string, GrantedFile>>;
   readonly 'x-tabletproof'?: unknown;
+  /** By service, the name that its first container had before a procedure scaled it. Compose does not print this. */
+  readonly firstContainers?: Readonly<Record<string, string>>;
 }
 
 const settings = optional(mapOf(anything));
@@ -193,7 +195,7 @@ const network = open<Network>({ ipam: optional(open<NonNullable<Network['ipam']>
 
 /** Checks what Compose has printed, which may be of a release that the kit does not know. */
 export const checkProject = checkOf<Project>(
-  open<Omit<Project, 'services'>>({
+  open<Omit<Project, 'services' | 'firstContainers'>>({
     name: words,
     services: mapOf(service),
     networks: optional(mapOf(network)),

@@ -11,12 +11,15 @@ import { type Guarding, startGuard } from '../../../host/containers/guard.ts';
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project } from './project.ts';
+import { rewordingsIn } from './rewordings.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
 /** `limits.ts` sees neither included files nor variables, which can also stand for any amount. */
 const READ_SECONDS = 20;
 
 let guarding: Guarding | undefined;
+
+const parsedFiles = new Map<string, { readonly text: string; readonly parsed: ReturnType<typeof parseAnyYaml> }>();
 
 /** The user's compose files, merged. */
 export interface ComposeFiles {
@@ -27,6 +30,8 @@ export interface ComposeFiles {
   readonly project: Project;
   /** What the user may not expect of how they were read. */
   readonly notes: readonly string[];
+  /** The commands of the block in which Compose has emptied a variable. */
+  readonly warnings?: readonly Flaw[];
 }
 
 function adviceWithoutServices(paths: readonly string[]): string {
@@ -47,10 +52,14 @@ function unreadable(paths: readonly string[], { message }: ComposeFailure): Data
   return new DataError(paths.join(','), { pointer: '', found: `Compose says: ${found}`, expected });
 }
 
-function unsetVariables(warnings: string): readonly string[] {
+function unsetVariables(warnings: string): ReadonlySet<string> {
+  return new Set([...warnings.matchAll(/"(\w+)\\?" variable is not set/g)].map(([, name = '']) => name));
+}
+
+function notesOnUnset(unset: ReadonlySet<string>): readonly string[] {
   // A name in lower case is mostly the rest of a password with a dollar sign.
-  const names = new Set([...warnings.matchAll(/"([A-Z][A-Z_]+)\\?" variable is not set/g)].map(([, name]) => name));
-  return names.size === 0 ? [] : [`These variables are not set, and count as empty: ${[...names].join(', ')}.`];
+  const names = [...unset].filter((name) => /^[A-Z][A-Z_]+$/.test(name));
+  return names.length === 0 ? [] : [`These variables are not set, and count as empty: ${names.join(', ')}.`];
 }
 
 async function mergedByCompose(paths: readonly string[]): Promise<ComposeOutput> {
@@ -97,7 +106,14 @@ export async function readMerged(paths: readonly string[]): Promise<ComposeFiles
   const folder = dirname(resolve(first));
   noteSecretsOfVariables(folder);
   noteSecretsOf(checked.value);
-  return { paths, folder, project: checked.value, notes: unsetVariables(warnings) };
+  const unset = unsetVariables(warnings);
+  const rewordings = [...new Set(paths)].map((path) => rewordingsIn(readTextFile(path), checked.value, unset));
+  const files = { paths, folder, project: checked.value, notes: notesOnUnset(unset) };
+  const flaws = rewordings.flatMap((each) => each.flaws);
+  if (flaws.length > 0) throw errorOf(files, flaws);
+  const doubts = rewordings.flatMap((each) => each.warnings);
+  const told = doubts.map(({ pointer, found, expected }) => `${placeOf(files, pointer)}: ${found}; write ${expected}.`);
+  return { ...files, notes: [...files.notes, ...told], warnings: doubts };
 }
 
 /** Whether the text of a file has something at this pointer, or at least at its first two steps, or at its procedure. */
@@ -108,9 +124,19 @@ function mentions(value: unknown, pointer: string): boolean {
   return steps.reduce(child, value) !== undefined;
 }
 
+/** Each step of a procedure asks for its line, and parsing the file for each would take quadratic time. */
+function parsedFile(path: string): ReturnType<typeof parseAnyYaml> {
+  const text = readTextFile(path);
+  const known = parsedFiles.get(path);
+  if (known?.text === text) return known.parsed;
+  const parsed = parseAnyYaml(text);
+  parsedFiles.set(path, { text, parsed });
+  return parsed;
+}
+
 function errorAt(paths: readonly string[], flaw: Flaw): DataError {
   for (const path of paths.toReversed()) {
-    const parsed = parseAnyYaml(readTextFile(path));
+    const parsed = parsedFile(path);
     if ('value' in parsed && mentions(parsed.value, flaw.pointer))
       return new DataError(path, parsed.placed([flaw])[0] ?? flaw);
   }
