@@ -142,12 +142,35 @@ describe('richer data', { tags: 'long' }, () => {
     [{ effect: 'tears transactions' }, 'TX-1: transaction torn'],
     [{ effect: 'tears transactions on a node' }, 'TX-1: transaction torn'],
     [{ effect: 'loses updates' }, 'TX-2: update lost'],
+    [{ effect: 'drops every update of a row' }, 'TX-2: update lost'],
+    [{ effect: 'drops the updates of a long row' }, 'TX-2: update lost'],
+    [{ effect: 'loses the rows that it updates' }, 'TX-2: update lost'],
     [{ effect: 'expires keys early', count: 100 }, 'DU-1: acknowledged write lost'],
     [{ effect: 'brings expired keys back', fault: 'freeze', nth: 3 }, 'DU-1: expired key is back'],
     [{ effect: 'keeps expired keys on a node', fault: 'freeze', nth: 3 }, 'CL-4: copies differ'],
     [{ effect: 'gives a node names without their bytes' }, 'SC-24: replica lacks a value'],
   ])('a store that $0.effect violates', async ([flaw, finding]) => {
     expect(await found({ ...crash, ...flaw })).toEqual([finding]);
+  });
+
+  test.for([
+    [5000, 'conforms'],
+    [Number.POSITIVE_INFINITY, 'violates'],
+  ] as const)('a store with stale reads whose updates show after %d ms %s', async ([lagMs, verdict]) => {
+    const open = () => {
+      const store = openStore({ design: rich });
+      const seenMs = new Map<string, number>();
+      const isShown = (id: string, place: number): boolean => {
+        if (!seenMs.has(id)) seenMs.set(id, performance.now());
+        return place === 0 || performance.now() >= (seenMs.get(id) ?? 0) + lagMs;
+      };
+      const readRows = async (node?: string) => {
+        const rows = Object.entries((await store.readRows?.(node)) ?? {});
+        return Object.fromEntries(rows.map(([row, ids]) => [row, node === undefined ? ids.filter(isShown) : ids]));
+      };
+      return { ...store, readRows, staleReads: true };
+    };
+    expect((await check(open, { scenarios: ['contend for rows'], shrinkExecutions: 0 })).verdict).toBe(verdict);
   });
 
   test.for<[string, Partial<Flaw> & Pick<Flaw, 'effect'>]>([

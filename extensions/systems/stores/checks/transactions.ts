@@ -3,7 +3,6 @@
  * the same rows lose no update (TX-2). The file also has the fixed scenarios that test this.
  */
 
-import { grouped } from '../../../../model/util/lists.ts';
 import { amount } from '../../../../reports/cases/figures.ts';
 import type { Checker, Violation } from '../../history/checker.ts';
 import { mayLose } from '../driver/budget.ts';
@@ -16,6 +15,7 @@ import { Data } from '../state/data.ts';
 import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
 import { toleratedOutages } from '../state/quorum.ts';
+import { type MissingUpdate, Updates } from '../state/updates.ts';
 import { sharedRowsOf, transactions } from '../workloads/transactions.ts';
 
 function torn({ node, answered }: Copy, parts: readonly (readonly [string, number])[]): Violation {
@@ -50,58 +50,53 @@ const wholeness =
     };
   };
 
-/**
- * The committed updates that a copy lacks, although it has one of the same rows that began after their commit. That one
- * has read the rows without them, so no lag of the copy explains the lack.
- */
-function overwrittenIn({ held }: Copy, contending: readonly Write[]): readonly (readonly [lost: Write, by: Write])[] {
-  return [...grouped(contending, ({ key }) => sharedRowsOf(key) ?? 0).values()].flatMap((sharers) => {
-    const last = sharers.findLast(({ key }) => held.has(key));
-    if (last === undefined) return [];
-    const lost = sharers.filter(({ key, answer, due }) => answer === 'ok' && due < last.called && !held.has(key));
-    return lost.map((write) => [write, last] as const);
+function lossOf(lost: readonly MissingUpdate[], committed: number, copy: Copy, level: string): readonly Violation[] {
+  const proof = lost.find(({ overwrittenBy }) => overwrittenBy !== undefined) ?? lost[0];
+  if (proof === undefined) return [];
+  const { write, overwrittenBy } = proof;
+  const names = lost.map((each) => nameOf(each.write));
+  const count = `${names.length} of ${amount(committed, 'committed update')} ${names.length === 1 ? 'is' : 'are'} lost`;
+  const reason = overwrittenBy
+    ? `the rows have ${overwrittenBy.key}, which began after the commit of ${write.key}`
+    : `the rows lack ${write.key} although all clients and faults have stopped`;
+  return [
+    {
+      property: 'TX-2',
+      kind: 'update lost',
+      message: `at ${level}, ${count}: ${someOf(names)}; ${reason}`,
+      lines: [write.called, write.due, ...(overwrittenBy ? [overwrittenBy.called] : []), copy.answered],
+      lost: names,
+    },
+  ];
+}
+
+/** The first committed update during which the next one of the same rows began. */
+function firstOverlapping(sent: readonly Write[]): Write | undefined {
+  return sent.find(({ answer, due, key }, nth) => {
+    const next = sent[nth + 1];
+    return answer === 'ok' && next !== undefined && next.called < due && sharedRowsOf(next.key) === sharedRowsOf(key);
   });
 }
 
-const updates =
-  ({ isolation, budget }: Store): Checker =>
+/** At rest, the rows must have every committed update, whether another has overwritten it or the store has dropped it. */
+const allUpdates =
+  ({ isolation = '', staleReads }: Store): Checker =>
   (context) => {
     const data = context.view(Data);
-    const set = data.setOf(transactions);
-    let contending: Write[] = [];
-    let hasHadFault = false;
-    const judge = (copy: Copy): void => {
-      const committed = contending.filter(({ answer }) => answer === 'ok');
-      const overlaps = (one: Write, other: Write | undefined): boolean =>
-        other !== undefined && other.called < one.due && sharedRowsOf(other.key) === sharedRowsOf(one.key);
-      const rival = contending.find((each, nth) => each.answer === 'ok' && overlaps(each, contending[nth + 1]));
-      context.checked('TX-2');
-      if (rival !== undefined && committed.length > 1) context.saw(situations.contended, rival.called, rival.due);
-      const lost = overwrittenIn(copy, contending);
-      const [first] = lost;
-      if (first === undefined) return;
-      const names = lost.map(([write]) => nameOf(write));
-      const [write, by] = first;
-      context.fail({
-        property: 'TX-2',
-        kind: 'update lost',
-        message: `at ${isolation}, ${names.length} of ${amount(committed.length, 'committed update')} ${names.length === 1 ? 'is' : 'are'} lost: ${someOf(names)}; the rows have ${by.key}, which began after the commit of ${write.key}`,
-        lines: [write.called, write.due, by.called, copy.answered],
-        lost: names,
-      });
-    };
+    const updates = context.view(Updates);
     return (event) => {
-      if (set === undefined) return;
-      if (event.type === 'call' && event.method === 'transact') {
-        const sent = set.latest.get(String(event.args?.[0]));
-        if (sent !== undefined && sharedRowsOf(sent.key) !== undefined) contending.push(sent);
-      } else if (event.type === 'fault') hasHadFault ||= contending.length > 0;
-      else if (event.type === 'waited' && event.for === 'contents') {
-        // A fault that has taken other writes, or may do so by the budget, says nothing about the isolation.
-        const isExplained = hasHadFault && (mayLose(budget) || data.gap !== undefined);
-        if (contending.length > 0 && set.copy().called > event.since && !isExplained) judge(set.copy());
-        [contending, hasHadFault] = [[], false];
-      }
+      if (event.type !== 'waited' || event.for !== 'contents' || updates.sent.length === 0) return;
+      const copy = data.setOf(transactions)?.copy();
+      if (copy === undefined || copy.called <= event.since || updates.isExcused) return;
+      const committed = updates.sent.filter(({ answer }) => answer === 'ok').length;
+      const rival = firstOverlapping(updates.sent);
+      context.checked('TX-2');
+      if (rival !== undefined && committed > 1) context.saw(situations.contended, rival.called, rival.due);
+      // The newest updates may also be missing because the read lags, or because a fault has taken the newest of all writes.
+      const mayLag = staleReads === true && !event.isLate;
+      const lacksOthers = updates.hasHadFault && data.sets.some((set) => set.copy().lacks(event.since).length > 0);
+      const lost = updates.missing().filter(({ overwrittenBy }) => overwrittenBy || !(mayLag || lacksOthers));
+      context.fail(...lossOf(lost, committed, copy, isolation));
     };
   };
 
@@ -147,6 +142,6 @@ export const wholeTransactions: StoreCheck = {
 export const keptUpdates: StoreCheck = {
   properties: [{ id: 'TX-2', subjects: [], title: 'no committed update is lost, at the named isolation level' }],
   needs: [...transactions.needs, 'isolation'],
-  checker: updates,
+  checker: allUpdates,
   goals: (driver) => (transactions.needs.every((name) => driver[name]) ? updateGoals(driver) : []),
 };

@@ -9,6 +9,7 @@ import type { Store } from '../driver/store.ts';
 import type { Copy } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
 import { mayNeedOperator } from '../state/quorum.ts';
+import { Updates } from '../state/updates.ts';
 import type { Client } from './client.ts';
 
 /** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
@@ -150,8 +151,9 @@ export class Waits<Driver extends Store> {
     };
   }
 
-  /** Whether a copy has no transaction in part, where that is promised. */
+  /** Whether a copy has no transaction in part, and no committed update is still on its way, where that is promised. */
   protected isUntorn(copy: Copy): boolean {
+    if (this.run.isChecked('TX-2') && this.run.view(Updates).isAwaited) return false;
     return copy.parts.size === 0 || !this.run.isChecked('TX-1');
   }
 

@@ -38,7 +38,7 @@ function itemsIn(answer: unknown): readonly string[] {
   const rowsOf = new Map<string, readonly string[]>();
   for (const [row, ids] of Object.entries(answer)) {
     if (!isList(ids)) throw wrong();
-    for (const id of ids) rowsOf.set(id, [...(rowsOf.get(id) ?? []), row]);
+    for (const id of new Set(ids)) rowsOf.set(id, [...(rowsOf.get(id) ?? []), row]);
   }
   const parts = [...rowsOf].filter(([, rows]) => rows.length < ROWS.length);
   return [...rowsOf.keys(), ...parts.map(([id, rows]) => `${id}${PART}${rows.toSorted().join(' and ')}`)];

@@ -60,6 +60,40 @@ const losingUpdates: Effect['apply'] = ({ sound, broke }) => {
   };
 };
 
+/**
+ * Commits transactions and leaves their rows as they were. It needs no fault.
+ * @param isDropped gets the number of transactions that the same rows have had before.
+ */
+function droppingUpdates(isDropped: (earlier: number) => boolean): Effect['apply'] {
+  return ({ sound, broke }) => {
+    const commits = new Map<string, number>();
+    const dropped = new Set<string>();
+    return {
+      async transact(id, rows) {
+        const answer = (await sound.transact?.(id, rows)) ?? 'unknown';
+        if (answer !== 'ok') return answer;
+        const earlier = commits.get(rows.join()) ?? 0;
+        commits.set(rows.join(), earlier + 1);
+        if (!isDropped(earlier)) return answer;
+        dropped.add(id);
+        broke();
+        return answer;
+      },
+      readRows: async (node) => edited(await sound.readRows?.(node), (id) => !dropped.has(id)),
+    };
+  };
+}
+
+/** A row that is updated vanishes, as if the store deleted the old version and failed to insert the new one. */
+const losingUpdatedRows: Effect['apply'] = ({ sound, broke }) => ({
+  async readRows(node) {
+    const rows = Object.entries((await sound.readRows?.(node)) ?? {});
+    const kept = rows.filter(([, ids]) => ids.length <= 1);
+    if (kept.length < rows.length) broke();
+    return Object.fromEntries(kept);
+  },
+});
+
 /** At each strike, the newest keys that have or have not expired change sides, for the readers that `misleads` chooses. */
 function misjudgingExpiry(
   which: 'expired' | 'alive',
@@ -119,6 +153,8 @@ const withoutBytes: Effect['apply'] = ({ sound, trigger, count, broke }) => {
 
 const hitsOneNode: Effect['fits'] = (_, { role }) => role !== 'a majority' && role !== 'all nodes';
 
+const isIsolated: Effect['fits'] = ({ transactions }) => transactions === 'isolated';
+
 /** Every such effect, by its name in reports of misses. */
 export const dataEffects = {
   'tears transactions': { fits: hasTransactions, apply: tearing('everywhere') },
@@ -126,7 +162,10 @@ export const dataEffects = {
     fits: (design) => hasTransactions(design) && showsNodes(design),
     apply: tearing('on the node'),
   },
-  'loses updates': { fits: ({ transactions }) => transactions === 'isolated', apply: losingUpdates },
+  'loses updates': { fits: isIsolated, apply: losingUpdates },
+  'drops every update of a row': { fits: isIsolated, apply: droppingUpdates((earlier) => earlier > 0) },
+  'drops the updates of a long row': { fits: isIsolated, apply: droppingUpdates((earlier) => earlier >= 12) },
+  'loses the rows that it updates': { fits: isIsolated, apply: losingUpdatedRows },
   'expires keys early': { fits: ({ hasExpiry = false }) => hasExpiry, apply: misjudgingExpiry('alive', () => true) },
   'brings expired keys back': {
     fits: ({ hasExpiry = false }) => hasExpiry,
